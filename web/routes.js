@@ -619,7 +619,7 @@ const OUTSIDE_PLACES = [
   {
     path: "/me",
     title: "me.home",
-    help: "members#sign-in",
+    help: "members#see-your-next-step",
     scope: "me",
     ownIcon: "house",
     screen: () => import("./screens/me/page.js"),

@@ -179,7 +179,9 @@ def host_offer(plan: Plan, host_id: str) -> Iterator[Fact]:
     start = clock.start_of(plan.started_on + timedelta(days=14)) + timedelta(hours=14)
     times = {"starts_at": start, "ends_at": start + timedelta(hours=1)}
     body = {"id": plan.id("host offer"), "template_id": template_id, "place": "Biblioteket"}
-    offer = Request("campaign", "/me/host-offers", body | times, token=partial(own_token, host_id))
+    offer = Request(
+        "campaign", "/me/host-offers", {**body, **times}, token=partial(own_token, host_id)
+    )
     yield Fact(plan.started_on, [add_template(template_id, coffee), offer])
 
 

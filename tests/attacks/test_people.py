@@ -172,6 +172,8 @@ def test_own_pages_reach_nothing_of_another_member(given: Given, api: Api, who: 
     theirs = {str(op): given.unsent(op) for op in own_pages if op.in_path}
     secrets = [given.officer.member_id, given.officer.email]
     secrets += [value for path, _ in theirs.values() for value in path.values()]
+    # A hosted activity is open, so the branch's calendar lists it for everybody.
+    hosted = theirs["campaign POST /me/led-activities/{activity_id}/cancel"][0]["activity_id"]
     member = Member(api.system, given.home)
     if who == CHAIR:
         member.appoint(CHAIR, given.home)
@@ -184,6 +186,7 @@ def test_own_pages_reach_nothing_of_another_member(given: Given, api: Api, who: 
         elif op.method == "GET":
             answer = api.send(op, token=token)
             assert answer.ok, f"{op}: {answer.text}"
-            assert not [each for each in secrets if each in answer.text], str(op)
+            public = {hosted} if str(op) == "campaign GET /me/activities" else set()
+            assert {each for each in secrets if each in answer.text} <= public, str(op)
     own = api.send(api.operation("membership GET /me"), token=token).json()
     assert (own["id"], own["email"]) == (member.member_id, member.email)

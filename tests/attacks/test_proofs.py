@@ -4,6 +4,7 @@ from typing import Any
 from uuid import uuid4
 
 from infra import clock
+from services.mail.texts.phrases import PHRASES
 from tests.access.client import Device, ok
 from tests.attacks.officers import OTHER_BRANCH, new_address
 from tests.conftest import System
@@ -68,7 +69,7 @@ def test_left_proof_signs_nobody_in_and_reveals_no_member(embedded: System) -> N
     assert not ok(post(embedded, "/joining", for_another))["is_confirmed"]
 
     for changes, result in (
-        ({}, "You have joined"),
+        ({}, PHRASES["en"].unwanted_membership),
         ({}, "You are already a member"),
         ({"name": "Vera Utan"}, "We have your application"),
     ):

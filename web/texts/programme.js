@@ -3,7 +3,7 @@
 /** @typedef {Mail["TemplateResponse"]["language"]} Language */
 /** @typedef {Record<string, string>} Translated A text by language. */
 /** @typedef {{name: Translated, responsibilities: string[], board: boolean, elected: boolean, expected_in: string[], single: boolean}} Role */
-/** @typedef {"decides" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} ActivityRule */
+/** @typedef {"decides" | "elects" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} ActivityRule */
 /** @typedef {{name: Translated, about: Translated | null} & Record<ActivityRule, boolean>} ActivityKind */
 
 /**

@@ -199,6 +199,7 @@ def _describe(
     return from_attributes(
         OwnActivity,
         activity,
+        has_leader=activity.has_leader or activity.is_hosted,
         is_leader=is_leader,
         link=activity.link if has_seat or is_leader else None,
         is_cancelled=activity.status == "cancelled",

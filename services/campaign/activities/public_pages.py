@@ -66,5 +66,7 @@ def _describe(dates: Sequence[Activity], picture: PublicPicture | None) -> Publi
         stage="upcoming" if is_upcoming else ending,
         later_dates=[from_attributes(PublicDate, each) for each in later],
         leader_id=first.leader_id if names_leader else None,
+        # A host who has stepped down can return, and then sees who signed up meanwhile.
+        has_leader=first.has_leader or first.is_hosted,
         picture=picture,
     )

@@ -64,8 +64,12 @@ Time = Annotated[
 ]
 
 
+# The id in a meeting's link can look like a telephone number or an e-mail address.
 Link = Annotated[
-    str, ImpersonalText(high=500), validate.URL(schemes={"https"}, error="Not an https:// address.")
+    str,
+    Text(high=500),
+    validate.URL(schemes={"https"}, error="Not an https:// address."),
+    validate.Regexp(r"^[^/]*//[^/@]+(/.*)?\Z", error="Write the site's name, without an @ in it."),
 ]
 
 

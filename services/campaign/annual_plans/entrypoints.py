@@ -298,7 +298,7 @@ class AnnualPlanEntrypoints(Service):
     def set_template_hosting(
         self, session: Session, template: Template, body: templates.TemplateHosting
     ) -> TemplateResponse:
-        """Decide whether members may offer to host a template. Earlier offers are not affected."""
+        """Decide whether members may host a template. Accepted offers are not affected."""
         template.set_hosting(is_allowed=body.members_may_host)
         return describe_template(session, template)
 

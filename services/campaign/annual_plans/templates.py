@@ -473,6 +473,13 @@ def with_results(
     ]
 
 
+def read_plan(session: Session, template_id: UUID) -> VersionRequest:
+    """Return a template's latest texts under the template's id, which is all that a host sees."""
+    texts = get_version(session, template_id, session.get_one(Template, template_id).version)
+    links = [LinkToMaterial(**link) for link in texts.links]
+    return from_attributes(VersionRequest, texts, id=template_id, links=links)
+
+
 def describe_template(
     session: Session, template: Template, version: int | None = None
 ) -> TemplateResponse:

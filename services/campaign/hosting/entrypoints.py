@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.domain.tree import Tree
-from infra.errors import NotFound
+from infra.errors import NotFound, invalid
 from infra.http import Created, route
 from infra.service import Service
 from infra.service.job import job
@@ -17,6 +17,8 @@ from services.campaign.known_members import lock_merges, signed_in_member
 @dataclass(frozen=True, kw_only=True)
 class HostAnswerRequest:
     answer: offers.Answer
+    digest: str | None = None
+    """The offer's `digest` as it was read, since a member can withdraw it and reuse its id."""
 
 
 class HostingEntrypoints(Service):
@@ -55,6 +57,8 @@ class HostingEntrypoints(Service):
         self, session: Session, tree: Tree, offer: HostOffer, body: HostAnswerRequest
     ) -> HostOfferResponse:
         """Accept an offer, which publishes the activity, or decline it. The member is mailed."""
+        if body.digest not in (None, describe_offer(session, offer).digest):
+            raise invalid("digest", "The offer has changed. Read it again.")
         offers.answer_offer(session, tree, offer, body.answer)
         return describe_offer(session, offer)
 

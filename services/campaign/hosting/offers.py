@@ -1,7 +1,7 @@
 """A member's offer to host an activity. No activity exists until an officer accepts the offer."""
 
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Annotated, Literal
 from uuid import UUID
 
@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock
-from infra.database.idempotent_create import create_one, matches_request
+from infra.database.idempotent_create import create_one, digest_of, matches_request
 from infra.database.job_records import take_batch
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
@@ -24,11 +24,12 @@ from services.campaign.activities.leaders import check_leader
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.schemas import ActivityRequest, Link, Time
 from services.campaign.activities.use_cases import check_times, plan_activity
-from services.campaign.annual_plans.templates import Template, get_version
+from services.campaign.annual_plans.templates import Template, read_plan
 from services.campaign.fields import ImpersonalText
 from services.campaign.known_members import CurrentMember, has_left, lock_merges
 
 MAX_WAITING = 3
+MIN_NOTICE = timedelta(hours=1)  # Offers that expired at once would escape MAX_WAITING.
 Answer = Literal["accepted", "declined"]
 
 
@@ -75,12 +76,14 @@ class HostOfferResponse(HostOfferRequest):
     member_id: UUID
     unit: str
     title: str
+    digest: str
 
 
 def describe_offer(session: Session, offer: HostOffer) -> HostOfferResponse:
-    template = session.get_one(Template, offer.template_id)
-    title = get_version(session, template.id, template.version).title
-    return from_attributes(HostOfferResponse, offer, title=title)
+    title = read_plan(session, offer.template_id).title
+    times = [offer.starts_at.timestamp(), offer.ends_at.timestamp()]
+    digest = digest_of([offer.member_id, offer.template_id, title, times, offer.place, offer.link])
+    return from_attributes(HostOfferResponse, offer, title=title, digest=digest.hex())
 
 
 def select_waiting() -> Select[HostOffer]:
@@ -115,8 +118,8 @@ def _check_offer(
 ) -> None:
     if not session.scalar(select_templates(tree, member).filter_by(id=request.template_id)):
         raise invalid("template_id", "You cannot host this template. Choose one from your list.")
-    if request.starts_at <= clock.now():
-        raise invalid("starts_at", "The start has passed. Choose a later time.")
+    if request.starts_at < clock.now() + MIN_NOTICE:
+        raise invalid("starts_at", "The start must be at least an hour away. Choose a later time.")
     check_times(request.starts_at, request.ends_at)
     if (request.place is None) == (request.link is None):
         raise invalid("place", "Give either a public `place` or the `link` of an online meeting.")
@@ -135,9 +138,11 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
     if answer == "declined":
         _announce_declined(session, offer)
         return
+    if not (template := session.get_one(Template, offer.template_id)).members_may_host:
+        raise invalid("answer", "Members may no longer host the template. Decline the offer.")
     request = ActivityRequest(
         unit=offer.unit,
-        kind=not_none(session.get_one(Template, offer.template_id).kind),
+        kind=not_none(template.kind),
         title=describe_offer(session, offer).title,
         mode="remote" if offer.link else "physical",
         place=offer.place,

@@ -12,7 +12,7 @@ from infra.domain.tree import Tree
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import stage_conditions
-from services.campaign.annual_plans.templates import VersionRequest, describe_template
+from services.campaign.annual_plans.templates import VersionRequest, read_plan
 from services.campaign.hosting import offers
 from services.campaign.hosting.offers import HostOffer, HostOfferResponse
 from services.campaign.known_members import CurrentMember
@@ -37,7 +37,7 @@ def get_own_hosting(session: Session, tree: Tree, member: CurrentMember) -> OwnH
     templates = session.scalars(offers.select_templates(tree, member))
     waiting = session.scalars(offers.select_waiting().filter_by(member_id=member.id))
     return OwnHosting(
-        templates=[describe_template(session, each) for each in templates],
+        templates=[read_plan(session, each.id) for each in templates],
         offers=[offers.describe_offer(session, each) for each in waiting],
     )
 

@@ -113,11 +113,11 @@ def _screen_people(
         screening.suppress(person_id, "unsubscribed")
     recipients = []
     subscribed = [each for each in person_ids if each not in unsubscribed]
-    if subscribed and reader.is_obsolete(message):
-        for person_id in subscribed:
-            screening.suppress(person_id, "outdated")
-    elif subscribed:
-        response = _find_recipients(reader.lookups, message, subscribed)
+    concerned = reader.find_concerned(message, subscribed) if subscribed else []
+    for person_id in set(subscribed) - set(concerned):
+        screening.suppress(person_id, "outdated")
+    if concerned:
+        response = _find_recipients(reader.lookups, message, concerned)
         for each in response.unreachable:
             screening.suppress(each.person_id, each.obstacle)
         in_audience = _find_in_audience(reader, message, response.recipients)

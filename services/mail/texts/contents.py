@@ -56,14 +56,18 @@ class ContentReader:
     party: str
     phrases: Phrases = PHRASES[DEFAULT_LANGUAGE]
 
-    def is_obsolete(self, message: Message) -> bool:
-        """Whether the message is outdated for everyone. Raises Unavailable if a service is down.
+    def find_concerned(self, message: Message, person_ids: Sequence[UUID]) -> list[UUID]:
+        """Return the people who may still need a message. Raises Unavailable if a service is down.
 
         Call this before fetching e-mail addresses, because each fetch is written to members' access
         logs.
         """
         if message.kind == "week" and message.unit:
-            return not self._monday_contents(message, message.unit)
+            contents = self._monday_contents(message, message.unit)
+            return [each for each in person_ids if each in contents]
+        return [] if self._is_obsolete(message) else list(person_ids)
+
+    def _is_obsolete(self, message: Message) -> bool:
         if KINDS[message.kind].is_security or message.source is None or message.about_id is None:
             return False
         try:
@@ -93,12 +97,6 @@ class ContentReader:
         if message.kind == "fee_reminder":
             debtors = self.lookups.remaining(message.audience, ids)
             return dict.fromkeys(debtors, Content({"unit": self._unit_name(message.unit or "")}))
-        if message.kind == "new_mentee":
-            link = f"{self.site}/me/details"
-            return dict.fromkeys(ids, Content({"unit": self.party, "overview_link": link}))
-        if message.kind == "host_declined" and message.subject:
-            when = self.phrases.format_day(date.fromisoformat(message.subject))
-            return dict.fromkeys(ids, Content(self.sender_values(message) | {"when": when}))
         if message.kind == "subscription":
             # A prospect who has joined in the meantime has no token, and nothing to confirm.
             prospects = [each for each in recipients if each.subscription_token]
@@ -106,7 +104,7 @@ class ContentReader:
         if KINDS[message.kind].is_security:
             return {each.person_id: self._security_content(message, each) for each in recipients}
         if message.source is None or message.about_id is None:
-            return dict.fromkeys(ids, Content(self.sender_values(message)))
+            return dict.fromkeys(ids, self._plain_content(message))
         try:
             if message.kind in WITH_ANSWER_LINKS:
                 return self._question_contents(message, message.source, message.about_id, ids)
@@ -118,6 +116,15 @@ class ContentReader:
         """Return the template values of an officer's message: its unit, subject and text."""
         unit = self._unit_name(message.unit or "")
         return {"unit": unit, "subject": message.subject or "", "text": message.text or ""}
+
+    def _plain_content(self, message: Message) -> Content:
+        """Return the content of a message that refers to no record in another service."""
+        if message.kind == "new_mentee":
+            return Content({"unit": self.party, "overview_link": f"{self.site}/me/details"})
+        values = self.sender_values(message)
+        if message.kind == "host_declined":
+            values["when"] = self.phrases.format_day(date.fromisoformat(values["subject"]))
+        return Content(values)
 
     def _security_content(self, message: Message, recipient: Recipient) -> Content:
         unit, subject = message.unit or recipient.unit, message.subject or ""
@@ -211,6 +218,8 @@ class ContentReader:
             return {each.person_id: _with_token(invitation, each) for each in recipients}
         if kind in ("leader_request", "host_accepted"):
             values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
+            if kind == "host_accepted":
+                values |= self._occasion_values(source, occasion)
             return dict.fromkeys(ids, Content(values | {"overview_link": f"{self.site}/me"}))
         if kind == "course":
             values = self._occasion_values(source, occasion)

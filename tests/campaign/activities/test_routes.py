@@ -68,6 +68,12 @@ def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Client) -> No
     assert campaign.get(f"{path}/signups?status=waiting")[1]["items"] == []
 
 
+def test_meeting_id_in_a_link_is_no_contact_detail(campaign: Client) -> None:
+    for path in ("j/0701234567?pwd=a.1", "l/meetup-join/19:meeting_NjA3@thread.v2/0"):
+        online = body(mode="remote", place=None, link=f"https://meet.example/{path}")
+        assert campaign.post("/activities", online)[0] == 201
+
+
 def test_activities_are_listed_in_date_order(campaign: Client) -> None:
     late = create_planned_activity(
         campaign, unit="skane", kind="petition", starts_at=f"{TOMORROW}T10:00:00Z"

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from inspect import unwrap
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -11,18 +12,22 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.units import UnitMergeData, load_tree
+from infra.domain.public_pages import PublicActivitiesRequest
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.events.event import Event
 from infra.validation.schema import not_none
 from services.campaign.activities.led_activities import use_cases as leading
 from services.campaign.activities.models import Activity
-from services.campaign.annual_plans.templates import TemplateRequest, add_template
+from services.campaign.activities.public_pages import list_public_activities
+from services.campaign.annual_plans.templates import Template, TemplateRequest, add_template
 from services.campaign.hosting import offers
+from services.campaign.hosting.entrypoints import HostAnswerRequest
 from services.campaign.hosting.offers import HostOffer, HostOfferRequest
 from services.campaign.hosting.queries import Hosting, get_hosting
 from services.campaign.known_members import MemberConfirmation, find_current_member
 from services.campaign.members.changes import follow_memberships, merge_members
 from services.campaign.members.unit_merges import hand_over
+from services.campaign.service import CampaignService
 from tests.campaign.activities.boards import appoint, deliver
 from tests.campaign.factories.activities import NOW, apply_change
 from tests.campaign.factories.organisation import ANNA, BO, CONFIRMED_AT, add_members
@@ -75,6 +80,7 @@ def test_offer_needs_a_marked_template_a_coming_time_and_one_venue(session: Sess
         {"template_id": template(session, members_may_host=False)},
         {"template_id": template(session, unit="1281")},
         {"days": -1},
+        {"starts_at": NOW + timedelta(minutes=59)},
         {"ends_at": NOW},
         {"place": None},
         {"link": "https://meet.example/fika"},
@@ -158,3 +164,31 @@ def test_neither_a_replaced_host_nor_the_new_leader_can_cancel(session: Session)
     for member_id, refusal in ((ANNA, NotFound), (BO, Forbidden)):
         with pytest.raises(refusal):
             leading.cancel_hosted(session, member_id, activity.id)
+
+
+def test_offer_cannot_be_swapped_while_the_officer_reads_it(
+    session: Session, service: CampaignService
+) -> None:
+    waiting = offer(session)
+    answer = HostAnswerRequest(answer="accepted", digest=waiting_for(session).offers[0].digest)
+    waiting.place = "Hemma hos mig"
+    with pytest.raises(Invalid):
+        unwrap(CampaignService.answer_host_offer)(
+            service, session, load_tree(session), waiting, answer
+        )
+
+
+def test_unmarking_stops_waiting_offers_but_a_host_keeps_the_plan(session: Session) -> None:
+    waiting = offer(session)
+    activity = accept(session, offer(session, template_id=waiting.template_id))
+    session.get_one(Template, waiting.template_id).set_hosting(is_allowed=False)
+    assert leading.describe_led(session, load_tree(session), activity).plan
+    with pytest.raises(Invalid):
+        accept(session, waiting)
+
+
+def test_host_cannot_hide_the_notice_about_names_by_stepping_down(session: Session) -> None:
+    activity = accept(session, offer(session))
+    leading.answer_request(session, ANNA, activity.id, leading.LeaderAnswerRequest(accepts=False))
+    request = PublicActivitiesRequest(unit="1280", activity_id=activity.id)
+    assert list_public_activities(session, load_tree(session), request)[0].has_leader

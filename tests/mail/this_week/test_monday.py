@@ -90,6 +90,7 @@ def test_officer_gets_one_mail_with_own_links(
     assert "new members" not in english.text
     assert "/calls" not in english.text
     assert smtp.received(treasurer.email) == []
+    assert treasurer.person_id not in sources.read_ids
 
 
 def test_party_chair_is_mailed_only_about_the_years_chores(

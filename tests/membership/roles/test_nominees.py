@@ -7,12 +7,14 @@ from sqlalchemy import update
 
 from infra import clock
 from infra.database import Database
+from infra.domain.correspondence.weeks import WeekRequest
 from infra.domain.organisation.units import load_tree
 from infra.errors import Forbidden, Invalid, TooManyRequests
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
+from services.membership.register.correspondence.weeks import count_people
 from services.membership.roles import nominees
 from services.membership.roles.nominees import Nomination
 from tests.membership.concurrency import locked
@@ -130,3 +132,12 @@ def test_nominations_are_deleted_after_a_year(do: Changes) -> None:
         nominees.delete_old_nominations(session)
 
     assert set(stored(do)) == {new}
+
+
+def test_nominations_leave_the_things_to_do_after_a_month(do: Changes) -> None:
+    nominate(do, do.join(), unit="SE")
+    for days, expected in ((29, 1), (30, 0)):
+        with do.database.transaction() as session:
+            session.execute(update(Nomination).values(made_on=clock.today() - timedelta(days)))
+            people = count_people(session, load_tree(session), WeekRequest(unit="SE"))
+        assert people.waiting["read_nominations"] == expected

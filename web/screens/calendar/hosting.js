@@ -19,13 +19,20 @@ import { count } from "./count.js";
 /** @typedef {Campaign["HostOfferResponse"]} Offer */
 
 /** @type {Explain} */
-const explain = ({ code, errors }) =>
-  code === "not_found" ? t("leading.offer_withdrawn") : errors.leader_id ? t("hosting.moved") : undefined;
+const explain = ({ code, errors }) => {
+  if (code === "not_found") return t("leading.offer_withdrawn");
+  if (errors.digest) return t("hosting.changed");
+  if (errors.answer) return t("hosting.template.gone");
+  return errors.leader_id ? t("hosting.moved") : undefined;
+};
+
+/** Spells a link as the browser follows it, so that look-alike letters cannot disguise its site. @param {string} link */
+const undisguised = (link) => Object.assign(document.createElement("a"), { href: link }).href;
 
 /** @type {(offer: Offer, answer: "accepted" | "declined") => Promise<unknown>} */
-const send = ({ id }, answer) =>
+const send = ({ id, digest }, answer) =>
   act(async () => {
-    await post("/campaign/host-offers/{offer_id}/answer", { path: { offer_id: id }, body: { answer } });
+    await post("/campaign/host-offers/{offer_id}/answer", { path: { offer_id: id }, body: { answer, digest } });
     return { done: t(`hosting.answered.${answer}`) };
   }, explain);
 
@@ -42,7 +49,7 @@ function openOffer(offer) {
           [t("hosting.host"), host?.name],
           [t("own_activities.when"), when],
           [t("own_activities.where"), offer.place ?? t("activities.mode.remote")],
-          [t("own_activities.link"), offer.link && html`<span class="anywhere">${offer.link}</span>`],
+          [t("own_activities.link"), offer.link && html`<span class="anywhere">${undisguised(offer.link)}</span>`],
           [t("own_activities.organiser"), unitName(offer.unit)],
         ])}
         <p>${t(host ? "hosting.check" : "hosting.moved")}</p>
@@ -63,10 +70,10 @@ const offerRow = (offer) => ({
 });
 
 /** @param {Campaign["ActivityResponse"]} activity */
-const withoutHostRow = ({ id, title, starts_at }) => ({
+const withoutHostRow = ({ id, title, starts_at, link }) => ({
   lead: dateBadge(starts_at),
   title: html`<a href=${addressOf(`/activities/${id}`)}>${title}</a>`,
-  about: t("week.why.replace_hosts"),
+  about: t(link ? "hosting.replace_link" : "week.why.replace_hosts"),
 });
 
 /** @param {Unit} unit */

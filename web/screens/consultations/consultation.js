@@ -36,11 +36,11 @@ async function readConsultation(id, top) {
   const path = { consultation_id: id };
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
+  const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
   const [results, counts] = await Promise.all([
     get("/campaign/consultations/{consultation_id}/results", { path }),
-    get("/membership/member-list/counts", { query: { unit: asker.code } }).catch(() => null),
+    isOwn ? get("/membership/member-list/counts", { query: { unit: asker.code } }).catch(() => null) : null,
   ]);
-  const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
   const askerName = nameOfUnit(asker.code, asker.name);
   return { ...consultation, askerName, results, members: counts?.all, isOwn };
 }

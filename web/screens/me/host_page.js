@@ -52,8 +52,8 @@ export default function hostPage() {
   function templateField(fields) {
     const templates = hosting.value?.templates ?? [];
     const template = templates.find((each) => each.id === chosen.templateId) ?? templates[0];
-    const choices = templates.map(({ id: value = "", title }) => ({
-      value,
+    const choices = templates.map(({ id, title }) => ({
+      value: String(id),
       label: html`${coverTile(title, "messages-square")}${title}`,
     }));
     return html`

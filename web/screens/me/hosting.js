@@ -10,6 +10,7 @@ import { load } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { materialOf } from "../../subjects/activities/material.js";
 import { t } from "../../texts/app/index.js";
+import { formatTime } from "../../texts/formats.js";
 import { leaderOffer } from "./leading.js";
 
 export const loadHosting = () => load(() => get("/campaign/me/hosting", {}));
@@ -25,13 +26,14 @@ export function hostRows(hosting) {
 }
 
 /** @param {Campaign["HostOfferResponse"]} offer */
-function waitingRow({ id, title, starts_at }) {
+function waitingRow({ id, title, starts_at, place }) {
   const withdraw = async () => {
     await remove("/campaign/me/host-offers/{offer_id}", { path: { offer_id: id } });
     return { done: t("leading.offer_withdrawn") };
   };
   const end = button(t("hosting.withdraw"), () => act(withdraw), { about: title, variant: "tertiary" });
-  return { lead: dateBadge(starts_at), title, about: t("hosting.waiting"), end };
+  const about = html`${formatTime(starts_at)} · ${place ?? t("activities.mode.remote")}<br>${t("hosting.waiting")}`;
+  return { lead: dateBadge(starts_at), title, about, end };
 }
 
 /** @returns {Card} */

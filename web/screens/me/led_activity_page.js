@@ -17,7 +17,7 @@ import { askLine } from "../../subjects/members/contacts.js";
 import { meetingCard } from "../../subjects/proposals/form.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
-import { loadHosting, showPlan } from "./hosting.js";
+import { showPlan } from "./hosting.js";
 import { activityFacts, answer, canTick, explain, guideLink, postAnswer, readLedActivities } from "./leading.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
@@ -94,10 +94,9 @@ function cancel({ id }) {
   return askAndAct(question, change, explain);
 }
 
-/** A host also invites people, reads the plan and can cancel. @type {(activity: Activity, hosting: Campaign["OwnHosting"] | undefined, content: unknown) => unknown} */
-function hostView(activity, hosting, content) {
-  const { id, title, public_path: path } = activity;
-  const template = hosting?.templates.find((each) => each.id === activity.template_id);
+/** A host also invites people, reads the plan and can cancel. @type {(activity: Activity, content: unknown) => unknown} */
+function hostView(activity, content) {
+  const { id, title, plan, public_path: path } = activity;
   const when = `${capitalise(formatLongDay(activity.starts_at))} ${startTimeOf(activity)}`;
   const below = `${when} · ${activity.place ?? t(`activities.mode.${activity.mode}`)}`;
   const canInvite = path && Date.parse(activity.ends_at) > Date.now();
@@ -105,7 +104,7 @@ function hostView(activity, hosting, content) {
     { title, tabTitle: t("activities.activity"), above: t("hosting.you_host"), below, seed: id, icon: "users" },
     html`<div class="buttons">
         ${canInvite ? shareButton(t("hosting.invite"), { title, url: location.origin + path }, "primary") : nothing}
-        ${template ? button(t("hosting.read_plan"), () => showPlan(template), { icon: "list-checks" }) : nothing}
+        ${plan ? button(t("hosting.read_plan"), () => showPlan(plan), { icon: "list-checks" }) : nothing}
       </div>
       ${content}
       <div class="buttons">${button(t("hosting.cancel"), () => cancel(activity), { variant: "tertiary" })}</div>`,
@@ -115,7 +114,6 @@ function hostView(activity, hosting, content) {
 /** @type {Screen} */
 export default function ledActivityPage({ path }) {
   const activity_id = path.id?.toLowerCase() ?? "";
-  const hosting = loadHosting();
   const led = load(async () => {
     const activity = (await readLedActivities()).find(({ id }) => id === activity_id);
     if (!activity) return null;
@@ -163,7 +161,7 @@ export default function ledActivityPage({ path }) {
     const activity = led.value?.activity;
     if (!activity) return page(heading, content);
     const [isPlanned, hasAccepted] = [activity.status === "planned", activity.leader_answer === "accepted"];
-    if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, hosting.value, content);
+    if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, content);
     const actions =
       isPlanned && !hasAccepted && button(t("leading.answer"), () => answer(activity), { variant: "primary" });
     const more = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];

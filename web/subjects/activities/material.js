@@ -6,7 +6,7 @@ import { t } from "../../texts/app/index.js";
 import { language } from "../../texts/language.js";
 
 /** Material may end with translations, each after a line such as `[en]`. */
-const TRANSLATION = /^\[([a-z]{2,3})\]$/m;
+export const TRANSLATION = /^\[([a-z]{2,3})\]$/m;
 
 /** @param {string} material */
 export function inReadersLanguage(material) {

@@ -17,7 +17,6 @@ import { openAppointment } from "../roles/appoint.js";
 import { shown } from "../roles/cells.js";
 import { PURPOSE, placeName } from "../roles/holders.js";
 
-export { planActivity } from "../activities/activity_form.js";
 export { planSession } from "../courses/session_form.js";
 
 const KIND = "member_education";

@@ -10,6 +10,7 @@ import { load } from "../../parts/loading.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, formatNumber, thisYear, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { roleInSentence } from "../../texts/roles.js";
 import { nameOf } from "../goals/goal_card.js";
 
@@ -141,7 +142,17 @@ function actionOf({ kind, remedy, role, branches, member_id, activity_id, year }
   if (kind === "remind_of_fee") return async () => (await import("../mail/fee_reminder.js")).openReminder(unit);
   if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
   if (kind === "fill_role") return async () => (await actions()).chooseWilling(unit, role);
-  return async () => (await actions()).planActivity(unit);
+  return () => openActivityForm(unit, kind === "hold_meeting");
+}
+
+/**
+ * This form loads apart from the others, since it reads the kinds of activity, which not every role may.
+ * @type {(unit: Unit, isAnnualMeeting: boolean) => Promise<unknown>}
+ */
+async function openActivityForm(unit, isAnnualMeeting) {
+  const { planActivity } = await import("../activities/activity_form.js");
+  const [kind] = Object.entries(programme.activity_kinds).find(([, { elects }]) => elects) ?? [];
+  return planActivity(unit, isAnnualMeeting && kind ? { kind, open: false } : {});
 }
 
 /** @type {(thing: Thing, unit: Unit, isMain: boolean) => Content} */

@@ -25,6 +25,7 @@ from services.campaign.activities.queries import lock_later_dates
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
 from services.campaign.activities.signups import count_signups
 from services.campaign.activities.use_cases import cancel_activity
+from services.campaign.annual_plans.templates import VersionRequest, read_plan
 
 SHEET_PERIOD = timedelta(days=7)
 """How long before an activity's start, and after its end, the leader sees participants' names."""
@@ -57,7 +58,7 @@ class SheetReport:
 class LedActivity:
     """An activity as its leader sees it. The meeting `link` is included once the leader accepts.
 
-    `has_sheet` is true while the leader may see the participants' names.
+    `has_sheet` is true while the leader may see the participants' names. Only a host gets `plan`.
     """
 
     id: UUID
@@ -78,7 +79,7 @@ class LedActivity:
     leader_answer: Annotated[str, Word(*LEADER_ANSWERS)]
     leader_is_public: bool
     is_hosted: bool
-    template_id: UUID | None
+    plan: VersionRequest | None
     public_path: str | None
     signed_up: int
     has_sheet: bool
@@ -122,12 +123,14 @@ def list_led(session: Session, tree: Tree, member_id: UUID, query: Paging) -> Pa
 
 
 def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivity:
+    template_id = activity.template_id if activity.is_hosted else None
     return from_attributes(
         LedActivity,
         activity,
         unit_name=tree.check_known(activity.unit).name,
         link=activity.link if activity.has_leader else None,
         signed_up=sum(count_signups(session, [activity.id])[activity.id]),
+        plan=read_plan(session, template_id) if template_id else None,
         has_sheet=_has_sheet(activity),
         public_path=public_path_of(tree, activity.unit, activity.id) if activity.open else None,
         leader_answer=not_none(activity.leader_answer),

@@ -36,7 +36,7 @@ from services.membership.register.duplicates import PairsQuery, count_duplicates
 from services.membership.register.lists.fees import select_to_reinstate
 from services.membership.register.scheduled_departures import departures_to_confirm
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
-from services.membership.roles.nominees import select_nominations
+from services.membership.roles.nominees import Nomination, select_nominations
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.call_lists import list_statement
@@ -97,9 +97,12 @@ def _count_waiting(session: Session, tree: Tree, request: WeekRequest) -> dict[s
         return session.scalar(select(func.count()).select_from(statement.subquery())) or 0
 
     applications = select(Application.id).where(is_within(Application.unit, tree, request.unit))
+    # Nominations are kept for a year and cannot be ticked off, so only a new one lists them.
+    nominations = select_nominations(request.unit)
+    has_new = count(nominations.where(Nomination.made_on > clock.today() - timedelta(days=30)))
     waiting = {
         "decide_applications": count(applications.where(Application.status == "waiting")),
-        "read_nominations": count(select_nominations(request.unit)),
+        "read_nominations": count(nominations) if has_new else 0,
     }
     if not request.skip_branch_work:
         offers = count(list_statement(tree, request.unit, "offers"))

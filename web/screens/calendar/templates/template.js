@@ -95,7 +95,8 @@ export default function templateScreen({ path: { id = "" }, unit }) {
   const cards = (loaded) => {
     const title = t("activities.template.reviews", { count: loaded.reviews });
     const actions = button(t("activities.template.review"), () => reviewTemplate(loaded, unit.code));
-    return html`<div class="split">${card({ title: t("activities.material") }, materialOf(loaded))}
+    const mark = loaded.members_may_host ? tag(t("hosting.template.marked")) : null;
+    return html`<div class="split">${card({ title: t("activities.material"), actions: mark }, materialOf(loaded))}
       <div class="stack">${usageCard(loaded)}${card({ title, actions }, part(reviews, reviewList))}</div></div>`;
   };
   return () => {

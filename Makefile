@@ -10,7 +10,7 @@ IN_TURN = .venv/bin/python -m tests.support.machine_lock
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
-.PHONY: kubernetes mutants chaos check format bench docs pictures release-backup audit lock clean
+.PHONY: kubernetes mutants chaos lost-machine check format bench docs pictures release-backup audit lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -68,6 +68,10 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@EXAMPLES=all .venv/bin/pytest --quiet -m tried
 	@GENERATED_CASES=10000 $(IN_TURN) .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
+
+lost-machine: setup ## lose one of three machines under load, and print the pauses; HOW=kill, freeze or stop
+	@scripts/servers-install servers
+	@SERVERS=$${SERVERS-$$(scripts/current-servers)} $(IN_TURN) .venv/bin/python -m tests.chaos.lost_machine $(HOW)
 
 # The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.
 CHECKS = check-web check-types check-generated check-release check-imports check-web-unit check-swedish check-documents \

@@ -34,6 +34,8 @@ x-samtal: &samtal
 
 # The passwords in .env. Only the containers that need one get it back.
 x-withheld: &withheld
+  SAMTAL_DATABASE_ADMIN: ""
+  SAMTAL_BROKER_ADMIN: ""
   SAMTAL_SMTP_URL: ""
   SAMTAL_BOUNCE_URL: ""
   SAMTAL_BOUNCE_ADDRESS: ""
@@ -43,6 +45,7 @@ x-withheld: &withheld
 x-settings: &settings
   <<: *withheld
   SAMTAL_INSTALLATION: compose
+  SAMTAL_EXTERNAL_SERVERS: ${SAMTAL_DATABASE_ADMIN:+postgres} ${SAMTAL_BROKER_ADMIN:+rabbitmq}
   SAMTAL_HOME: /tmp/samtal
   # Passkeys are bound to its host name: docs/operating/configure.md#the-public-address
   SAMTAL_PUBLIC_ADDRESS: ${SAMTAL_PUBLIC_ADDRESS:-http://localhost:8080}
@@ -102,9 +105,13 @@ services:
     command: [bash, infra/deploy/prepare]
     user: "0:0"
     cap_add: [CHOWN, DAC_OVERRIDE, FOWNER]
-    network_mode: none
+    # It also sets up external servers: docs/operating/rented-servers.md
+    extends: {file: infra/deploy/external.yml, service: "secrets${SAMTAL_DATABASE_ADMIN:+-database}${SAMTAL_BROKER_ADMIN:+-broker}"}
     restart: "no"
-    environment: *withheld
+    environment:
+      <<: *withheld
+      SAMTAL_DATABASE_ADMIN: ${SAMTAL_DATABASE_ADMIN:-}
+      SAMTAL_BROKER_ADMIN: ${SAMTAL_BROKER_ADMIN:-}
     volumes:
       - *programmes
       - *backups
@@ -122,6 +129,7 @@ services:
 
   rabbitmq:
     <<: *careful
+    extends: {file: infra/deploy/external.yml, service: "server${SAMTAL_BROKER_ADMIN:+-external}"}
     # The plain image collects no numbers: `samtal doctor` would not see that a disk is nearly full.
     image: rabbitmq:4.3-management
     # A node's name, and so its data, goes by the host name.
@@ -153,6 +161,7 @@ services:
 
   postgres:
     <<: *careful
+    extends: {file: infra/deploy/external.yml, service: "server${SAMTAL_DATABASE_ADMIN:+-external}"}
     # The tag names the Debian release, because another C library can change the collation under existing indexes.
     image: postgres:18-bookworm
     user: "999:999"

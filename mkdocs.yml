@@ -89,9 +89,11 @@ nav:
           - operating/import.md
           - operating/monitor.md
           - operating/back-up.md
+          - operating/rented-servers.md
           - operating/failover.md
           - operating/upgrade.md
           - operating/one-service.md
+          - operating/scale.md
           - operating/runbook.md
       - Reference:
           - operating/configure.md

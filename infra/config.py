@@ -5,7 +5,7 @@ import re
 from dataclasses import dataclass, field
 from ipaddress import ip_network
 from pathlib import Path
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qs, quote, urlsplit
 
 from environs import Env, EnvError
 from marshmallow.validate import OneOf, Range, Regexp
@@ -14,6 +14,7 @@ from infra.errors import ConfigError
 from infra.mail_settings import MailSettings, read_mail_settings
 from infra.map_tiles import MapTiles, read_map_tiles
 from infra.secrets import Secrets, embedded_secrets
+from infra.server_trust import authorities_file
 from infra.validation.origins import PROTECTED_ORIGIN, PROTECTED_URL
 
 DEFAULT_PORTS = {
@@ -76,6 +77,7 @@ class Config:
     log_format: str
     replica: str
     young_age: int
+    backup_minutes: int | None
     traces: str | None
     webhook_networks: tuple[str, ...]
     public_address: str | None
@@ -137,6 +139,18 @@ def is_compose_demo() -> bool:
     return os.environ.get("SAMTAL_INSTALLATION") == "demo"
 
 
+def is_external(container: str) -> bool:
+    """Whether an external server replaces Compose's container `postgres` or `rabbitmq`."""
+    return container in os.environ.get("SAMTAL_EXTERNAL_SERVERS", "").split()
+
+
+def with_authorities(database_url: str) -> str:
+    """Add the trusted authorities to a PostgreSQL URL that asks for verification but names none."""
+    if "sslmode=verify" not in database_url or "sslrootcert=" in database_url:
+        return database_url
+    return f"{database_url}&sslrootcert={quote(authorities_file() or 'system')}"
+
+
 def load(*, decrypts: bool = False) -> Config:
     """Read the settings. Raises ConfigError if a variable is missing or invalid.
 
@@ -167,7 +181,7 @@ def _read(env: Env, decrypts: bool) -> Config:
     return Config(
         home=home,
         amqp_uri=amqp_uri,
-        database_url=database_url,
+        database_url=database_url and with_authorities(database_url),
         addresses={name: _read_address(env, name) for name in SERVICES},
         listen=env.str("SAMTAL_LISTEN_ADDRESS", None, validate=ADDRESS),
         broker_api=_read_secret(env, "SAMTAL_BROKER_API"),
@@ -177,6 +191,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         replica=env.str("SAMTAL_REPLICA", env.str("HOSTNAME", "1")),
         traces=env.str("SAMTAL_TRACES", None),
         young_age=env.int("SAMTAL_YOUNG_AGE", 30, validate=Range(1, 120)),
+        backup_minutes=env.int("SAMTAL_BACKUP_MINUTES", None, validate=Range(15, 720)),
         webhook_networks=_read_networks(env.list("SAMTAL_WEBHOOK_NETWORKS", [])),
         public_address=env.str("SAMTAL_PUBLIC_ADDRESS", "").rstrip("/") or None,
         public_broker=_read_public_broker(env),
@@ -206,7 +221,7 @@ def _read_public_broker(env: Env) -> str | None:
     host = urlsplit(env.str("SAMTAL_PUBLIC_ADDRESS", "")).hostname
     port = env.int("SAMTAL_BROKER_PORT", None)
     scheme = "amqps" if env.str("SAMTAL_TLS", "off") == "on" else "amqp"
-    return f"{scheme}://{host}:{port}" if host and port else None
+    return f"{scheme}://{host}:{port}" if host and port and not is_external("rabbitmq") else None
 
 
 def _read_openid_client(env: Env) -> OpenIdClient | None:

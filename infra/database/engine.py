@@ -1,6 +1,8 @@
 """Connections and transactions on SQLite and PostgreSQL."""
 
+import json
 import os
+import re
 import sqlite3
 import time
 from collections import defaultdict
@@ -173,9 +175,18 @@ def _engine(url: str, service: str) -> Engine:
         connect_args={
             "connect_timeout": 3,
             "application_name": f"samtal-{service}",
-            "options": _options(url),
+            "options": "",  # PgBouncer refuses this parameter, so `configure` applies it.
         },
     )
+    settings = url_options(url) | SESSION_SETTINGS
+
+    @event.listens_for(engine, "connect", insert=True)
+    def configure(connection: DBAPIConnection, _record: object) -> None:
+        connection.cursor().execute(
+            "SELECT set_config(key, value, false) FROM json_each_text(%s)", [json.dumps(settings)]
+        )
+        connection.commit()
+
     event.listen(engine, "handle_error", _disconnect_if_read_only, retval=True)
     return engine
 
@@ -189,15 +200,10 @@ def _disconnect_if_read_only(context: ExceptionContext) -> OperationalError | No
     return OperationalError("The database takes no writes.", None, error)
 
 
-def _options(url: str) -> str:
-    """Merge the `options` parameter of the database URL with SESSION_SETTINGS.
-
-    The result is passed in `connect_args`, which replaces any options in the URL.
-    """
-    options = make_url(url).query.get("options", ())
-    from_url = [options] if isinstance(options, str) else list(options)
-    ours = [f"-c {name}={value}" for name, value in SESSION_SETTINGS.items()]
-    return " ".join(from_url + ours)
+def url_options(url: str) -> dict[str, str]:
+    """Return the settings in a database URL's `options`, which are written as `-c name=value`."""
+    options = " ".join(make_url(url).normalized_query.get("options", ()))
+    return dict(re.findall(r"(?:-c\s*|--)([\w.]+)=(\S*)", options))
 
 
 def _sqlite_engine(url: str) -> Engine:

@@ -11,6 +11,7 @@ import structlog
 from amqp import AMQPError
 from psycopg2.errors import DeadlockDetected, LockNotAvailable, ReadOnlySqlTransaction
 
+from infra.config import is_external
 from infra.database import DATABASE_ERRORS
 from infra.observability.error_text import summary
 from infra.observability.remedies import DISCONNECTED, STOPPED, is_compose, start_command
@@ -223,7 +224,9 @@ def log_reminders() -> None:
 
 
 def _remedy(name: str, container: str) -> str:
-    how = f" with `{start_command(container)}`" if is_compose() else ""
+    how = (
+        f" with `{start_command(container)}`" if is_compose() and not is_external(container) else ""
+    )
     return f"Start {name}{how}. If it is running, run `samtal doctor`."
 
 

@@ -3,7 +3,7 @@
 import os
 import re
 
-from infra.config import SERVICES, is_compose_demo
+from infra.config import SERVICES, is_compose_demo, is_external
 
 SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
 """Maps the Docker Compose containers of the database and the broker to their product names."""
@@ -44,7 +44,7 @@ def start_command(*names: str) -> str:
 
 def explain_outage(container: str, error: Exception) -> str | None:
     """Return advice for the operator if `error` shows that a Compose container is down or hung."""
-    if not is_compose():
+    if not is_compose() or is_external(container):
         return None
     if STOPPED.search(repr(error)):
         return f"{SERVERS[container]} is not running. Run: {start_command(container)}"

@@ -11,6 +11,7 @@ from kombu.connection import Connection
 from kombu.exceptions import OperationalError
 
 from infra.errors import DeclarationConflict
+from infra.server_trust import authorities_file
 
 AMQP_ERRORS = (OSError, amqp.AMQPError, OperationalError)
 SILENCE_TIMEOUT_SECONDS = 3.0
@@ -144,8 +145,9 @@ def connect(
     If heartbeats are enabled, the caller must call `heartbeat_tick` more than once per heartbeat
     interval.
     """
-    # With this option, kombu checks the certificate and the host name, as pika does.
-    tls = {"server_hostname": urlsplit(uri).hostname} if uri.startswith("amqps:") else False
+    # With these options, kombu checks the certificate and the host name, as pika does.
+    options = {"server_hostname": urlsplit(uri).hostname, "ca_certs": authorities_file()}
+    tls = options if uri.startswith("amqps:") else False
     client = Connection(uri, connect_timeout=seconds, heartbeat=heartbeat, ssl=tls)
     with time_limit(seconds):
         # kombu's `connection` property would sleep for two seconds after an error and retry.

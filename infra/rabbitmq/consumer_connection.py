@@ -11,6 +11,7 @@ import pika
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.rabbitmq.connections import SILENCE_TIMEOUT_SECONDS
+from infra.server_trust import tls_context
 
 HEARTBEAT_SECONDS = 3
 MAX_SILENT_SECONDS = 5
@@ -49,6 +50,8 @@ class ConsumerConnection:
         self._replies: Queue[tuple[Any, ...]] = Queue()
         self._error: Exception | None = None
         parameters = pika.URLParameters(uri)
+        if parameters.ssl_options:
+            parameters.ssl_options = pika.SSLOptions(tls_context())
         parameters.heartbeat = HEARTBEAT_SECONDS
         parameters.virtual_host = parameters.virtual_host or "/"  # As kombu reads amqp://host//.
         self._connection = pika.SelectConnection(parameters, self._on_open, self._end, self._end)

@@ -15,6 +15,9 @@ from infra.security.system_names import NAME
 RPC_EXCHANGE = "nameko-rpc"
 """The exchange for RPC calls between Samtal's services. External systems cannot access it."""
 
+SPARE_RPC_EXCHANGE = "nameko-rpc.spare"
+"""The alternate exchange of RPC_EXCHANGE, which gets a call only if no queue is bound for it."""
+
 SUBSCRIBER_RPC_EXCHANGE = rf"{NAME.pattern}\.rpc"
 
 INTERNAL_PREFIX = "internal_"
@@ -50,6 +53,15 @@ def rpc_exchange_of(subscriber: str) -> str:
     permission would let a system intercept all calls on a shared exchange.
     """
     return f"{subscriber}.rpc"
+
+
+def rpc_queue_of(service: str) -> str:
+    return f"rpc-{service}"
+
+
+def spare_queue_of(service: str) -> str:
+    """Return the name shared by a service's spare queue for calls and that queue's exchange."""
+    return f"{rpc_queue_of(service)}.spare"
 
 
 def event_type_of(exchange: str, key: str) -> str | None:

@@ -17,11 +17,14 @@ from infra.events.event import routing_key
 from infra.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
+    SPARE_RPC_EXCHANGE,
     SUBSCRIBER_RPC_EXCHANGE,
     dead_letter_queue_of,
     exchange_of,
     queue_of,
     rpc_exchange_of,
+    rpc_queue_of,
+    spare_queue_of,
 )
 from infra.security.system_names import NAME, RESERVED_NAMES, STANDALONE
 
@@ -83,7 +86,7 @@ def service(name: str) -> User:
     It cannot delete the shared RPC exchange, because it could then create one without topic
     permissions, and read the calls between other services.
     """
-    queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}")
+    queues = (queue_of(name), dead_letter_queue_of(name), rpc_queue_of(name), spare_queue_of(name))
     others = [exchange_of(other) for other in SERVICES if other != name]
     owned = _names(exchange_of(name), *queues)
     read = _names(*queues, RPC_EXCHANGE, *others)
@@ -152,13 +155,16 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     broker.
 
     The document includes exchanges, so that a subscriber can start before its producers, and the
-    bindings that bring external systems' calls to the services. It includes no queues.
+    bindings that bring calls from external systems and to spare queues. It includes no queues.
     """
     created = [
         account(user, hashed(passwords[user.name])) for user in users if user.name in passwords
     ]
     external = [user.name for user in users if user.owns_exchanges]
     exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
+    exchanges += [SPARE_RPC_EXCHANGE, *map(spare_queue_of, SERVICES)]
+    routes = [(rpc_exchange_of(name), each, RPC_EXCHANGE) for name in external for each in SERVICES]
+    routes += [(SPARE_RPC_EXCHANGE, each, spare_queue_of(each)) for each in SERVICES]
     return {
         **({"users": created} if created else {}),
         "vhosts": [{"name": vhost}],
@@ -180,10 +186,19 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
             }
             for exchange in [*exchanges, RPC_EXCHANGE]
         ],
+        "policies": [
+            {
+                "name": SPARE_RPC_EXCHANGE,
+                "vhost": vhost,
+                "pattern": _names(RPC_EXCHANGE),
+                "apply-to": "exchanges",
+                "priority": 100,  # Only one policy applies, and a hosted broker has its own.
+                "definition": {"alternate-exchange": SPARE_RPC_EXCHANGE},
+            }
+        ],
         "bindings": [
-            binding(vhost, rpc_exchange_of(name), f"{callee}.*", RPC_EXCHANGE, "exchange")
-            for name in external
-            for callee in SERVICES
+            binding(vhost, source, f"{callee}.*", destination, "exchange")
+            for source, callee, destination in routes
         ],
     }
 

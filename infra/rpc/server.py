@@ -2,6 +2,9 @@
 
 nameko's own consumer cannot start without the broker. It also hangs on an unresponsive broker, and
 crashes on a malformed call.
+
+A queue for calls lives on one broker node. While that node is away, the service uses a spare queue
+on another node, as decision 0006 explains.
 """
 
 import errno
@@ -32,7 +35,13 @@ from infra.rabbitmq.connections import (
     declare_exchange,
     time_limit,
 )
-from infra.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE, SUBSCRIBER_RPC_EXCHANGE
+from infra.rabbitmq.topology import (
+    INTERNAL_PREFIX,
+    RPC_EXCHANGE,
+    SUBSCRIBER_RPC_EXCHANGE,
+    rpc_queue_of,
+    spare_queue_of,
+)
 from infra.workers import Resources, spawn_thread
 
 log = structlog.get_logger(__name__)
@@ -47,6 +56,12 @@ CONTENT_TYPE = "application/json"
 HEARTBEAT_SECONDS = 10
 RETRY_SECONDS = 1.0
 REPLY_TIMEOUT_SECONDS = 60.0
+
+ROUTE_INTERVAL_SECONDS = 8.0
+"""How often the route to the queue is renewed, which also reveals a silent or isolated node."""
+
+SPARE_ARGUMENTS = {"x-queue-type": "classic", "x-expires": 30_000}
+"""An unused spare queue expires, so that the next one is created on a node that is alive."""
 
 
 class RpcServer(SharedExtension):
@@ -67,6 +82,8 @@ class RpcServer(SharedExtension):
             embedded_servers[self.container.service_name] = self
         else:
             self._nodes, self._channels = Nodes(uri), ChannelPool(uri)
+            self._main = rpc_queue_of(self.container.service_name)
+            self._spare = spare_queue_of(self.container.service_name)
             self._thread = spawn_thread(self.container, self._run)
 
     def stop(self) -> None:
@@ -106,23 +123,27 @@ class RpcServer(SharedExtension):
 
     def _consume(self, connection: amqp.Connection) -> None:
         service = self.container.service_name
-        queue, self._last_tag = f"rpc-{service}", 0
+        queue, self._last_tag = self._main if self._declare_main() else self._spare, 0
         with time_limit():
+            # A refusal resets its channel, so the consumer has a channel of its own.
+            control = connection.channel()
             # Without the permission, the exchange comes from the broker's definitions.
             with suppress(amqp.AccessRefused):
-                declare_exchange(connection.channel(), RPC_EXCHANGE)
+                declare_exchange(control, RPC_EXCHANGE)
             channel = connection.channel()
             channel.auto_decode = False
-            channel.queue_declare(queue, durable=True, auto_delete=False)
-            channel.queue_bind(queue, RPC_EXCHANGE, f"{service}.*")
+            if queue == self._spare:
+                channel.queue_declare(
+                    queue, durable=True, auto_delete=False, arguments=SPARE_ARGUMENTS
+                )
+                channel.queue_bind(queue, self._spare, f"{service}.*")
+                log.warning("rpc_queue_lost")
+            self._route(control, queue)
             channel.basic_qos(0, MAX_CALLS, False)
             consumer = channel.basic_consume(queue, callback=self._receive)
         outages.broker(service).succeeded(self)
         try:
-            while not self._stopping:
-                with suppress(TimeoutError):
-                    connection.drain_events(timeout=0.2)
-                connection.heartbeat_tick()
+            self._take_calls(control, queue)
             with time_limit():
                 # New calls go to the other replicas while this one finishes its own.
                 channel.basic_cancel(consumer)
@@ -138,6 +159,43 @@ class RpcServer(SharedExtension):
             channel.basic_reject(self._last_tag + 1, requeue=False)
             self.calls.waitall()
             eventlet.sleep(RETRY_SECONDS)
+
+    def _take_calls(self, control: amqp.Channel, queue: str) -> None:
+        """Take calls until the service stops, or can return from the spare queue to the main."""
+        connection, probe = control.connection, None
+        while not self._stopping:
+            if queue == self._spare:
+                # It has its own thread, because declaring a lost queue hangs until the time limit.
+                probe = eventlet.spawn(self._declare_main)
+            deadline = time.monotonic() + ROUTE_INTERVAL_SECONDS
+            while time.monotonic() < deadline:
+                with suppress(TimeoutError):
+                    connection.drain_events(timeout=0.2)
+                connection.heartbeat_tick()
+                if self._stopping:
+                    return
+            if probe is not None and probe.wait():
+                self._route(control, self._main)
+                return
+            self._route(control, queue)
+
+    def _declare_main(self) -> bool:
+        """Declare the main queue, and return whether its node answered."""
+        with suppress(*AMQP_ERRORS), self._channels.borrow() as channel, time_limit():
+            channel.queue_declare(self._main, durable=True, auto_delete=False)
+            return True
+        return False
+
+    def _route(self, control: amqp.Channel, queue: str) -> None:
+        """Send new calls to `queue`. The spare queue gets them while the main one is unbound."""
+        binding = self._main, RPC_EXCHANGE, f"{self.container.service_name}.*"
+        with time_limit(HEARTBEAT_SECONDS / 2):
+            if queue == self._main:
+                control.queue_bind(*binding)
+            else:
+                # RabbitMQ 3.10 refuses this, but has suspended the binding by itself.
+                with suppress(amqp.NotFound):
+                    control.queue_unbind(*binding)
 
     def _receive(self, message: amqp.Message) -> None:
         self._last_tag = message.delivery_tag

@@ -1,6 +1,7 @@
-"""Records when the last backup was taken, so that `samtal doctor` can report an overdue one."""
+"""Records when the last backup was taken, and reports an overdue backup or off-site copy."""
 
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import click
 from sqlalchemy import select, text, update
@@ -9,11 +10,14 @@ from infra import clock
 from infra.config import Config
 from infra.events.feed_table import FeedHead, FeedRow
 from infra.observability.remedies import is_compose, start_command
-from samtal.doctor.finding import Finding
+from samtal.doctor.finding import COPY, Finding
 from samtal.installation.migrate import open_database
 
 MAX_AGE = timedelta(hours=36)
 """The age at which a backup is overdue. A nightly backup may be late, but not skipped."""
+
+COPY_RECORD = Path("/backups/last-copy")
+"""The file that scripts/copy-backups writes after each success, as Compose's containers see it."""
 
 ARCHIVED_AT = text("""
 SELECT last_archived_time FROM pg_stat_archiver
@@ -46,3 +50,17 @@ def finding(settings: Config) -> Finding:
         text = f"{status}. For one every night, run: {remedy}"
         return Finding(False, "backup", text, "backup", time=taken_at)
     return Finding(True, "backup", status, "backup", None if taken_at else "unused", taken_at)
+
+
+def copy_finding(settings: Config, path: Path = COPY_RECORD) -> Finding:
+    """Warn unless the backups were copied recently. That is no failure, as Samtal still works."""
+    remedy = 'See "Copy the backups" in docs/operating/back-up.md'
+    try:
+        copied_at = datetime.fromtimestamp(path.stat().st_mtime, UTC)
+    except OSError:
+        status = "none is recorded, so a lost disk may take all backups with it"
+        return Finding(True, COPY, f"{status}. {remedy}", "backup", "note")
+    status, minutes = f"the last is from {clock.rfc3339(copied_at)[:16]}Z", settings.backup_minutes
+    if clock.now() - copied_at > (timedelta(hours=2, minutes=minutes) if minutes else MAX_AGE):
+        return Finding(True, COPY, f"{status}, so copying has stopped. {remedy}", "backup", "note")
+    return Finding(True, COPY, status, "backup")

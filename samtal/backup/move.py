@@ -10,17 +10,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import click
-from sqlalchemy import (
-    Connection,
-    NullPool,
-    column,
-    create_engine,
-    insert,
-    select,
-    table,
-    text,
-    update,
-)
+from sqlalchemy import Connection, column, insert, select, table, text, update
 from sqlalchemy.exc import DataError, IntegrityError
 
 from infra.config import Config
@@ -59,9 +49,12 @@ def load(settings: Config, name: str, archive: ZipFile, member: str) -> None:
         # The backup may be from an earlier release.
         _migrate(replace(settings, home=Path(folder), database_url=None), name)
         _migrate(settings, name)
-        # A plain engine, since the services' engine limits how long a transaction may take.
-        engine = create_engine(settings.database(name), poolclass=NullPool, hide_parameters=True)
-        with closing(sqlite3.connect(file)) as source, engine.begin() as target:
+        with (
+            closing(sqlite3.connect(file)) as source,
+            open_database(settings, name) as database,
+            database.engine.begin() as target,
+        ):
+            target.execute(text("SET LOCAL idle_in_transaction_session_timeout = 0"))
             _copy_service(source, target)
 
 

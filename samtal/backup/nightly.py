@@ -1,4 +1,4 @@
-"""Takes one backup each night, and deletes the old backups and saved logs."""
+"""Takes the nightly and interim backups, and deletes the old backups and saved logs."""
 
 import shutil
 from contextlib import suppress
@@ -25,24 +25,30 @@ After a long stop or a lost disk, old backups may be the only ones.
 
 RESERVE_MB = 100
 
+INTERIM_FILE_NAME = "samtal-%Y%m%dT%H%M%SZ-interim.backup"
 LOGS_FILE_NAME = "logs-%Y%m%dT%H%M%SZ.gz"
 """The name under which scripts/save-logs saves the containers' logs."""
 
 
 def back_up_if_due(settings: Config, folder: Path) -> None:
-    """Delete expired backups, and take a new backup if none has been taken since last night."""
+    """Delete expired backups, and take a nightly or an interim backup if one is due."""
     try:
         backups = _list_files(folder, FILE_NAME)
         evidence = _list_files(folder, REPLACED_FILE_NAME) + _list_files(folder, LOGS_FILE_NAME)
         for taken_at, path in backups[:-MIN_BACKUPS] + evidence:
             if taken_at < clock.now() - RETENTION.backups:
                 path.unlink()
+        name, minutes = FILE_NAME, settings.backup_minutes
         if backups and backups[-1][0] >= last_night():
-            return
+            newest_at = _delete_superseded(folder)
+            if minutes is None or clock.now() < newest_at + timedelta(minutes=minutes):
+                return
+            name = INTERIM_FILE_NAME
         _check_room(folder, backups[-1][1].stat().st_size if backups else 0)
-        path, manifest = take(settings, folder)
+        path, manifest = take(settings, folder / clock.now().strftime(name))
         # The file is encrypted, and the folder's owner must be able to copy it elsewhere.
         path.chmod(0o644)
+        _delete_superseded(folder)
     except OSError as error:
         raise click.ClickException(
             f"The backup folder {folder} cannot be used ({error.strerror}): create it, and let "
@@ -51,6 +57,19 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
     log.info("backup_taken", file=path.name)
     if manifest.why_no_subscribers:
         log.warning("subscribers_not_saved", file=path.name, reason=manifest.why_no_subscribers)
+
+
+def _delete_superseded(folder: Path) -> datetime:
+    """Delete the interim backups that are older than the newest backup, and return its time.
+
+    Two backups with only one ballot between them reveal that ballot to anybody who has the key.
+    """
+    interim = _list_files(folder, INTERIM_FILE_NAME)
+    newest_at, _ = max(interim + _list_files(folder, FILE_NAME))
+    for taken_at, path in interim:
+        if taken_at < newest_at:
+            path.unlink()
+    return newest_at
 
 
 def _list_files(folder: Path, name_format: str) -> list[tuple[datetime, Path]]:

@@ -14,6 +14,7 @@ from psycopg2.extensions import make_dsn, parse_dsn
 from sqlalchemy import Connection, text
 
 from infra.config import Config
+from infra.database.engine import url_options
 from samtal.installation.migrate import open_database
 from services.metrics.rebuilds import shadow_database
 
@@ -83,6 +84,9 @@ def _run(
     """Run a client program during the block. Raises ClickException if it fails."""
     check_installed(program)
     address = parse_dsn((settings.database_url or "").replace("{service}", name))
+    address.pop("options", None)  # PgBouncer refuses this parameter.
+    if role := url_options(settings.database(name)).get("role"):
+        options = [*options, f"--role={role}"]
     # Other users of the machine can read a command line, but not an environment.
     password = {"PGPASSWORD": address.pop("password")} if "password" in address else {}
     with tempfile.TemporaryFile() as errors:

@@ -106,5 +106,5 @@ def _connecting(definitions: Definitions) -> list[dict[str, Any]]:
 
 
 def _is_subscriber_queue(name: str) -> bool:
-    is_rpc = name.startswith("rpc.reply-") or name.removeprefix("rpc-") in SERVICES
-    return not is_rpc and name not in SERVICE_QUEUES
+    for_calls = [*map(topology.rpc_queue_of, SERVICES), *map(topology.spare_queue_of, SERVICES)]
+    return not name.startswith("rpc.reply-") and name not in [*SERVICE_QUEUES, *for_calls]

@@ -11,6 +11,7 @@ from pika.exceptions import AMQPError, ChannelClosedByBroker
 
 from infra.config import Config
 from infra.observability.remedies import explain_outage
+from infra.server_trust import CERTIFICATE_ADVICE, tls_context
 
 # AMQP's reply codes.
 ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406
@@ -20,6 +21,7 @@ CONNECTION_ADVICE = (
     ("vhost .* not found", "The vhost does not exist. Create it: rabbitmqctl add_vhost …"),
     ("access to vhost", "The user has no access to the vhost: rabbitmqctl set_permissions …"),
     ("ACCESS_REFUSED|Authentication", "The user name or password is wrong"),
+    ("SSL", CERTIFICATE_ADVICE),
     ("gaierror", "The host name does not exist. Start RabbitMQ, or correct it"),
     ("Refused", "The port is closed. Check that RabbitMQ is running, and the host and port"),
     ("[Tt]ime.*out", "The host does not answer. Check for a firewall, or a hanging broker"),
@@ -39,6 +41,8 @@ def connect(settings: Config) -> Iterator[Any]:
     try:
         nodes = [pika.URLParameters(uri) for uri in (settings.amqp_uri or "").split(";") if uri]
         for node in nodes:
+            if node.ssl_options:
+                node.ssl_options = pika.SSLOptions(tls_context())
             node.virtual_host = node.virtual_host or "/"
             node.socket_timeout = node.stack_timeout = TIMEOUT_SECONDS
             node.blocked_connection_timeout = TIMEOUT_SECONDS

@@ -8,6 +8,7 @@ import requests
 
 from infra.config import Config
 from infra.observability.remedies import explain_outage
+from infra.server_trust import CERTIFICATE_ADVICE, authorities_file
 
 TIMEOUT_SECONDS = 60.0
 
@@ -40,9 +41,12 @@ class ManagementApi:
         with requests.Session() as session:
             # Use the password in the URL, not one from .netrc.
             session.trust_env = False
+            session.verify = authorities_file() or True
             try:
                 response = session.request(method, url, json=body, timeout=TIMEOUT_SECONDS)
-            except requests.RequestException as error:
+            except requests.exceptions.SSLError as error:
+                raise click.ClickException(f"SAMTAL_BROKER_API: {CERTIFICATE_ADVICE}.") from error
+            except OSError as error:
                 raise click.ClickException(
                     explain_outage("rabbitmq", error)
                     or "The management API does not answer. Check SAMTAL_BROKER_API."

@@ -66,6 +66,8 @@ class Examination:
         self.is_running = all(finding.ok for finding in findings)
         if self._allows(storage) and "membership" in self.running:
             findings.append(last_backup.finding(settings))
+            if is_compose():
+                findings.append(last_backup.copy_finding(settings))
         # Checked even when a server is down, because a full disk may be what stopped the server.
         if settings.embedded or is_compose():
             findings += about("disk", [check("disk", check_disk, settings.home)])

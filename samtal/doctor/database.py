@@ -14,6 +14,7 @@ from infra.config import SERVICES, Config
 from infra.database import Database, migrate
 from infra.observability.remedies import explain_outage
 from infra.rabbitmq.unpublished import unpublished
+from infra.server_trust import CERTIFICATE_ADVICE
 from samtal.broker.amqp import advice_for
 from samtal.doctor.finding import Finding, about, check
 from samtal.doctor.machine import check_clock, check_disk
@@ -30,6 +31,7 @@ CONNECTION_ADVICE = (
         "could not translate host name",
         "The host name does not exist. Start PostgreSQL, or correct it",
     ),
+    ("certificate", CERTIFICATE_ADVICE),
     ("refused", "The port is closed. Check that PostgreSQL is running, and the host and port"),
     ("lock timeout", "Another database session holds a lock"),
     ("time.*out|No route|unreachable", "The host does not answer. Check for a firewall"),

@@ -70,9 +70,11 @@ def check_data(
         is_missing = settings.embedded and not (settings.home / f"{name}.db").exists()
         if name not in services or is_missing:
             continue
+        # On a busy machine, this takes longer than PostgreSQL lets a transaction be idle.
+        checks = import_module(module)
         with open_database(settings, name) as database, database.read_only() as session:
             if migrate.is_ready(session.connection(), name):
-                faults += import_module(module).find_faults(session, programme)
+                faults += checks.find_faults(session, programme)
                 is_checked = True
     if faults:
         raise ProgrammeError(programme.folder, faults)

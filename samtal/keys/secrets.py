@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from secrets import token_urlsafe
 from tempfile import NamedTemporaryFile
+from urllib.parse import SplitResult, urlsplit
 
 import click
 from cryptography.fernet import Fernet
@@ -25,12 +26,13 @@ from infra.errors import ConfigError
 from infra.rabbitmq import users
 from infra.secrets import Secrets, derive_webhook_keys
 from infra.security.public_keys import key_set
+from infra.server_trust import MOUNTED_FILE
+from samtal.keys import servers
 
-MAX_CONNECTIONS = 250
-"""The connection limit per service, so that one service cannot starve the others."""
 INSTALLED_COPY = "operator/samtal.env"
 SERVER_SECRET_FILE = "operator/server_secret"  # noqa: S105
 COMPOSE_DATABASE = "postgres:5432"
+NO_TLS = "sslmode=disable"
 
 
 @dataclass(frozen=True, repr=False)
@@ -86,7 +88,9 @@ class Seed:
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 @click.option("--database", default=COMPOSE_DATABASE, help="PostgreSQL's host and port.")
-@click.option("--broker", multiple=True, default=["rabbitmq:5672"], help="Repeat it for a cluster.")
+@click.option(
+    "--broker", multiple=True, envvar="SAMTAL_BROKER_NODES", help="Each node's host:port."
+)
 @click.option(
     "--demo", is_flag=True, help="Use the demo's databases, to which anybody can sign in."
 )
@@ -98,13 +102,35 @@ def command(
 
     Compose runs this at each start. Keep a copy of FILE, because backups cannot be read without it.
     Never copy FOLDER, whose keys open the running site.
+
+    If SAMTAL_DATABASE_ADMIN or SAMTAL_BROKER_ADMIN names a server, the command checks that server
+    before it changes anything, and then creates Samtal's users and databases there.
     """
+    database_admin = servers.read_admin(
+        servers.DATABASE_ADMIN, ("postgresql", "postgres"), servers.ROLES
+    )
+    broker_admin = servers.read_admin(
+        servers.BROKER_ADMIN, ("https", "http"), (users.operator().name, *SERVICES)
+    )
+    stored = folder / SERVER_SECRET_FILE
+    is_new, tls = not os.path.exists(stored), ""  # noqa: PTH110
+    if database_admin:
+        database = database_admin.netloc.rpartition("@")[2]
+        # Providers often suggest `require`, which accepts any certificate.
+        tls = NO_TLS if NO_TLS in database_admin.query else "sslmode=verify-full"
+        database_admin = database_admin._replace(query=tls)
+        roles, *_ = _create_databases(Seed(token_urlsafe(32)), demo)
+        checks = [servers.REQUIRE_UNUSED, roles] if is_new else [roles]
+        servers.execute(database_admin, ["BEGIN", *checks, "ROLLBACK"])
+    if broker_admin:
+        port = 5671 if broker_admin.scheme == "https" else 5672
+        broker = broker or (f"{broker_admin.hostname}:{port}",)
+        servers.check_broker(broker_admin, broker, is_new=is_new)
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         keys = _load_or_create(file, folder / INSTALLED_COPY)
-        stored = folder / SERVER_SECRET_FILE
         stored.parent.mkdir(exist_ok=True)
-        if rotate or not stored.exists():
+        if rotate or is_new:
             _write(stored, token_urlsafe(32), 0o400)
         if rotate:
             keys = KeyFile.generate(*keys.data_keys)
@@ -112,16 +138,19 @@ def command(
             _write(folder / INSTALLED_COPY, keys.text(), 0o444)
             _write(file, keys.text(), 0o600)
         server = Seed(stored.read_text("utf-8").strip())
-        for container, files in contents(keys, server, database, broker, is_demo=demo).items():
-            (folder / container).mkdir(exist_ok=True)
-            for name, text in files.items():
-                # The containers have different user ids. Nobody else reaches their folders.
-                _write(folder / container / name, text, 0o444)
+        made = contents(keys, server, database, broker, is_demo=demo, tls=tls, api=broker_admin)
+        for container, files in made.items():
+            _write_folder(folder / container, files)
     except OSError as error:
         raise ConfigError(
             f"The secrets cannot be written to {file} and {folder} ({error.strerror}): "
             "solve that, and try again."
         ) from error
+    if broker_admin:
+        definitions = json.loads(made["rabbitmq"]["definitions.json"])
+        servers.call_broker(broker_admin, "POST", "definitions", definitions)
+    if database_admin:
+        servers.execute(database_admin, _create_databases(server, demo))
     click.echo(f"The secrets are in place. Keep a copy of {file}, apart from the backups.")
 
 
@@ -146,6 +175,17 @@ def _load_or_create(file: Path, installed_copy: Path) -> KeyFile:
     return keys
 
 
+def _write_folder(folder: Path, files: dict[str, str]) -> None:
+    folder.mkdir(exist_ok=True)
+    if authority := os.environ.get("SAMTAL_SERVER_CA"):
+        files = files | {MOUNTED_FILE.name: Path(authority).read_text("utf-8")}
+    else:
+        (folder / MOUNTED_FILE.name).unlink(missing_ok=True)
+    for name, text in files.items():
+        # The containers have different user ids. Nobody else reaches their folders.
+        _write(folder / name, text, 0o444)
+
+
 def _write(path: Path, text: str, mode: int) -> None:
     with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent, delete=False) as draft:
         draft.write(text.strip() + "\n")
@@ -156,14 +196,27 @@ def _write(path: Path, text: str, mode: int) -> None:
 
 
 def contents(
-    keys: KeyFile, server: Seed, database: str, broker: Sequence[str], *, is_demo: bool = False
+    keys: KeyFile,
+    server: Seed,
+    database: str,
+    broker: Sequence[str],
+    *,
+    is_demo: bool = False,
+    tls: str = "",
+    api: SplitResult | None = None,
 ) -> dict[str, dict[str, str]]:
-    """Return the text of each file, by container and file name."""
+    """Return the text of each file, by container and file name.
+
+    `tls` is an external database's `sslmode=…`, and `api` an external broker's management API.
+    """
+    broker = broker or ["rabbitmq:5672"]
+    api = api or urlsplit(f"http://{broker[0].rsplit(':', 1)[0]}:15672")
+    amqp = "amqps" if api.scheme == "https" else "amqp"
     database_name = DEMO_DATABASE if is_demo else "{service}"
     saved = Seed(keys.secret)
     # Compose publishes no port of its database. Earlier versions derive these passwords from the
     # key file, and must be able to connect during an upgrade and after a rollback.
-    database_seed = saved if database == COMPOSE_DATABASE else server
+    database_seed = saved if database == COMPOSE_DATABASE and not tls else server
     signing_key, data_key = server.private_key("operator"), ",".join(keys.data_keys)
     service_keys = {name: server.private_key(f"service:{name}") for name in SERVICES}
     operator = users.operator()
@@ -172,8 +225,8 @@ def contents(
     def credentials(role: str, user: str) -> dict[str, str]:
         login = f"{role}:{database_seed.password('database', role)}"
         return {
-            "database_url": f"postgresql://{login}@{database}/{database_name}",
-            "amqp_uri": ";".join(f"amqp://{user}:{passwords[user]}@{at}/samtal" for at in broker),
+            "database_url": f"postgresql://{login}@{database}/{database_name}?{tls}".rstrip("?"),
+            "amqp_uri": ";".join(f"{amqp}://{user}:{passwords[user]}@{at}/samtal" for at in broker),
             # An earlier version keeps rereading its token_jwks.json during an upgrade.
             "public_keys.json": key_set(signing_key, service_keys),
         }
@@ -185,19 +238,20 @@ def contents(
     files["mail"]["data_key"] = urlsafe_b64encode(saved.derive("data key of mail")).decode()
     files["access"]["signing_key"] = signing_key
     files["access"]["webhook_key"] = ",".join(derive_webhook_keys(keys.data_keys))
-    broker_host = broker[0].rsplit(":", 1)[0]
+    api_address = api.netloc.rpartition("@")[2] + api.path
     files["operator"] = {
         **credentials("operator", operator.name),
-        "broker_api": f"http://{operator.name}:{passwords[operator.name]}@{broker_host}:15672",
+        "broker_api": f"{api.scheme}://{operator.name}:{passwords[operator.name]}@{api_address}",
         "signing_key": signing_key,
         "data_key": data_key,
         "samtal.env": keys.text(),
     }
     # The operator switches to the service's role, so the service owns what migrations create.
-    files["operator"]["database_url"] += "?options=-c%20role%3D{service}"
+    files["operator"]["database_url"] += ("&" if tls else "?") + "options=-c%20role%3D{service}"
+    script = [r"\set ON_ERROR_STOP on", r"\set VERBOSITY terse"]
     files["postgres"] = {
         "admin_password": database_seed.password("database", "postgres"),
-        "databases.sql": _create_databases(database_seed, database_name),
+        "databases.sql": "\n".join(script + _create_databases(database_seed, is_demo)),
     }
     broker_users = [operator, *map(users.service, SERVICES)]
     definitions = users.definitions("samtal", broker_users, passwords)
@@ -205,26 +259,6 @@ def contents(
     return files
 
 
-def _create_databases(seed: Seed, name_template: str) -> str:
-    """Return an idempotent script for psql, which gives each service a role and a database."""
-
-    def create(what: str, existing: str) -> str:
-        return rf"SELECT 'CREATE {what}' WHERE NOT EXISTS (SELECT FROM {existing}) \gexec"  # noqa: S608
-
-    statements = [r"\set ON_ERROR_STOP on"]
-    for role in ("operator", *SERVICES):
-        password = seed.password("database", role)
-        statements += [
-            create(f"ROLE {role} LOGIN", f"pg_roles WHERE rolname = '{role}'"),
-            f"ALTER ROLE {role} PASSWORD '{password}' CONNECTION LIMIT {MAX_CONNECTIONS};",
-        ]
-    for name in SERVICES:
-        database = name_template.format(service=name)
-        statements += [
-            create(
-                f"DATABASE {database} OWNER {name}", f"pg_database WHERE datname = '{database}'"
-            ),
-            f"REVOKE CONNECT ON DATABASE {database} FROM PUBLIC;",
-            f"GRANT {name} TO operator;",
-        ]
-    return "\n".join(statements)
+def _create_databases(seed: Seed, is_demo: bool) -> list[str]:
+    passwords = {role: seed.password("database", role) for role in servers.ROLES}
+    return servers.database_statements(passwords, DEMO_DATABASE if is_demo else "{service}")

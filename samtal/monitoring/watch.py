@@ -26,6 +26,7 @@ from samtal.broker.rabbitmq_subscribers import withdraw_internal_events
 from samtal.client import Client, Json
 from samtal.doctor.checks import Examination
 from samtal.doctor.finding import (
+    COPY,
     NIGHTLY_BACKUP,
     OPERATOR_MAIL,
     RENEWAL,
@@ -62,7 +63,7 @@ def command(folder: Path | None) -> None:
 
     The status page and /health show the result. The command also renews the certificate, and runs
     `samtal verify` every night. With FOLDER, it takes a backup there every night, and deletes those
-    older than 30 days.
+    older than 30 days. SAMTAL_BACKUP_MINUTES adds backups in between.
     """
     settings = config.load(decrypts=folder is not None)
     logging.setup(settings.log_level, settings.log_format, settings.replica, "watch")
@@ -122,8 +123,8 @@ class Watcher:
             findings = [Finding(False, "watcher", _describe("watcher", error))]
         causes = list_causes(findings)
         if time.monotonic() >= self._quiet_until:
-            # Old images are worth a mail, although they must not make /health fail.
-            outdated = [each for each in findings if each.name == UPDATES and each.remark]
+            # These notes are worth a mail, although they must not make /health fail.
+            outdated = [each for each in findings if each.name in (UPDATES, COPY) and each.remark]
             self._notifier.observe(causes + outdated)
         self._mail.start_if_due()
         logging.DEDUPLICATOR.log_repeats()
@@ -207,7 +208,7 @@ class Notifier:
 
     def _compose(self, causes: Sequence[Finding]) -> bytes:
         mail, site = self._settings.mail, self._settings.site
-        parts = ", ".join(dict.fromkeys(UPDATES if each.ok else each.part for each in causes))
+        parts = ", ".join(dict.fromkeys(each.name if each.ok else each.part for each in causes))
         message = EmailMessage(policy.SMTP)
         message["From"], message["To"] = mail.sender, mail.operator or mail.sender
         state = "needs attention" if causes else "is well again"

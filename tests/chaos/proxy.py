@@ -81,7 +81,8 @@ class Proxy:
         self.has_withheld = False
         """Whether an acknowledgement has been withheld since the last call to `withhold`."""
         self._network = network
-        self._target = target
+        self.target = target
+        """The port to which new connections go."""
         self._delay = 0.0
         self._refuses = False
         self._drops_answers = False
@@ -142,7 +143,7 @@ class Proxy:
         said = bytearray()
         try:
             await self._flowing.wait()
-            back, away = await asyncio.open_connection(LOCALHOST, self._target)
+            back, away = await asyncio.open_connection(LOCALHOST, self.target)
             self._open.add(away)
             there = self._pass("client", reader, away, said)
             await asyncio.gather(there, self._pass("broker", back, writer, said))

@@ -3,7 +3,7 @@
 import hashlib
 import signal
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from functools import partial
@@ -71,6 +71,8 @@ class Stage:
                 f":{database.port}/", f":{self.to_database.port}/"
             ),
         }
+        self.own_env: dict[str, dict[str, str]] = {name: {} for name in SERVICES}
+        """The settings in which a service differs from `env`."""
         self.running: dict[str, Running] = {}
         self.complaints: list[str] = []
         self.expected_letters: set[str] = set()
@@ -115,7 +117,8 @@ class Stage:
         """Start another process of a service, on a free port unless `ports` is given."""
         own = ports or {**self.ports, name: free_ports(1)[0]}
         script = [str(PROJECT / "tests/chaos/command.py"), self.mutation or "as-promised"]
-        started = scripted.start(script, [name], self.home, self.env, own, probe)
+        env = self.env | self.own_env[name]
+        started = scripted.start(script, [name], self.home, env, own, probe)
         self._guard.process_started(started.process.pid, signal.SIGKILL)
         return started
 
@@ -207,10 +210,15 @@ class Stage:
 
 
 @contextmanager
-def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> Iterator[Stage]:
+def stage(
+    home: Path,
+    disk: Disk | None = None,
+    mutation: str | None = None,
+    prepare: Callable[[Stage], None] = lambda _: None,
+) -> Iterator[Stage]:
     """Start all services and import the sample organisation file.
 
-    If `disk` is given, PostgreSQL stores its data there.
+    If `disk` is given, PostgreSQL stores its data there. `prepare` runs before any service starts.
     """
     with ExitStack() as stack, ThreadPoolExecutor() as pool:
         nodes = rabbitmq(nodes=NODES, config=CLUSTER, advanced=ADVANCED.read_text("utf-8"))
@@ -223,6 +231,7 @@ def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> 
         in_process.samtal(["migrate"], home, found.env)
         # Mail ignores events that are older than its database, and a fault sets the clock back.
         database.execute("UPDATE feed_head SET created_at = '2020-01-01'", database="mail")
+        prepare(found)
         # The first start also starts the fork server, which parallel ones would each do.
         found.start(SERVICES[0], probe="ready")
         found.start(*SERVICES[1:], probe="ready")

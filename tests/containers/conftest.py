@@ -15,7 +15,12 @@ from tests.servers.smtp import SmtpServer
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     # These remove their own stacks before the shared one starts under the same project name.
-    first = ("test_guide.py", "test_second_year.py", "test_stolen_key_file.py")
+    first = (
+        "test_external_servers.py",
+        "test_guide.py",
+        "test_second_year.py",
+        "test_stolen_key_file.py",
+    )
     items.sort(key=lambda item: item.path.name not in first)
     # The story turns on TLS, which the other tests of the shared stack do not speak.
     items.sort(key=lambda item: item.path.match("containers/test_story.py"))

@@ -53,6 +53,8 @@ def test_env_file_reaches_all_but_its_passwords_do_not(tmp_path: Path) -> None:
     receivers = {
         "SAMTAL_SMTP_URL": {"mail", "migrate", "watch"},
         "SAMTAL_BOUNCE_URL": {"mail"},
+        "SAMTAL_DATABASE_ADMIN": {"secrets"},
+        "SAMTAL_BROKER_ADMIN": {"secrets"},
         "SAMTAL_OIDC_CLIENT_SECRET": {"access"},
         "SAMTAL_LOG_LEVEL": {*SERVICES, "migrate", "watch", "secrets", "ready"},
     }
@@ -64,6 +66,18 @@ def test_env_file_reaches_all_but_its_passwords_do_not(tmp_path: Path) -> None:
     }
     for variable, expected in receivers.items():
         assert {name for name, each in settings.items() if each.get(variable)} == expected
+
+
+@pytest.mark.parametrize(("kind", "container"), [("DATABASE", "postgres"), ("BROKER", "rabbitmq")])
+def test_external_server_replaces_its_container(tmp_path: Path, kind: str, container: str) -> None:
+    stack = Stack(tmp_path)
+    stack.copy()
+    (tmp_path / ".env").write_text(f"SAMTAL_{kind}_ADMIN=set\n", encoding="utf-8")
+    services = stack.config()["services"]
+    unused = [name for name, each in services.items() if each["deploy"].get("replicas") == 0]
+    assert unused == [container]
+    assert services["migrate"]["environment"]["SAMTAL_EXTERNAL_SERVERS"].split() == unused
+    assert "network_mode" not in services["secrets"]
 
 
 def test_every_service_is_restarted_after_a_crash(stack: Stack) -> None:

@@ -23,6 +23,7 @@ from tests.support.process import eventually
 pytestmark = [pytest.mark.timeout(2400), pytest.mark.extended]
 
 UPGRADE = ("scripts/upgrade", "--no-pull")
+SERVERS = ("postgres", "rabbitmq", "gateway")
 MIGRATION_FILE = "services/campaign/migrations/versions/9999_weather.py"
 MIGRATION = f"""
 import sqlalchemy as sa
@@ -92,8 +93,8 @@ def log_conversation(caller: Caller, logged: set[str]) -> None:
 
 
 def interrupt_restart(stack: Stack) -> str:
-    """Upgrade, press Ctrl-C when the first container has been replaced, and return the output."""
-    before = stack.containers("postgres")
+    """Upgrade, press Ctrl-C when a service has been replaced, and return the output."""
+    before = stack.containers("campaign")
     with subprocess.Popen(
         UPGRADE,
         cwd=stack.folder,
@@ -108,7 +109,7 @@ def interrupt_restart(stack: Stack) -> str:
 
         def is_restarting() -> bool:
             assert process.poll() is None, process.communicate()[0]
-            return stack.containers("postgres") not in ([], before)
+            return stack.containers("campaign") not in ([], before)
 
         eventually(is_restarting, "the upgrade restarts Samtal", 900)
         os.killpg(process.pid, signal.SIGINT)
@@ -117,6 +118,11 @@ def interrupt_restart(stack: Stack) -> str:
 
 def running_commit(stack: Stack) -> str:
     return stack.compose("exec", "-T", "campaign", "printenv", "SAMTAL_COMMIT").strip()
+
+
+def inspect(stack: Stack, field: str, *services: str) -> list[str]:
+    containers = [container for name in services for container in stack.containers(name)]
+    return stack.run("docker", "inspect", "--format", field, *containers).split()
 
 
 def has_new_column(stack: Stack) -> bool:
@@ -128,6 +134,8 @@ def has_new_column(stack: Stack) -> bool:
 def upgrade_and_roll_back(stack: Stack) -> None:
     old = stack.run("git", "rev-parse", "--short", "HEAD").strip()
     containers = stack.containers("campaign")
+    image = inspect(stack, "{{.Image}}", "campaign")
+    servers_started_at = inspect(stack, "{{.State.StartedAt}}", *SERVERS)
     stack.publish({MIGRATION_FILE: FAILING_MIGRATION})
     with pytest.raises(Failed, match=r"(?s)division by zero.*Samtal is running.*is unfinished"):
         stack.run(*UPGRADE)
@@ -138,10 +146,14 @@ def upgrade_and_roll_back(stack: Stack) -> None:
     output = stack.run(*UPGRADE)
     assert "All is well" in output
     assert f"To go back to {old}" in output
+    assert "off-site copy" in output
     assert (running_commit(stack), has_new_column(stack)) == (new, True)
+    assert len(stack.containers("training")) == 2
 
     assert "All is well" in stack.run("scripts/upgrade", "--rollback")
-    assert (running_commit(stack), has_new_column(stack)) == (old, True)
+    assert (inspect(stack, "{{.Image}}", "campaign"), has_new_column(stack)) == (image, True)
+    assert len(stack.containers("training")) == 2
+    assert inspect(stack, "{{.State.StartedAt}}", *SERVERS) == servers_started_at
 
 
 def move_to_another_machine(old: Stack, backup: str) -> Stack:
@@ -164,7 +176,7 @@ def move_to_another_machine(old: Stack, backup: str) -> Stack:
 def test_operator_upgrades_rolls_back_and_moves_without_loss(tmp_path: Path) -> None:
     with Stack.cloned(tmp_path) as stack:
         stack.add_remote()
-        stack.up("--build")
+        stack.up("--build", "--scale", "training=2")
         caller, logged = Caller(stack), set[str]()
         member = {"name": "Ida Alm", "unit": BRANCH, "source": "digital", "joined_on": DAY}
         member_id = caller.post("/membership/members", member).json()["id"]

@@ -106,6 +106,16 @@ def test_containers_are_unprivileged_and_have_memory_limits(name: str) -> None:
         assert "memory" in container["resources"]["limits"]
 
 
+@pytest.mark.parametrize("name", [*SERVICES, "gateway"])
+def test_replicas_must_be_spread_over_the_usable_nodes(name: str) -> None:
+    labels = RESOURCES[f"Deployment {name}"]["spec"]["template"]["metadata"]["labels"]
+    rules = {each["topologyKey"]: each for each in pod_of(name)["topologySpreadConstraints"]}
+    rule = rules["kubernetes.io/hostname"]
+    assert (rule["whenUnsatisfiable"], rule["nodeTaintsPolicy"]) == ("DoNotSchedule", "Honor")
+    assert rule["labelSelector"]["matchLabels"].items() <= labels.items()
+    assert "app" in {*rule["labelSelector"]["matchLabels"], *rule["matchLabelKeys"]}
+
+
 def test_gateway_configuration_is_adapted_to_the_cluster(tmp_path: Path) -> None:
     [container] = pod_of("gateway")["containers"]
     script = container["command"][-1].partition("&&")[0]

@@ -25,6 +25,7 @@ RUN_ELSEWHERE = {
     "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py
     "samtal webhook test atlas",  # tests/samtal/integrations/test_webhook.py
     "samtal webhook replay atlas",  # tests/samtal/integrations/test_webhook.py
+    "scripts/copy-backups",  # tests/samtal/backup/test_copies.py
 }
 
 

@@ -313,6 +313,16 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
     "delete another's exchange": ("membership", "exchange_delete", {"exchange": "campaign.events"}),
     "replace the shared RPC exchange": ("campaign", "exchange_delete", {"exchange": "nameko-rpc"}),
     "listen to another's calls": ("membership", "queue_bind", listen("metrics.*")),
+    "listen to all spare calls": (
+        "membership",
+        "queue_bind",
+        listen("#", exchange="nameko-rpc.spare"),
+    ),
+    "listen to another's spare calls": (
+        "membership",
+        "queue_bind",
+        listen("#", exchange="rpc-metrics.spare"),
+    ),
     "listen to all calls": ("membership", "queue_bind", listen("#")),
     "call another's methods": (
         "campaign",

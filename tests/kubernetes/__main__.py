@@ -38,6 +38,7 @@ ANSWERS = {
     "Name:": "Petra Partsson",
     "E-mail address:": "petra@example.org",
     "Branch:": "Stockholm",
+    "with it? [y/N]:": "y",
 }
 CLIENTS, MAX_REPORTS_PER_CLIENT, REPORT_INTERVAL_SECONDS = 4, 5000, 0.2
 LIMIT_SECONDS = 600
@@ -120,11 +121,11 @@ def say(text: str) -> None:
     print(time.strftime("%X"), text.strip(), flush=True)
 
 
-def read_guide() -> list[str]:
-    """Return the lines of the guide's commands for Kubernetes."""
+def read_guide(words: str) -> str:
+    """Return the guide's block of commands that contains these words."""
     blocks = BLOCK.findall((FOLDER / "install.md").read_text("utf-8"))
-    [block] = [block for _, block in blocks if "kubectl apply" in block]
-    return block.splitlines()
+    [block] = [block for _, block in blocks if words in block]
+    return block
 
 
 def prepare(cluster: Cluster) -> None:
@@ -165,7 +166,7 @@ def start_servers(cluster: Cluster) -> None:
 def choose_image(cluster: Cluster, tag: str) -> None:
     """Give the image a new tag on the node, and put that tag in the kustomization."""
     names = (f"docker.io/library/{IMAGE}", f"registry.example.org/samtal:{tag}")
-    cluster.run("ctr", "--namespace", "k8s.io", "images", "tag", *names)
+    cluster.run("ctr", "--namespace", "k8s.io", "images", "tag", "--force", *names)
     cluster.run("sed", "-i", f"s/newTag: [^}}]*/newTag: {tag}/", f"{MANIFESTS}/kustomization.yaml")
 
 
@@ -184,8 +185,59 @@ def kill_all_counting_pods(cluster: Cluster) -> None:
 
 def upgrade(cluster: Cluster) -> None:
     choose_image(cluster, "second")
-    cluster.type("\n".join(read_guide()[:-1]))
+    cluster.type("\n".join(read_guide("samtal setup").splitlines()[:-1]))
     cluster.kubectl("rollout restart deployment/gateway")
+
+
+def roll_back(cluster: Cluster) -> None:
+    bindings = (
+        "http://mq.example:15672/api/bindings/samtal/e/campaign.events/q/metrics.subscription"
+    )
+    admin = ("admin", PASSWORD)
+    before = requests.get(bindings, auth=admin, timeout=60).json()
+    requests.post(
+        bindings, json={"routing_key": "newer_event"}, auth=admin, timeout=60
+    ).raise_for_status()
+    choose_image(cluster, "first")
+    cluster.type(read_guide("remove_newer_bindings"))
+    assert requests.get(bindings, auth=admin, timeout=60).json() == before
+    cluster.await_pods()
+    assert "samtal:second" not in cluster.kubectl("get pods --output jsonpath={..spec..image}")
+
+
+def restore(cluster: Cluster, caller: Caller, total: int) -> None:
+    """Back up `total` conversations, report one more, and see that a restore removes it."""
+    say(cluster.kubectl("exec deployment/watch -- samtal backup /backups"))
+    caller.log(report())
+    caller.await_count(total + 1)
+    cluster.type(read_guide("--replicas 0") + read_guide("samtal restore"))
+    cluster.await_pods()
+    caller.await_count(total)
+    say("The backup is restored.")
+
+
+def spread_and_lose_node(cluster: Cluster) -> None:
+    """Offer the scheduler a second node, which runs nothing, and then take that node away."""
+    node = {
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": "second", "labels": {"kubernetes.io/hostname": "second"}},
+        # The scheduler avoids this node unless the manifests demand it.
+        "spec": {"taints": [{"key": "simulated", "effect": "PreferNoSchedule"}]},
+        "status": {
+            "capacity": {"cpu": "2", "memory": "4Gi", "pods": "20"},
+            "conditions": [{"type": "Ready", "status": "True"}],
+        },
+    }
+    cluster.type(f"kubectl create --filename - <<<'{json.dumps(node)}'")
+    eventually(lambda: "not-ready" not in cluster.kubectl("get nodes -o json"), "it is ready", 30)
+    delete_one_pod_of_each(cluster)
+    for name in (*SERVICES, "gateway"):
+        nodes = {pod["spec"].get("nodeName") for pod in cluster.list_pods(f"app={name}")}
+        assert nodes == {"node", "second"}, (name, nodes)
+    cluster.kubectl("cordon second")
+    eventually(lambda: "io/unschedulable" in cluster.kubectl("get nodes -o json"), "a taint", 30)
+    cluster.kubectl("delete pods --field-selector spec.nodeName=second --force")
 
 
 def report_during(disturb: Callable[[Cluster], None], cluster: Cluster) -> int:
@@ -230,7 +282,7 @@ def exercise(cluster: Cluster, relay: SmtpServer) -> None:
     settings = f"SAMTAL_SMTP_URL={relay.env['SAMTAL_SMTP_URL']}\n"
     (cluster.folder / "secrets/relay.env").write_text(settings)
     say("Following the guide.")
-    cluster.type("\n".join(read_guide()))
+    cluster.type(read_guide("samtal setup"))
     cluster.await_pods()
     cluster.authorise()
     caller, today, total = Caller(cluster), clock.today(), 0
@@ -238,14 +290,16 @@ def exercise(cluster: Cluster, relay: SmtpServer) -> None:
     caller.post("/membership/members", {**member, "joined_on": str(today)}).raise_for_status()
     eventually(lambda: relay.received(member["email"]), "the welcome message arrives", 300)
     check_health(cluster, caller)
-    for disturb in (delete_one_pod_of_each, kill_all_counting_pods, upgrade):
+    for disturb in (spread_and_lose_node, kill_all_counting_pods, upgrade, roll_back):
         total += report_during(disturb, cluster)
         caller.await_count(total)
+    restore(cluster, caller, total)
+    caller.log(report())
+    caller.await_count(total + 1)
     recruited = caller.get(f"/metrics/goals/members_recruited?unit={BRANCH}&year={today.year}")
     assert recruited.json()["value"] == len(relay.received(member["email"])) == 1
     check_health(cluster, caller)
-    say(cluster.kubectl("exec deployment/watch -- samtal backup /backups"))
-    say(f"Passed: exactly {total} conversations and one new member are counted.")
+    say(f"Passed: exactly {total + 1} conversations and one new member are counted.")
 
 
 def main() -> None:

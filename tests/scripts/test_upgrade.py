@@ -13,16 +13,25 @@ import pytest
 from tests.containers.stack import GIT, Stack
 from tests.support.process import PROJECT
 
-COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\n"
+COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\nimage: samtal:local\n"
 # Shell functions, since the temporary folder may forbid programs. Docker fails at a command that
 # contains FAILING, and Ctrl-C is pressed during one that contains INTERRUPTED.
 FAKES = {
     "docker": """
         echo "$*" >>../commands
-        if [[ $1 == inspect || $* == *"${FAILING:-never}"* ]]; then return 1; fi
+        if [[ ${3:-} == "{{.Config.Image}}" || $* == *"${FAILING:-never}"* ]]; then return 1; fi
         if [[ $* == *"${INTERRUPTED:-never}"* ]]; then kill -TERM $$; fi
         case $* in
             info*) echo . ;;
+            inspect*) echo "${HEALTH:-healthy} id name hash ${STARTED_AT:-9999-01-01}" ;;
+            "image inspect"*) echo "${IMAGE_ID:-id}" ;;
+            "image ls"*) (cd .. && ls samtal:commit-*) ;;
+            "image rm"*) rm "../$3" ;;
+            "tag samtal:local"*) cp ../image "../$3" ;;
+            tag*) cp "../$2" ../image ;;
+            *--services) echo rabbitmq mail ;;
+            *--hash*) echo "$4 ${HASH:-hash}" ;;
+            *{{.Name}}) printf 'samtal-mail-%s\\n' ${REPLICAS:-} ;;
             "compose build"*) echo "$SAMTAL_COMMIT" >../image ;;
             "compose ps --all --quiet") echo container ;;
             */backups/logs-*) cat >/dev/null ;;
@@ -30,6 +39,7 @@ FAKES = {
             "compose rm"*) : >../watcher ;;
             *--remove-orphans) echo running >../watcher ;;
             *"--status running watch") cat ../watcher ;;
+            *"--status running rabbitmq") echo container ;;
         esac
     """,
     "xargs": "cat >/dev/null",
@@ -70,7 +80,8 @@ class Clone(Stack):
 def clone(tmp_path: Path) -> Clone:
     clone = Clone(tmp_path / "samtal")
     (clone.folder / "scripts").mkdir(parents=True)
-    for name in ("scripts/upgrade", "scripts/installation.sh"):
+    (clone.folder / "infra/deploy/rabbitmq").mkdir(parents=True)
+    for name in ("scripts/upgrade", "scripts/installation.sh", "scripts/remove_newer_bindings.py"):
         shutil.copy(PROJECT / name, clone.folder / name)
     (clone.folder / "docker-compose.yml").write_text(COMPOSE)
     (clone.folder / "units.csv").write_text("shipped")
@@ -95,6 +106,38 @@ def test_logs_are_saved_before_the_containers_are_removed(clone: Clone) -> None:
     assert "The logs are saved" in clone.upgrade()
     assert clone.commands.index("/backups/logs-") < clone.commands.index("compose rm")
     assert "logs could not be saved" in clone.upgrade("--rollback", FAILING="/backups/logs-")
+
+
+@pytest.mark.parametrize(
+    "change",
+    [{}, {"IMAGE_ID": "new"}, {"HASH": "new"}, {"STARTED_AT": "2000-01-01"}, {"HEALTH": "bad"}],
+)
+def test_server_is_replaced_only_for_a_reason(clone: Clone, change: dict[str, str]) -> None:
+    clone.upgrade(ok=True, **change)
+    assert f"compose stop {'rabbitmq ' if change else ''}mail\n" in clone.commands
+    assert change or "import_definitions" in clone.commands
+
+
+def test_replicas_survive_an_interrupted_restart(clone: Clone) -> None:
+    clone.upgrade(ok=False, INTERRUPTED="compose rm", REPLICAS="1 2 run-3")
+    clone.upgrade()
+    assert "--scale mail=2\n" in clone.commands
+    clone.upgrade(REPLICAS="1")
+    assert "--scale" not in clone.commands
+
+
+def test_only_the_previous_image_is_kept_and_saves_a_build(clone: Clone) -> None:
+    previous = clone.publish({"code": "second"})
+    clone.upgrade()
+    clone.publish({"code": "third"})
+    clone.upgrade()
+    clone.upgrade()
+    [image] = clone.folder.parent.glob("samtal:commit-*")
+    assert image.read_text().strip() == previous
+    clone.upgrade("--rollback", FAILING="compose build")
+    image.unlink()
+    clone.upgrade("--rollback")
+    assert "compose build" in clone.commands
 
 
 def test_service_with_its_own_image_is_not_left_behind(clone: Clone) -> None:
@@ -135,6 +178,7 @@ def test_repeated_upgrade_finishes_and_keeps_the_way_back(
     assert clone.commit == new
     clone.upgrade("--rollback")
     assert clone.commit == old
+    assert clone.folder.with_name("image").read_text().strip() == old
     assert not any(word in clone.commands for word in ("pull", "restore", "samtal backup", "psql"))
 
 
@@ -143,7 +187,7 @@ def test_rollback_of_an_unfinished_upgrade_returns_to_the_running_version(clone:
     clone.upgrade()
     clone.publish({"code": "third"})
     clone.upgrade(ok=False, FAILING="samtal migrate")
-    clone.upgrade("--rollback", ok=False, FAILING="build")
+    clone.upgrade("--rollback", ok=False, FAILING="compose stop")
     clone.upgrade("--rollback")
     assert clone.commit == running
 

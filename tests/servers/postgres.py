@@ -18,6 +18,7 @@ from tests.servers.process import (
     clean_env,
     folder_for,
     free_ports,
+    wait_until,
 )
 
 SUPERUSER = "samtal"
@@ -129,18 +130,42 @@ class PostgresServer(Process):
         The server crashes. The standby takes over its port, and is read-only until it is promoted.
         """
         with folder_for("standby", None) as standby:
-            self._own(standby)
-            self.back_up(standby)
-            (standby / "data/standby.signal").touch()
-            self._own(standby / "data/standby.signal")
+            self._copy_for_standby(standby)
             yield
             self.discard()
             shutil.rmtree(self._folder / "data")
             # Unlike `shutil.move`, this keeps the owner when it moves to another file system.
             subprocess.run(["mv", standby / "data", self._folder], check=True)
         self.start()
+        self.promote()
+
+    @contextmanager
+    def synchronous_standby(self) -> Iterator["PostgresServer"]:
+        """Run a second server, which must have stored every commit before this one confirms it."""
+        with folder_for("standby", None) as folder:
+            self._copy_for_standby(folder)
+            standby = PostgresServer(folder, {"primary_conninfo": self.url("postgres")})
+            standby.start()
+            try:
+                self.execute(
+                    "ALTER SYSTEM SET synchronous_standby_names = '*'", "SELECT pg_reload_conf()"
+                )
+                wait_until(
+                    lambda: self.execute("SELECT sync_state FROM pg_stat_replication") == "sync"
+                )
+                yield standby
+            finally:
+                standby.discard()
+
+    def promote(self) -> None:
         if self.execute("SELECT pg_promote()") != "t":
             raise ServerFailed("the standby was not promoted")
+
+    def _copy_for_standby(self, folder: Path) -> None:
+        self._own(folder)
+        self.back_up(folder)
+        (folder / "data/standby.signal").touch()
+        self._own(folder / "data/standby.signal")
 
     def _own(self, path: Path) -> None:
         if image := image_of("postgres"):

@@ -44,6 +44,20 @@ items:
             enableServiceLinks: false
             # Longer than a service takes to finish its requests.
             terminationGracePeriodSeconds: 40
+            # Each version of a service is spread over the nodes. A lost or drained node has a taint and
+            # does not count, so its replica can start elsewhere.
+            topologySpreadConstraints:
+              - topologyKey: kubernetes.io/hostname
+                maxSkew: 1
+                whenUnsatisfiable: DoNotSchedule
+                nodeTaintsPolicy: Honor
+                labelSelector: {matchLabels: {tier: service}}
+                matchLabelKeys: [app, pod-template-hash]
+              - topologyKey: topology.kubernetes.io/zone
+                maxSkew: 1
+                whenUnsatisfiable: ScheduleAnyway
+                labelSelector: {matchLabels: {tier: service}}
+                matchLabelKeys: [app, pod-template-hash]
             securityContext:
               runAsNonRoot: true
               runAsUser: 10001

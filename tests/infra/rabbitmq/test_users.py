@@ -121,4 +121,5 @@ def test_empty_password_is_rejected(tmp_path: Path) -> None:
 
 def test_definitions_contain_no_queues() -> None:
     document = users.definitions("samtal", own_users(), {})
-    assert {"vhosts", "permissions", "topic_permissions", "exchanges", "bindings"} == set(document)
+    kinds = {"vhosts", "permissions", "topic_permissions", "exchanges", "bindings", "policies"}
+    assert set(document) == kinds

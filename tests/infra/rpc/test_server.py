@@ -142,6 +142,31 @@ def test_calls_are_answered_again_after_an_outage(
 
 
 @pytest.mark.slow
+def test_spare_queue_takes_calls_only_while_main_queue_is_unusable(
+    callee: Callee, plain: PlainCaller, token: str
+) -> None:
+    main, spare = "rpc-membership", "rpc-membership.spare"
+    login = pika.URLParameters(callee.uri("membership"))
+    # One node cannot be lost, but another connection's exclusive queue is just as unusable.
+    with pika.BlockingConnection(login) as connection:
+        channel, lost = connection.channel(), len(callee.logged("rpc_queue_lost"))
+
+        def status(queue: str) -> Any:
+            return channel.queue_declare(queue, passive=True).method
+
+        callee.proxy.cut()
+        channel.queue_delete(main)
+        channel.queue_declare(main, exclusive=True)
+        callee.proxy.heal()
+        eventually(lambda: len(callee.logged("rpc_queue_lost")) > lost, "membership notices")
+        assert is_answered(plain, token)
+        channel.queue_delete(main)
+        eventually(lambda: status(spare).consumer_count == 0, "membership leaves the spare queue")
+        assert is_answered(plain, token)
+        assert status(spare).message_count == 0
+
+
+@pytest.mark.slow
 def test_stop_answers_the_calls_in_progress(
     callee: Callee, plain: PlainCaller, token: str, databases: PostgresServer
 ) -> None:

@@ -46,6 +46,28 @@ def test_backup_is_taken_at_first_and_then_nightly(
     assert {path.stat().st_mode & 0o777 for path in tmp_path.iterdir()} == {0o644}
 
 
+@pytest.mark.slow
+@pytest.mark.usefixtures("settings")
+def test_interim_backup_is_kept_until_a_newer_backup_succeeds(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def list_at(day: int, hour: int) -> list[str]:
+        monkeypatch.setattr(clock, "now", lambda: datetime(2026, 3, day, hour, tzinfo=UTC))
+        back_up_if_due(config.load(decrypts=True), tmp_path)
+        return sorted(path.stem.removeprefix("samtal-202603") for path in tmp_path.iterdir())
+
+    monkeypatch.setenv("SAMTAL_BACKUP_MINUTES", "120")
+    assert list_at(10, 4) == list_at(10, 5) == ["10T040000Z"]
+    assert list_at(10, 6) == list_at(10, 7) == ["10T040000Z", "10T060000Z-interim"]
+    with monkeypatch.context() as full_disk:
+        full_disk.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=0))
+        with pytest.raises(click.ClickException):
+            list_at(10, 8)
+    assert len(list(tmp_path.iterdir())) == 2
+    assert list_at(10, 9) == ["10T040000Z", "10T090000Z-interim"]
+    assert list_at(11, 4) == ["10T040000Z", "11T040000Z"]
+
+
 def test_only_own_backups_past_retention_are_deleted(settings: Config, tmp_path: Path) -> None:
     expired = old_backup(tmp_path, 31)
     others = {old_backup(tmp_path, days) for days in (0, 1, 2, 29)}

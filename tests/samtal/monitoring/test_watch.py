@@ -11,7 +11,7 @@ import requests
 
 from infra import config
 from infra.config import Config
-from samtal.doctor.finding import UPDATES, Finding
+from samtal.doctor.finding import COPY, UPDATES, Finding
 from samtal.monitoring import watch
 from samtal.monitoring.watch import Notifier, Watcher
 from tests.samtal.backup.installation import Installation, get
@@ -147,11 +147,12 @@ def test_operator_is_told_only_if_start_takes_long(
     assert subjects(smtp) == ["Samtal needs attention: services"]
 
 
-def test_old_images_are_mailed_to_the_operator(
-    settings: Config, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("name", [UPDATES, COPY])
+def test_old_images_and_copies_are_mailed_to_the_operator(
+    settings: Config, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
-    old = Finding(True, UPDATES, "Run: scripts/upgrade", remark="note")
+    old = Finding(True, name, "too old", remark="note")
     monkeypatch.setattr(watch, "START_SECONDS", 0)
     monkeypatch.setattr(Watcher, "_examine", lambda _: [old])
     run_until(Watcher(settings, None), lambda: subjects(smtp), "the operator is told")
-    assert subjects(smtp) == ["Samtal needs attention: security updates"]
+    assert subjects(smtp) == [f"Samtal needs attention: {name}"]

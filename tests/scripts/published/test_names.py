@@ -31,6 +31,7 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
         "call mail.get_paper_copy.request.message_id {",
         "setting SAMTAL_HOME",
         "metric samtal_",
+        "permission mail write ^nameko-rpc$",
         "lock MIGRATIONS 20210321",
         "migration campaign/0001_schema.py ",
     ):
@@ -39,14 +40,15 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
     # The record now says that 1.0.0 had another name for a field of this event.
     (event,) = re.findall(r"event campaign.conversation_logged.v1 .*", text)
     text = text.replace(event, event.replace('"count"', '"number"'))
-    text += "stored campaign.removed.v1 {}\n"
+    text += "stored campaign.removed.v1 {}\npermission mail read ^gone$\n"
     record.write_text(text + "setting SAMTAL_GONE\ncall mail.gone {}\n", encoding="utf-8")
     status, output = release(tmp_path, "1.1.0", "--check")
-    gone, call, renamed, required, unrecorded = output.splitlines()
+    gone, call, permission, renamed, required, unrecorded = output.splitlines()
     assert status == 1
     assert gone.startswith("setting SAMTAL_GONE: was published with 1.0.0.")
     assert renamed.startswith("campaign.conversation_logged.v1: number is gone")
     assert call.startswith("mail.gone was {} and is gone.")
+    assert permission.startswith("permission mail read ^gone$: a released version may need it.")
     assert "new version" in renamed
     assert required.startswith("campaign.conversation_logged.v1: count is new and required")
     assert unrecorded.startswith("1.1.0 has no record.")

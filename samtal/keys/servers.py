@@ -1,0 +1,138 @@
+"""Creates Samtal's users and databases on a PostgreSQL or RabbitMQ that somebody else runs."""
+
+import os
+import re
+import socket
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import closing, contextmanager, suppress
+from typing import Any
+from urllib.parse import SplitResult, urlsplit
+
+import psycopg2
+import requests
+
+from infra.config import SERVICES, with_authorities
+from infra.errors import ConfigError
+from infra.server_trust import CERTIFICATE_ADVICE, authorities_file, tls_context
+
+DATABASE_ADMIN, BROKER_ADMIN = "SAMTAL_DATABASE_ADMIN", "SAMTAL_BROKER_ADMIN"
+ROLES = ("operator", *SERVICES)
+TIMEOUT_SECONDS = 30
+MAX_CONNECTIONS = 250
+"""The connection limit per service, so that one service cannot starve the others."""
+
+REQUIREMENTS = f"""
+IF current_setting('transaction_read_only')::bool THEN
+    RAISE 'The server is read-only. Use the primary, with default_transaction_read_only off';
+ELSIF (SELECT NOT (rolsuper OR rolcreatedb AND rolcreaterole) FROM pg_roles
+       WHERE rolname = current_user) THEN
+    RAISE 'A privilege is missing. Have this run: ALTER ROLE % CREATEDB CREATEROLE', current_user;
+ELSIF EXISTS (SELECT FROM pg_database
+              WHERE datname IN {SERVICES} AND datname <> pg_get_userbyid(datdba)) THEN
+    RAISE 'Another user owns one of the databases {", ".join(SERVICES)}. Rename that database';
+END IF;"""  # noqa: S608
+
+IN_USE = "Another Samtal uses this server, and would lose its passwords. Stop that Samtal first"
+REQUIRE_UNUSED = f"""DO $$ BEGIN
+IF EXISTS (SELECT FROM pg_stat_activity WHERE application_name ~ '^samtal-') THEN RAISE '{IN_USE}';
+END IF; END $$"""
+
+ADVICE = (
+    ("permission denied|must be superuser", "Use the administrator who created Samtal's roles"),
+    ("401 Client|authentication failed", "Use an administrator's name and password"),
+    ("certificate|SSL", CERTIFICATE_ADVICE),
+    ("", "Check the host and the port, and that the server accepts this machine"),
+)
+
+
+def read_admin(setting: str, schemes: Sequence[str], ours: Sequence[str]) -> SplitResult | None:
+    """Return the administrator's URL, if it is set. Its user must not be one of `ours`."""
+    if not os.environ.get(setting):
+        return None
+    with suppress(ValueError):
+        url = urlsplit(os.environ[setting])
+        # libpq would quote a badly encoded password in its error.
+        is_plain = not re.search(r"@.*@|\s|%(?![\dA-Fa-f]{2})", url.netloc)
+        if is_plain and url.scheme in schemes and url.port and url.username not in ours:
+            return url
+    raise ConfigError(
+        f"Write {setting} as {schemes[0]}://USER:PASSWORD@HOST:PORT, and percent-encode the "
+        f"password. Samtal needs these user names for itself: {', '.join(ours)}."
+    )
+
+
+def database_statements(passwords: Mapping[str, str], name_template: str) -> list[str]:
+    """Return idempotent statements for psql, which give each service a role and a database.
+
+    The first statement checks the server, and then creates all the roles or none.
+    """
+    roles, databases = [REQUIREMENTS], []
+    for role in ROLES:
+        roles += [
+            f"IF to_regrole('{role}') IS NULL THEN CREATE ROLE {role} LOGIN; END IF;",
+            f"ALTER ROLE {role} PASSWORD '{passwords[role]}' CONNECTION LIMIT {MAX_CONNECTIONS};",
+        ]
+    for name in SERVICES:
+        database = name_template.format(service=name)
+        # Only a superuser or a member of a role may make that role the owner of a database.
+        roles.append(f"GRANT {name} TO operator, CURRENT_USER;")
+        existing = f"SELECT FROM pg_database WHERE datname = '{database}'"
+        create = f"CREATE DATABASE {database} OWNER {name}"
+        databases += [
+            rf"SELECT '{create}' WHERE NOT EXISTS ({existing}) \gexec",
+            f"SET ROLE {name}; REVOKE CONNECT ON DATABASE {database} FROM PUBLIC; RESET ROLE;",
+        ]
+    return ["\n".join(["DO $$ BEGIN", *roles, "END $$;"]), *databases]
+
+
+def execute(admin: SplitResult, statements: Sequence[str]) -> None:
+    """Run statements as psql would, which the image does not have."""
+    url = with_authorities(admin._replace(path=admin.path.rstrip("/") or "/postgres").geturl())
+    with (
+        _explained(DATABASE_ADMIN),
+        closing(psycopg2.connect(url, connect_timeout=TIMEOUT_SECONDS)) as connection,
+    ):
+        connection.autocommit = True
+        cursor = connection.cursor()
+        for statement in statements:
+            cursor.execute(statement.removesuffix(r"\gexec"))
+            if cursor.description and (row := cursor.fetchone()):
+                cursor.execute(row[0])
+
+
+def check_broker(admin: SplitResult, nodes: Sequence[str], *, is_new: bool) -> None:
+    """Raise ConfigError unless the user is an administrator, and every node can be trusted."""
+    call_broker(admin, "GET", "users")
+    connections = call_broker(admin, "GET", "connections") if is_new else []
+    if any(each.get("vhost") == "samtal" for each in connections):
+        raise ConfigError(f"{BROKER_ADMIN}: {IN_USE}")
+    for node in nodes:
+        host, _, port = node.rpartition(":")
+        with (
+            _explained(f"SAMTAL_BROKER_NODES ({node})"),
+            socket.create_connection((host, int(port)), TIMEOUT_SECONDS) as connection,
+        ):
+            if admin.scheme == "https":
+                tls_context().wrap_socket(connection, server_hostname=host).close()
+
+
+def call_broker(admin: SplitResult, method: str, path: str, body: Any = None) -> Any:
+    with _explained(BROKER_ADMIN), requests.Session() as session:
+        session.trust_env, session.verify = False, authorities_file() or True
+        url = f"{admin.geturl().rstrip('/')}/api/{path}"
+        response = session.request(method, url, json=body, timeout=TIMEOUT_SECONDS)
+        response.raise_for_status()
+        return response.json() if method == "GET" else None
+
+
+@contextmanager
+def _explained(setting: str) -> Iterator[None]:
+    try:
+        yield
+    except psycopg2.errors.RaiseException as error:
+        raise ConfigError(f"{setting}: {error.diag.message_primary}") from None
+    except (OSError, ValueError, psycopg2.Error) as error:
+        # A URL, or a later line, can contain a password.
+        reason = re.sub(r"//\S+@", "//", str(error)).partition("\n")[0]
+        advice = next(text for pattern, text in ADVICE if re.search(pattern, reason))
+        raise ConfigError(f"{setting}: {advice}. The error was: {reason}") from None

@@ -1,0 +1,75 @@
+"""The guide's timer copies the backups, and the doctor notices when it does not."""
+
+import os
+import re
+import subprocess
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from infra import clock, config
+from samtal.backup.last_backup import COPY_RECORD, copy_finding
+from tests.support.operating_guide import FOLDER
+from tests.support.process import PROJECT
+
+
+def fill(folder: Path, *names: str) -> Path:
+    folder.mkdir(exist_ok=True)
+    for name in names:
+        (folder / name).touch()
+    return folder
+
+
+def copy(folder: Path, destination: Path) -> str:
+    """Run the timer's command with these two folders, and return its error message, if any."""
+    guide = (FOLDER / "back-up.md").read_text("utf-8")
+    [script] = re.findall(r"(?m)^ExecStart=/srv/samtal/(\S+) /srv/samtal/backups \S+$", guide)
+    command = [PROJECT / script, folder, destination]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert bool(result.returncode) == bool(result.stderr)
+    return result.stderr
+
+
+@pytest.mark.servers("rsync")
+def test_only_backups_are_copied_and_their_copies_expire_with_them(tmp_path: Path) -> None:
+    kept = {"samtal-2.backup", "samtal-3-interim.backup", "replaced-1.backup"}
+    others = ("samtal.env", "samtal.env.backup", ".env", "logs-1.gz")
+    here = fill(tmp_path / "here", "samtal-1.backup", *kept, *others)
+    there = fill(tmp_path / "there", "unrelated")
+    assert not copy(here, there)
+    (here / "samtal-1.backup").unlink()
+    assert not copy(here, there)
+    assert {path.name for path in there.iterdir()} == {*kept, "unrelated"}
+    assert (here / COPY_RECORD.name).exists()
+
+
+@pytest.mark.servers("rsync")
+def test_new_disk_deletes_no_copy_and_failure_is_not_recorded(tmp_path: Path) -> None:
+    here, there = fill(tmp_path / "here"), fill(tmp_path / "there", "samtal-1.backup")
+    assert "has no backup" in copy(here, there)
+    fill(here, "samtal-2.backup")
+    assert "a first copy deletes nothing" in copy(here, there)
+    assert "incomplete" in copy(here, tmp_path / "not/mounted")
+    assert (there / "samtal-1.backup").exists()
+    assert not (here / COPY_RECORD.name).exists()
+
+
+@pytest.mark.parametrize(
+    ("minutes", "hours", "remark"),
+    [(None, 35, None), (None, 37, "note"), (60, 2, None), (60, 4, "note")],
+)
+def test_doctor_warns_of_a_missing_or_old_copy(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    minutes: int | None,
+    hours: int,
+    remark: str | None,
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    settings, record = replace(config.load(), backup_minutes=minutes), tmp_path / "record"
+    assert copy_finding(settings, record).remark == "note"
+    record.touch()
+    os.utime(record, (0, (clock.now() - timedelta(hours=hours)).timestamp()))
+    assert copy_finding(settings, record).remark == remark

@@ -163,7 +163,7 @@ class RpcServer(SharedExtension):
     def _take_calls(self, control: amqp.Channel, queue: str) -> None:
         """Take calls until the service stops, or can return from the spare queue to the main."""
         connection, probe = control.connection, None
-        while not self._stopping:
+        while True:
             if queue == self._spare:
                 # It has its own thread, because declaring a lost queue hangs until the time limit.
                 probe = eventlet.spawn(self._declare_main)

@@ -7,7 +7,6 @@ their events in one transaction. The service's `events.py` lists all its events.
 
 from infra.service.unit_handlers import UnitHandlers
 from services.campaign.activities.entrypoints import ActivityEntrypoints
-from services.campaign.activities.led_activities.entrypoints import LeaderEntrypoints
 from services.campaign.activities.pictures.entrypoints import PictureEntrypoints
 from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
 from services.campaign.areas.entrypoints import AreaEntrypoints
@@ -16,6 +15,7 @@ from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
 from services.campaign.hosting.entrypoints import HostingEntrypoints
+from services.campaign.hosting.led_activities.entrypoints import LeaderEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
 

@@ -134,8 +134,8 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif str(op) in ("access GET /holders", "access POST /invitations"):
             # An invitation hands over a role, so it takes the same right as appointing.
             assert op.scope == "membership:appoint"
-        elif op.path.endswith(("/week/steps", "/take-down")):
-            # Only a chair skips a step for the whole unit, or takes a text down.
+        elif op.path.endswith(("/week/steps", "/take-down", "/messages/{message_id}/confirm")):
+            # Only a chair skips a step, takes a text down or confirms a paused order.
             assert op.scope == "membership:appoint"
         elif op.path.startswith("/week"):
             # Mail only passes on the register's counts, which every role may read.
@@ -143,9 +143,9 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif op.path == "/column-mappings":
             # Membership remembers the columns of the campaign's files for those who import them.
             assert op.scope == "campaign:write"
-        elif str(op) == "mail POST /messages/{message_id}/confirm":
-            # Only a chair confirms a paused order, whichever service keeps it.
-            assert op.scope == "membership:appoint"
+        elif op.path.startswith("/fee-reminders"):
+            # The treasurer sends this fixed text without a general right to send mail.
+            assert op.scope == "membership:fees"
         elif op.path == "/lapses":
             # The preview is part of ending the memberships, so it takes the same right.
             assert op.scope == "membership:write"

@@ -1,1 +1,1 @@
-"""Members offer to host activities, and officers accept or decline."""
+"""Members offer to host activities, and lead those that they host or were asked to lead."""

@@ -13,9 +13,9 @@ from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitQuery
-from services.campaign.activities.led_activities.use_cases import get_accepted
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import check_organiser
+from services.campaign.hosting.led_activities.use_cases import get_accepted
 from services.campaign.known_members import lock_merges, signed_in_member
 from services.campaign.proposals import outcomes, queries, schemas, submissions
 from services.campaign.proposals.authors import find_authors

@@ -14,15 +14,15 @@ from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.campaign.activities import leaders, mail_lookups
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.leaders import OwnOfferRequest
-from services.campaign.activities.led_activities.use_cases import (
+from services.campaign.activities.models import Activity
+from services.campaign.activities.use_cases import cancel_activity
+from services.campaign.hosting.led_activities.use_cases import (
     LeaderAnswerRequest,
     SheetReport,
     answer_request,
     get_sheet,
     report_sheet,
 )
-from services.campaign.activities.models import Activity
-from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.activities.boards import appoint, deliver
 from tests.campaign.factories.activities import (

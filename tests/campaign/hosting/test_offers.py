@@ -16,12 +16,12 @@ from infra.domain.public_pages import PublicActivitiesRequest
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.events.event import Event
 from infra.validation.schema import not_none
-from services.campaign.activities.led_activities import use_cases as leading
 from services.campaign.activities.models import Activity
 from services.campaign.activities.public_pages import list_public_activities
 from services.campaign.annual_plans.templates import Template, TemplateRequest, add_template
 from services.campaign.hosting import offers
 from services.campaign.hosting.entrypoints import HostAnswerRequest
+from services.campaign.hosting.led_activities import use_cases as leading
 from services.campaign.hosting.offers import HostOffer, HostOfferRequest
 from services.campaign.hosting.queries import Hosting, get_hosting
 from services.campaign.known_members import MemberConfirmation, find_current_member

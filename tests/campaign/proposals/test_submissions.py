@@ -17,7 +17,7 @@ from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from infra.ids import new_id
 from infra.security.encryption import Cipher
-from services.campaign.activities.led_activities.use_cases import get_accepted
+from services.campaign.hosting.led_activities.use_cases import get_accepted
 from services.campaign.known_members import CurrentMember, FormerMember
 from services.campaign.members.changes import merge_members
 from services.campaign.proposals import submissions

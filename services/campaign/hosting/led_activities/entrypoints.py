@@ -20,8 +20,8 @@ from infra.rpc.internal import internal
 from infra.service import Service
 from infra.validation.query_strings import Paging
 from services.campaign.activities import leaders
-from services.campaign.activities.led_activities import use_cases
-from services.campaign.activities.led_activities.use_cases import (
+from services.campaign.hosting.led_activities import use_cases
+from services.campaign.hosting.led_activities.use_cases import (
     LeaderAnswerRequest,
     LedActivity,
     SheetReport,

@@ -20,6 +20,7 @@ from uuid import uuid4
 import pika
 import requests
 from amqp.exceptions import MessageNacked
+from kombu.exceptions import OperationalError
 from nameko.exceptions import RemoteError, RpcTimeout, UnknownService
 from nameko.standalone.rpc import ClusterRpcProxy
 
@@ -119,7 +120,7 @@ class Visitor:
         """Call every service with nameko's own client."""
         config = {"AMQP_URI": uri(self.platform, CALLER), "rpc_exchange": rpc_exchange_of(CALLER)}
         with (
-            suppress(RemoteError, RpcTimeout, UnknownService, MessageNacked),
+            suppress(RemoteError, RpcTimeout, UnknownService, MessageNacked, OperationalError),
             ClusterRpcProxy(config, {"auth_token": self.platform.token}, timeout=3) as rpc,
         ):
             return all(rpc[name].list_events(query={"limit": 1}) for name in SERVICES)

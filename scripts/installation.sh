@@ -17,8 +17,9 @@ claim_installation() {
     flock --nonblock 9 || fail "scripts/install, scripts/upgrade or scripts/rotate-secrets is running already: let it finish, or stop it."
 }
 
+has_url() { [[ ${!1:-} ]] || grep -qsE "^[^#]*$1.*://" .env; }
 # The container `secrets` sets up an external database, and there is then no container `postgres`.
-has_external_database() { [[ ${SAMTAL_DATABASE_ADMIN:-} ]] || grep -qsE '^[^#]*SAMTAL_DATABASE_ADMIN.*://' .env; }
+has_external_database() { has_url SAMTAL_DATABASE_ADMIN; }
 
 # After sudo, git must run as the clone's owner. Otherwise it would leave files that the owner cannot change.
 git_command=(git)

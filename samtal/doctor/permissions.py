@@ -7,6 +7,7 @@ import click
 
 from infra.config import SERVICES, Config
 from infra.rabbitmq import users
+from infra.rabbitmq.topology import SPARE_RPC_EXCHANGE
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.finding import Finding
 
@@ -14,7 +15,7 @@ KINDS = ("configure", "write", "read")
 
 
 def findings(settings: Config) -> Iterator[Finding]:
-    """Yield one permission finding per service.
+    """Yield one permission finding per service, and a note if the spare queues lack their policy.
 
     Yields nothing if the management API is not configured or all services share one user.
     """
@@ -25,12 +26,16 @@ def findings(settings: Config) -> Iterator[Finding]:
     try:
         permissions = management.get("vhosts", vhost, "permissions") or []
         permissions += management.get("vhosts", vhost, "topic-permissions") or []
+        policy = management.get("policies", vhost, SPARE_RPC_EXCHANGE)
     except click.ClickException as error:
         yield Finding(False, "permissions", error.message)
         return
     if any(each["user"] in SERVICES for each in permissions):
         for service in SERVICES:
             yield _compare(service, vhost, permissions)
+        if policy is None:
+            text = "it is missing, so a lost node stops calls. Import `samtal broker-definitions`"
+            yield Finding(True, f"policy {SPARE_RPC_EXCHANGE}", text, remark="note")
 
 
 def _compare(service: str, vhost: str, permissions: Iterable[Mapping[str, Any]]) -> Finding:

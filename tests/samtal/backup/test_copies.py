@@ -49,10 +49,10 @@ def test_only_backups_are_copied_and_their_copies_expire_with_them(tmp_path: Pat
 def test_new_disk_deletes_no_copy_and_failure_is_not_recorded(tmp_path: Path) -> None:
     here, there = fill(tmp_path / "here"), fill(tmp_path / "there", "samtal-1.backup")
     assert "has no backup" in copy(here, there)
-    fill(here, "samtal-2.backup")
+    fill(here, "samtal-2.backup", "samtal-3-interim.backup")
     assert "a first copy deletes nothing" in copy(here, there)
     assert "incomplete" in copy(here, tmp_path / "not/mounted")
-    assert (there / "samtal-1.backup").exists()
+    assert {path.name for path in there.iterdir()} == {"samtal-1.backup", "samtal-2.backup"}
     assert not (here / COPY_RECORD.name).exists()
 
 

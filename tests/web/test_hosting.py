@@ -93,6 +93,8 @@ def test_member_hosts_a_coffee(browser: Browser, tmp_path: Path) -> None:
             answer(page, "Biblioteket", "Godkänn och publicera")
             page.context.clear_cookies()
             sign_up(page, invite_people(phone, system, host))
+            # The sign-up reaches campaign as an event.
+            system.settle()
     with on_day(browser, system, day) as page:
         share_cookies(page, host)
         leaders.tick_who_came(page, {"Bo Ström": True}, others=2)

@@ -32,7 +32,7 @@ _LINKS = {
     "withdraw_link": "https://party.example/me/calendar",
     "contact_address": "hello@party.example",
     "answer_link": f"https://party.example{ADDRESSES['answer']}",
-    "payment_link": "https://party.example/pay",
+    "payment_link": "https://pay.example/fee",
     "overview_link": "https://party.example/",
 }
 EXAMPLES = {language: texts["mail_examples"] | _LINKS for language, texts in CATALOGUES.items()}

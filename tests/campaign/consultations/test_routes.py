@@ -165,17 +165,20 @@ def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -
         assert campaign.get(f"/conferences/{year}")[0] == 404
 
 
-def test_proposal_waits_again_when_its_draft_is_withdrawn(campaign: Client) -> None:
+def test_proposal_waits_in_a_draft_and_is_released_when_that_is_withdrawn(campaign: Client) -> None:
     heard = {"unit": "0001", "topic": "skola", "text": "Mindre klasser."}
     ids = [campaign.create("/door-proposals", heard)]
     draft = campaign.create("/consultations", {"unit": "0001", "question": "Vad?"})
     assert campaign.post("/proposals/include", {"ids": ids, "consultation_id": draft})[0] == 200
-    assert campaign.read("/proposals/waiting?unit=0001") == {"count": 0}
+    assert campaign.read("/proposals/waiting?unit=0001") == {"count": 1}
+    answer = {"ids": ids, "text": "Ja."}
+    assert campaign.post("/proposals/answer", answer)[0] == 409
 
     _, withdrawn = campaign.post(f"/consultations/{draft}/withdraw", {"reason": "Fel."})
 
     assert withdrawn["statements"] == []
     assert campaign.read("/proposals/waiting?unit=0001") == {"count": 1}
+    assert campaign.post("/proposals/answer", answer)[0] == 200
 
 
 def test_takedown_keeps_the_result_and_is_final(campaign: Client) -> None:

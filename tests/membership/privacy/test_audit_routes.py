@@ -21,6 +21,7 @@ def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
         "email": "dold@example.se",
         "email_bounced": False,
         **dict.fromkeys(("phone", "street", "postal_code", "city", "language", "paid_until")),
+        "is_asked_to_pay": False,
         "country": None,
         **dict.fromkeys(("birth_date", "gender", "union")),
         "interests": [],

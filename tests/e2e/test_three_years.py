@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta
+from email.message import Message
 from email.utils import parseaddr
 from mailbox import Maildir
 from pathlib import Path
@@ -74,6 +75,15 @@ YEARLY_TASKS = {
     *("freeze_report", "set_targets", "end_lapses"),
     *("confirm_board", "confirm_boards_below", "confirm_departure"),
 }
+
+
+def topic_of(mail: Message) -> str:
+    """Return the subject, or the text of a membership notice, since those share one subject."""
+    if mail["Subject"] != "Your membership has changed":
+        return mail["Subject"]
+    return next(
+        str(part.get_payload()) for part in mail.walk() if part.get_content_type() == "text/plain"
+    )
 
 
 def write_programme(folder: Path) -> Path:
@@ -274,6 +284,7 @@ class Life:
             self.call("POST", "membership", f"/lapses/endings/{ending['id']}/undo")
             self.run_jobs()
             self.compare_boards()
+            self.read_mail()  # The second ending rightly sends the same notice again.
             self.call("POST", "membership", "/lapses/endings", **request)
         self.run_jobs()
         for person in to_end:
@@ -354,7 +365,7 @@ class Life:
         self.settle("mail")
         self.run_jobs()
         with closing(Maildir(self.home / "mailbox")) as mailbox:
-            mail = Counter((parseaddr(each["To"])[1], each["Subject"]) for each in mailbox)
+            mail = Counter((parseaddr(each["To"])[1], topic_of(each)) for each in mailbox)
             mailbox.clear()
         self.compare("repeated mail", [key for key, count in mail.items() if count > 1], [])
         return [to for to, _ in mail.elements()]

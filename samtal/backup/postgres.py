@@ -1,6 +1,7 @@
 """Copies PostgreSQL databases into a backup and out of it, with pg_dump and pg_restore."""
 
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -17,6 +18,9 @@ from infra.config import Config
 from infra.database.engine import url_options
 from samtal.installation.migrate import open_database
 from services.metrics.rebuilds import shadow_database
+
+TRANSACTION_TIMEOUT_SINCE = 17
+"""From this major version, pg_restore sets `transaction_timeout`, which older servers refuse."""
 
 DROP_STATEMENTS = text("""
 SELECT format('DROP TABLE IF EXISTS %I CASCADE', tablename)
@@ -68,6 +72,20 @@ def is_in_use(settings: Config, name: str) -> bool:
     """Whether another Samtal process is connected to the database."""
     with open_database(settings, name) as database, database.read_only() as session:
         return bool(session.scalar(OTHER_CONNECTIONS))
+
+
+def check_can_restore(settings: Config) -> None:
+    """Raise ClickException if pg_restore is missing, or too new for the server."""
+    check_installed("pg_restore")
+    version = subprocess.check_output(["pg_restore", "--version"], text=True)  # noqa: S607
+    client = int(re.findall(r"\d+", version)[0])
+    with open_database(settings, "membership") as database, database.read_only() as session:
+        server = int(session.execute(text("SHOW server_version_num")).scalar_one()) // 10_000
+    if server < TRANSACTION_TIMEOUT_SINCE <= client:
+        raise click.ClickException(
+            f"pg_restore {client} cannot restore to PostgreSQL {server}, so nothing was changed. "
+            f"Upgrade the server to version {TRANSACTION_TIMEOUT_SINCE} or later."
+        )
 
 
 def check_installed(program: str) -> None:

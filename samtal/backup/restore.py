@@ -111,7 +111,7 @@ def _check_engine(settings: Config, manifest: Manifest) -> None:
             raise click.ClickException(
                 "This backup is from PostgreSQL: set SAMTAL_DATABASE_URL and SAMTAL_AMQP_URI."
             )
-        postgres.check_installed("pg_restore")
+        postgres.check_can_restore(settings)
     elif not settings.embedded and (unknown := archive.list_unknown_migrations(manifest.revisions)):
         # Moving from SQLite to PostgreSQL runs the migrations, so this version must have them all.
         raise click.ClickException(

@@ -82,6 +82,7 @@ INSTEAD: dict[str, Any] = {
     "partner_names": ["Studieförbundet"],
     "open": True,
     "signatures": 40,
+    "prospects": [str(uuid4())],
     "prospect_ids": [str(uuid4())],
     "type": "campaign.conversation_logged.v1",
     "all": True,

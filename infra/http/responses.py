@@ -12,8 +12,8 @@ from infra.errors import Problem
 from infra.formats import json
 
 MIN_COMPRESSED_BYTES = 500
-SECRET = re.compile(rb'token["=]|secret"|"url"|#\w+=')
-"""A field that is named as a token or a secret, a link that carries one, or a webhook's URL."""
+SECRET = re.compile(rb'token["=]|secret"|"url"|"link":"|#\w+=')
+"""A token or a secret in a field or a link, a webhook's URL, or the link to an online meeting."""
 
 
 def problem_response(problem: Problem) -> Response:

@@ -9,7 +9,7 @@ from werkzeug.wrappers import Request
 
 from infra.http.responses import response_to
 
-BODY = {"roles": ["secretary"] * 100}
+BODY = {"roles": ["secretary"] * 100, "link": None}
 GZIP = {"Accept-Encoding": "gzip"}
 
 
@@ -30,6 +30,7 @@ def test_plain_read_is_compressed() -> None:
         ("GET", GZIP, {"items": [{"token": "a"}]}),
         ("GET", GZIP, {"client_secret": "a"}),
         ("GET", GZIP, {"url": "https://example.org/hooks/a"}),
+        ("GET", GZIP, {"link": "https://video.example/j/1?pwd=a"}),
         ("GET", GZIP, {"path": "/calendar.ics?token=a"}),
         ("GET", GZIP, {"text": "Open /start#i=a"}),
     ],

@@ -188,8 +188,13 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
         .where(is_among(session, KnownMember.member_id, {*current_ids, *current_ids.values()}))
         .order_by(KnownMember.member_id)
     )
-    session.execute(query.with_for_update())
-    if resolve_merged_ids(session, members) != current_ids:
+    # The savepoint is the connection's, so everything pending must be written before it.
+    session.flush()
+    with session.connection().begin_nested() as savepoint:
+        session.execute(query.with_for_update())
+        if resolve_merged_ids(session, members) == current_ids:
+            return current_ids
         # A merge was committed during the wait, and its surviving member must be locked too.
-        return lock_known_members(session, members)
-    return current_ids
+        # The locks are released first, because taking one out of order could deadlock.
+        savepoint.rollback()
+    return lock_known_members(session, members)

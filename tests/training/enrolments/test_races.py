@@ -5,8 +5,8 @@ from concurrent.futures import ThreadPoolExecutor
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select, text
-from sqlalchemy.orm import Session
+from sqlalchemy import event, select, text
+from sqlalchemy.orm import ORMExecuteState, Session
 
 from infra import clock
 from infra.database import Database
@@ -232,13 +232,25 @@ def test_batch_rejects_only_the_completion_whose_id_is_taken_meanwhile(
 
 
 def test_survivor_of_a_merge_during_the_wait_is_locked(race_database: Database) -> None:
-    def lock_and_list_free(session: Session) -> set[UUID]:
-        assert lock_known_members(session, [ANNA]) == {ANNA: BO}
+    def list_free() -> set[UUID]:
         free = select(KnownMember.member_id).with_for_update(skip_locked=True)
         with race_database.transaction() as other:
-            return set(other.scalars(free))
+            return set(other.scalars(free)) & {ANNA, BO, CIA}
+
+    free_before_lock = []
+
+    def note_free(state: ORMExecuteState) -> None:
+        if "FOR UPDATE" in str(state.statement):
+            free_before_lock.append(list_free())
+
+    def lock_and_list_free(session: Session) -> set[UUID]:
+        event.listen(session, "do_orm_execute", note_free)
+        assert lock_known_members(session, [ANNA]) == {ANNA: BO}
+        return list_free()
 
     merge = merged(ANNA, BO)
     later = during(race_database, lambda session: deliver(session, [merge]), lock_and_list_free)
 
-    assert later.result() & {ANNA, BO, CIA} == {CIA}
+    assert later.result() == {CIA}
+    # A lock that was kept from the first attempt would break the order.
+    assert free_before_lock[-1] == {ANNA, BO, CIA}

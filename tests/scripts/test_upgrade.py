@@ -35,6 +35,7 @@ FAKES = {
             "compose build"*) echo "$SAMTAL_COMMIT" >../image ;;
             "compose ps --all --quiet") echo container ;;
             */backups/logs-*) cat >/dev/null ;;
+            *"find /backups"*) find .. "${@: -6}" ;;
             *printenv*) cat ../image ;;
             "compose rm"*) : >../watcher ;;
             *--remove-orphans) echo running >../watcher ;;
@@ -140,9 +141,15 @@ def test_only_the_previous_image_is_kept_and_saves_a_build(clone: Clone) -> None
     assert "compose build" in clone.commands
 
 
-def test_unfinished_upgrade_continues_with_its_first_backup(clone: Clone) -> None:
+def test_unfinished_upgrade_continues_only_with_a_recent_backup(clone: Clone) -> None:
     clone.publish({"code": "new"})
     clone.upgrade(ok=False, FAILING="compose pull")
+    backup = clone.folder.with_name("samtal-19700101T000000Z.backup")
+    backup.touch()
+    os.utime(backup, (0, 0))
+    assert "none is less than a day old" in clone.upgrade(ok=False, FAILING="samtal backup")
+    assert "samtal migrate" not in clone.commands
+    backup.touch()
     assert "no new backup was taken" in clone.upgrade(FAILING="samtal backup")
 
 

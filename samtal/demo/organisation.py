@@ -17,6 +17,7 @@ from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 
+FEE_TEXT = "200 kr per kalenderår."
 COLOUR = "#b5122e"
 """The invented party is red, because the default colour is the teal that marks good results."""
 
@@ -90,7 +91,7 @@ def _show_members(plan: Plan, client: Client) -> None:
 def _set_fee(client: Client) -> None:
     rule = client.get("membership", "/joining/rule")
     if rule["fee_text"] is None:
-        fee = {"fee_text": "200 kr per kalenderår.", "payment_url": "https://example.org/betala"}
+        fee = {"fee_text": FEE_TEXT, "payment_url": "https://example.org/betala"}
         client.put("membership", "/joining/rule", rule | fee)
 
 

@@ -216,6 +216,7 @@ def test_full_scale_has_the_programmes_figures() -> None:
 def test_every_text_has_english() -> None:
     def texts() -> Iterator[Any]:
         yield PARTY_NAME
+        yield organisation.FEE_TEXT
         for request in requests_of(first_run(YEAR_END)):
             fields = {"role", "reason"} if request.path == "/me/nominees" else TEXT_FIELDS
             goals: Any = request.body.get("goals", ())

@@ -142,7 +142,15 @@ def test_district_sees_its_map_and_the_five_branches_furthest_behind(
             child |= {"members": 9, "value": value * 10, "target": 60, "status": status}
         route.fulfill(json=breakdown)
 
+    def give_members(route: Route) -> None:
+        counts = route.fetch().json()
+        for branch in counts["children"]:
+            branch["members"] = 9
+        route.fulfill(json=counts)
+
     page.route("**/breakdown?*", fall_behind)
+    # Until March, the card shows last year's results of the branches that have members now.
+    page.route("**/member-counts?*", give_members)
     sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
     embedded.settle()
     page.set_viewport_size(DESK)

@@ -368,7 +368,8 @@ class SignInEntrypoints(AccessBase):
             if page["next"] is None:
                 break
             query["cursor"] = page["next"]
-        members.sort(key=lambda each: (each["joined_on"], each["id"]))
+        # Members whose joining day is unknown come last.
+        members.sort(key=lambda each: (each["joined_on"] is None, each["joined_on"], each["id"]))
         with self.database.read_only() as session:
             tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
             return next((each for each in ids if not held_roles(session, tree, each)), None)

@@ -1,24 +1,20 @@
 """Tests for member erasures and merges, whose events can arrive in any order."""
 
 from datetime import date
-from importlib import import_module
 from uuid import uuid4
 
 import pytest
-from alembic.migration import MigrationContext
-from alembic.operations import Operations
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
-from services.campaign.known_members import store_erased, store_merge, units_of_members, void_merge
+from services.campaign.known_members import units_of_members, void_merge
 from services.campaign.members.changes import JoinedProspectData, erase_members, merge_members
 from services.campaign.members.entrypoints import MemberEntrypoints
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
-from tests.campaign.factories.organisation import ANNA, BO, CILLA, add_members
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_names
 
 pytestmark = pytest.mark.frozen(now=NOW)
@@ -163,18 +159,3 @@ def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -
         MemberEntrypoints().store_new_memberships(session, [event])
 
     assert units_of_members(session, [member_id]) == {member_id: "1281"}
-
-
-def test_migration_deletes_rows_that_were_left_about_erased_members(any_database: Database) -> None:
-    migration = import_module("services.campaign.migrations.versions.0002_erased_members")
-    with any_database.transaction() as session:
-        add_members(session, ANNA, BO, CILLA)
-        store_merge(session, ANNA, BO)
-        store_erased(session, [BO])
-        void_merge(session, CILLA, 1)
-
-        with Operations.context(MigrationContext.configure(session.connection())):
-            migration.upgrade()
-
-        assert units_of_members(session, [ANNA, BO, CILLA]).keys() == {CILLA}
-        session.rollback()

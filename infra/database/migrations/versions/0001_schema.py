@@ -1,4 +1,4 @@
-"""The tables that every service has, as of 1.0."""
+"""The tables that every service has."""
 
 from uuid import uuid4
 
@@ -12,7 +12,7 @@ from infra.database.migrations.operations import (
 )
 from infra.events import partitions
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 
@@ -26,6 +26,7 @@ def upgrade() -> None:
         sa.Column("position", sa.BigInteger, nullable=False),
         sa.Column("behind", sa.Boolean, nullable=False),
         sa.Column("names", sa.Text, nullable=False, server_default=""),
+        sa.Column("attempts", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_table(
         "dead_letter",
@@ -130,6 +131,57 @@ def upgrade() -> None:
         sa.Column("large", sa.LargeBinary, nullable=False),
         sa.Column("small", sa.LargeBinary, nullable=False),
     )
+    op.create_table(
+        "empty_epoch",
+        sa.Column("epoch", sa.String(36), primary_key=True),
+        sa.Column("since", sa.BigInteger, nullable=False),
+    )
+    recovery_canary = op.create_table(
+        "recovery_canary",
+        sa.Column("id", sa.Integer, primary_key=True, autoincrement=False),
+        prefixes=["UNLOGGED"] if op.get_bind().dialect.name == "postgresql" else [],
+    )
+    op.bulk_insert(recovery_canary, [{"id": 1}])
+    op.create_table(
+        "event_loss",
+        sa.Column("source", sa.String(40), primary_key=True),
+        sa.Column("epoch", sa.String(36), primary_key=True),
+        sa.Column("after", sa.BigInteger, nullable=False),
+        sa.Column("count", sa.BigInteger, nullable=False),
+        sa.Column("acknowledged", sa.BigInteger, nullable=False),
+        sa.Column("found_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "job_fault",
+        sa.Column("job", sa.Text, primary_key=True),
+        sa.Column("state", sa.Text, nullable=False),
+        sa.Column("error", sa.Text, nullable=False),
+        sa.Column("since", INSTANT, nullable=False),
+        sa.Column("failed_at", INSTANT, nullable=False),
+        sa.Column("renewed_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "process_start",
+        sa.Column("place", sa.Text, primary_key=True),
+        sa.Column("started_at", INSTANT, nullable=False),
+        sa.Column("has_stopped", sa.Boolean, nullable=False),
+        sa.Column("crashes", sa.Integer, nullable=False),
+        sa.Column("alarm_until", INSTANT),
+    )
+    op.create_table(
+        "change_entry",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("at", INSTANT, nullable=False),
+        sa.Column("operation", sa.Text, nullable=False),
+        sa.Column("effect", sa.Text),
+        sa.Column("unit", sa.Text, nullable=False),
+        sa.Column("record", sa.Text, index=True),
+        sa.Column("is_routine", sa.Boolean, nullable=False),
+        sa.Column("who", sa.Text, nullable=False, index=True),
+        sa.Column("who_roles", sa.Text),
+        sa.Column("who_unit", sa.String(64)),
+    )
+    op.create_index("change_entry_by_time", "change_entry", ["is_routine", "at", "id"])
 
 
 def _create_partitions() -> int | None:

@@ -1,4 +1,4 @@
-"""The schema of access, as of 1.0."""
+"""The schema of access."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -8,7 +8,7 @@ from infra.database.migrations.operations import (
     INSTANT,
 )
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 
@@ -208,3 +208,4 @@ def upgrade() -> None:
         sa.Column("delivered_at", INSTANT),
         sa.Column("leased_until", INSTANT),
     )
+    op.create_table("erased_member", sa.Column("member_id", sa.Uuid, primary_key=True))

@@ -1,4 +1,4 @@
-"""The schema of campaign, as of 1.0."""
+"""The schema of campaign."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -8,7 +8,7 @@ from infra.database.migrations.operations import (
     where,
 )
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 
@@ -54,6 +54,7 @@ def upgrade() -> None:
         sa.Column("description", sa.Text),
         sa.Column("signatures", sa.Integer),
         sa.Column("campaign_id", sa.Uuid),
+        sa.Column("is_hosted", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("activity_by_day", "activity", ["held_on", "id"])
     op.create_index("activity_by_unit", "activity", ["unit", "held_on", "id"])
@@ -232,6 +233,9 @@ def upgrade() -> None:
         sa.Column("answer_due_on", sa.Date),
         sa.Column("answer_text", sa.Text),
         sa.Column("answered_on", sa.Date),
+        sa.Column("units_at_opening", sa.JSON),
+        sa.Column("extended_from", INSTANT),
+        sa.Column("edited_on", sa.Date),
     )
     op.create_index("consultation_by_time", "consultation", ["opens_at", "id"])
     op.create_index("consultation_to_open", "consultation", ["opened_at", "opens_at"])
@@ -401,6 +405,7 @@ def upgrade() -> None:
         sa.Column("since", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("recorded_at", INSTANT),
     )
     op.create_table(
         "participation",
@@ -493,6 +498,7 @@ def upgrade() -> None:
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("shared_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
+        sa.Column("members_may_host", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("template_by_time", "template", ["created_at", "id"])
     op.create_index("template_by_unit", "template", ["unit", "created_at", "id"])
@@ -607,4 +613,19 @@ def upgrade() -> None:
         sa.Column("volunteers", sa.Integer, nullable=False),
         sa.Column("workplaces", sa.Integer, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "host_offer",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("template_id", sa.Uuid, nullable=False),
+        sa.Column("starts_at", INSTANT, nullable=False),
+        sa.Column("ends_at", INSTANT, nullable=False),
+        sa.Column("place", sa.String(200)),
+        sa.Column("link", sa.String(500)),
+        sa.Column("leader_is_public", sa.Boolean, nullable=False),
+        sa.Column("notice_version", sa.Integer),
+        sa.Column("expires_at", INSTANT, nullable=False),
+        sa.Column("answer", sa.String(10)),
     )

@@ -1,11 +1,11 @@
-"""The schema of mail, as of 1.0."""
+"""The schema of mail."""
 
 import sqlalchemy as sa
 from alembic import op
 
 from infra.database.migrations.operations import INSTANT
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 
@@ -17,6 +17,7 @@ def upgrade() -> None:
         sa.Column("wanted", sa.Boolean, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("changed_at", INSTANT, nullable=False),
+        sa.Column("published_version", sa.Integer),
     )
     op.create_table(
         "merged_person",
@@ -73,6 +74,8 @@ def upgrade() -> None:
         sa.Column("correlation_id", sa.String(64)),
         # Last, since SQLite reads through a large value to reach the columns after it.
         sa.Column("encoded_files", sa.LargeBinary),
+        sa.Column("ordered_by", sa.Text),
+        sa.Column("paused_at", INSTANT),
     )
     op.create_index("message_to_prepare", "message", ["is_prepared", "due_at"])
     op.create_index("message_by_unit", "message", ["unit", "created_at", "id"])
@@ -114,3 +117,10 @@ def upgrade() -> None:
         sa.Column("person_id", sa.Uuid, primary_key=True),
     )
     op.create_index("shared_copy_by_person", "shared_copy", ["person_id"])
+    op.create_table("erased_member", sa.Column("member_id", sa.Uuid, primary_key=True))
+    op.create_table(
+        "skipped_step",
+        sa.Column("unit", sa.Text, primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("step", sa.Text, primary_key=True),
+    )

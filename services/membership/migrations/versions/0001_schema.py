@@ -1,4 +1,4 @@
-"""The schema of membership, as of 1.0."""
+"""The schema of membership."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -10,7 +10,7 @@ from infra.database.migrations.operations import (
     where,
 )
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 IS_EXPIRED = "OLD.at < (SELECT expired_before FROM log_expiry WHERE log = '{}')"
@@ -138,6 +138,10 @@ def upgrade() -> None:
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
         sa.Column("has_code_name", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("is_fee_exempt", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("unlisted_on", sa.Date),
+        sa.Column("once_paid_until", sa.Date),
+        sa.Column("own_paid_until", sa.Date),
     )
     op.create_index("member_by_day", "member", ["joined_on", "id"])
     # With the last column, members are counted without reading their wide rows.
@@ -147,6 +151,13 @@ def upgrade() -> None:
         "member",
         ["status", "paid_until", "id", "unit"],
         **where("paid_until IS NOT NULL"),
+    )
+    # For counting lapsed members: `member_by_payment` leaves out those who have never paid.
+    op.create_index(
+        "member_by_fee_expiry",
+        "member",
+        ["paid_until", "unit"],
+        **where("status NOT IN ('left', 'erased', 'merged')"),
     )
     op.create_index(
         "member_by_fee_recording",
@@ -657,6 +668,8 @@ def upgrade() -> None:
         sa.Column("left_unit", sa.String(64), nullable=False),
         sa.Column("left_on", sa.Date, nullable=False),
         sa.Column("reason", sa.String(20), nullable=False),
+        sa.Column("is_fee_exempt", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("unlisted_on", sa.Date),
     )
     op.create_index("past_membership_by_unit", "past_membership", ["unit", "joined_on", "left_on"])
     op.create_index("past_membership_by_start", "past_membership", ["joined_on"])
@@ -907,4 +920,29 @@ def upgrade() -> None:
         sa.Column("offices", sa.Boolean, nullable=False),
         sa.Column("notice_version", sa.Integer),
         sa.Column("consent_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "departure_order",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("leaves_on", sa.Date, nullable=False),
+        sa.Column("leaving_reason", sa.String(20)),
+        sa.Column("who", sa.Text),
+        sa.Column("is_paused", sa.Boolean, nullable=False),
+    )
+    op.create_table(
+        "membership_notice",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, index=True),
+        sa.Column("at", INSTANT, nullable=False),
+        sa.Column("change", sa.String(20), nullable=False),
+        sa.Column("from_unit", sa.String(64), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("left_on", sa.Date),
+        sa.Column("address", sa.LargeBinary),
+        sa.Column("is_published", sa.Boolean, nullable=False, index=True),
+    )
+    op.create_table(
+        "access_log_gap",
+        sa.Column("ends_at", INSTANT, primary_key=True),
+        sa.Column("starts_at", INSTANT, nullable=False),
     )

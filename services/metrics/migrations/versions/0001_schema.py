@@ -1,4 +1,4 @@
-"""The schema of metrics, as of 1.0."""
+"""The schema of metrics."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -10,7 +10,7 @@ from infra.database.migrations.operations import (
     forbid_changes,
 )
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 
@@ -198,4 +198,15 @@ def upgrade() -> None:
         sa.Column("measure", sa.String(80), primary_key=True),
         sa.Column("year", sa.Integer, primary_key=True),
         sa.Column("value", sa.BigInteger, nullable=False),
+    )
+    op.create_table(
+        "verification",
+        sa.Column("id", sa.Integer, primary_key=True, autoincrement=False),
+        sa.Column("verified_at", INSTANT, nullable=False),
+        sa.Column("differences", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "board_version",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("version", sa.BigInteger, nullable=False),
     )

@@ -1,4 +1,4 @@
-"""The schema of training, as of 1.0."""
+"""The schema of training."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -8,7 +8,7 @@ from infra.database.migrations.operations import (
     where,
 )
 
-revision = "v1_0"
+revision = "initial"
 down_revision = None
 
 

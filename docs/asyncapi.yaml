@@ -2,7 +2,7 @@
 asyncapi: 3.0.0
 info:
   title: Samtal
-  version: 1.0.0rc2
+  version: 1.0.0.dev0
   description: |-
     The public events that Samtal publishes over RabbitMQ. Each service has a durable topic exchange,
     `<service>.events`. The routing key is the event's name. Subscribers declare their own queues.
@@ -4480,11 +4480,11 @@ components:
       - member_id
       - unit
       - completed_on
+      - completion_id
     training.course_completion_voided.v1:
       title: training.course_completion_voided.v1
       description: A completion was voided as a mistake. This reverses the `course_completed` event with
-        the same `completion_id`. If that event was published without a `completion_id`, match it by the
-        other fields, which are equal.
+        the same `completion_id`.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -4535,6 +4535,7 @@ components:
       - member_id
       - unit
       - completed_on
+      - completion_id
     training.session_changed.v1:
       title: training.session_changed.v1
       description: A course session was added, or its details or numbers of participants changed. Fetch

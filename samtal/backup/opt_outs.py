@@ -11,7 +11,6 @@ from infra.config import Config
 from infra.domain.organisation.merges import with_duplicates
 from samtal.installation.migrate import open_database
 from services.mail.choices.preferences import (
-    CHOICES_PER_BATCH,
     Choice,
     MergedPerson,
     OptOutData,
@@ -20,6 +19,8 @@ from services.mail.choices.preferences import (
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import OptOut, record_opt_outs
 from services.membership.member_details.member import Member
+
+CHOICES_PER_BATCH = 500
 
 Saved = list[tuple[str, str, str]]
 """The person's id, the channel and the time of each opt-out."""

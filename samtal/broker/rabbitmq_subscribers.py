@@ -13,7 +13,6 @@ import click
 
 from infra.config import SERVICES
 from infra.events.event import routing_key
-from infra.events.public import PUBLIC_EVENTS
 from infra.rabbitmq import topology, users
 from infra.security.system_names import STANDALONE
 from samtal.broker.amqp import queue_counts
@@ -172,28 +171,6 @@ def save(
                 users.binding(vhost, exchange, routing_key(event), name, "queue")
             ]
     import_definitions(management, definitions)
-
-
-def withdraw_internal_events(management: ManagementApi) -> None:
-    """Take away the internal events that an earlier release granted. Waiting events are kept."""
-    vhost = management.vhost
-    for name, grant in load_grants(management).items():
-        if any("#" in each for each in grant.events):
-            continue  # The broker has lost what was granted, which the doctor reports.
-        if (public := grant.events.intersection(PUBLIC_EVENTS)) != grant.events:
-            user = users.subscriber(name, public, is_trusted=grant.is_trusted)
-            import_definitions(management, users.definitions(vhost, [user], {}))
-            for exchange in set(EVENT_EXCHANGES) - {each.exchange for each in user.topics}:
-                management.delete("topic-permissions", vhost, name, exchange)
-        for each in management.get("bindings", vhost) or []:
-            source, target = each["source"], each["destination"]
-            is_theirs = source in EVENT_EXCHANGES and re.search(users.owned_by(name), target)
-            if (
-                is_theirs
-                and topology.event_type_of(source, each["routing_key"]) not in PUBLIC_EVENTS
-            ):
-                ends = ("e", source, each["destination_type"][0], target)
-                management.delete("bindings", vhost, *ends, each["properties_key"])
 
 
 def import_definitions(management: ManagementApi, definitions: Mapping[str, Any]) -> None:

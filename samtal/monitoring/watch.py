@@ -21,8 +21,6 @@ from infra import clock, config
 from infra.config import Config
 from infra.observability import logging
 from samtal.backup.nightly import back_up_if_due
-from samtal.broker.management_api import ManagementApi
-from samtal.broker.rabbitmq_subscribers import withdraw_internal_events
 from samtal.client import Client, Json
 from samtal.doctor.checks import Examination
 from samtal.doctor.finding import (
@@ -141,8 +139,6 @@ class Watcher:
         if not examination.is_running:
             self._details, self._details_due_at = [], 0
         elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
-            with suppress(click.ClickException):  # The checks report a grant that remains.
-                withdraw_internal_events(ManagementApi(self._settings))
             self._details, self._quiet_until = list(examination.check_details()), 0
             self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
             self._verification.start_if_due()

@@ -39,7 +39,7 @@ class MemberUnit(Base):
 
     A member can have several rows. When they are sorted by (`revision`, `since`, `event_id`), the
     last row gives the current unit. `recorded_at` is the event's time, which officers cannot
-    choose. It is None in rows that an earlier version stored.
+    choose.
     """
 
     __tablename__ = "member_unit"
@@ -49,7 +49,7 @@ class MemberUnit(Base):
     since: Mapped[date]
     revision: Mapped[int] = mapped_column(server_default="0")
     unit: Mapped[str] = mapped_column(String(64))
-    recorded_at: Mapped[datetime | None] = mapped_column(Instant)
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
 
 
 class MemberConfirmation(Base):
@@ -279,9 +279,7 @@ _LATEST_UNIT = (
     .order_by(MemberUnit.revision.desc(), MemberUnit.since.desc(), MemberUnit.event_id.desc())
     .limit(1)
 )
-_RECORDED_UNIT = _LATEST_UNIT.where(
-    MemberUnit.recorded_at.is_(None) | (MemberUnit.recorded_at <= bindparam("at"))
-)
+_RECORDED_UNIT = _LATEST_UNIT.where(MemberUnit.recorded_at <= bindparam("at"))
 
 
 def unit_recorded_at(session: Session, member_id: UUID, at: datetime) -> str | None:

@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import Collection, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
@@ -28,10 +27,9 @@ from infra.domain.correspondence.recipients import (
     SignersRequest,
 )
 from infra.domain.privacy.leaders import GET_BYLINE, BylineRequest
-from infra.errors import Invalid, Unavailable
+from infra.errors import Unavailable
 from infra.rpc.call import Call, CallFailed, Request, Response
 from infra.rpc.client import Name, Rpc, gather
-from infra.validation.schema import UNSET
 
 WeekCall = Call[weeks.WeekRequest, Any]
 
@@ -133,14 +131,6 @@ class Lookups:
         request = occasions.WelcomeRequest(unit=unit)
         return self.ask(occasions.GET_WELCOME_OCCASION[source], request)
 
-    def week(self, call: Call[weeks.WeekRequest, Response], request: weeks.WeekRequest) -> Response:
-        """Fetch the data that one service contributes to a unit's weekly mail."""
-        if request.skip_branch_work:
-            # Version 1.0.0rc1 accepts only the plain request, so its refusal is not logged.
-            with suppress(Invalid, CallFailed):
-                return self.ask(replace(call, raises=(*call.raises, Invalid)), request)
-        return self.ask(call, replace(request, skip_branch_work=UNSET))
-
     def officers(self, unit: str) -> list[weeks.Officer]:
         request = weeks.OfficersRequest(unit=unit)
         return self.ask(weeks.LIST_OFFICERS, request).items
@@ -161,4 +151,4 @@ def gather_week(
     lookups: Lookups, calls: Mapping[Name, WeekCall], request: weeks.WeekRequest
 ) -> dict[Name, Any]:
     """Make each service's call in parallel, and leave out the services that are down."""
-    return gather(list(calls), lambda service: lookups.week(calls[service], request))
+    return gather(list(calls), lambda service: lookups.ask(calls[service], request))

@@ -131,7 +131,7 @@ OBLIGATION: Body = {
     "version": int,
 }
 COMPLETION: Body = {
-    "completion_id?": "id",
+    "completion_id": "id",
     "session_id": "id",
     "course_id": "id",
     "kind": COURSES,

@@ -9,7 +9,6 @@ from uuid import UUID
 from infra.domain.tree import Tree
 from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
-from infra.validation.schema import UNSET
 
 
 def year_turn_ends_on(today: date) -> date:
@@ -22,12 +21,12 @@ class WeekRequest:
     """A request for the data for `unit`'s weekly mail. `children` adds its open child units.
 
     With `skip_branch_work`, the services leave out the people who await a call or a course, and
-    the goals' paces. The field is not sent by default, because version 1.0.0rc1 refuses it.
+    the goals' paces.
     """
 
     unit: UnitCode
     children: bool = False
-    skip_branch_work: bool = UNSET
+    skip_branch_work: bool = False
 
     def units(self, tree: Tree) -> list[str]:
         below = tree.children(self.unit) if self.children else ()

@@ -103,7 +103,7 @@ class ConnectionEntrypoints(AccessBase):
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:
     scopes, unit = connection.scopes.split(), tree.check_known(connection.unit)
-    events = connection.public_events
+    events = connection.events.split()
     return from_attributes(
         ConnectionResponse, connection, scopes=scopes, events=events, unit_name=unit.name
     )

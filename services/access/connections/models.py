@@ -7,7 +7,6 @@ from sqlalchemy import LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
-from infra.events.public import PUBLIC_EVENTS
 from infra.validation import fields
 from services.access.events import AccessFact
 
@@ -39,11 +38,6 @@ class Connection(Owned, Base):
     secret_digest: Mapped[bytes] = mapped_column(LargeBinary)
     created_at: Mapped[datetime] = mapped_column(Instant)
     last_used_at: Mapped[datetime | None] = mapped_column(Instant)
-
-    @property
-    def public_events(self) -> list[str]:
-        """The granted event types, without internal ones that an earlier release has granted."""
-        return [each for each in self.events.split() if each in PUBLIC_EVENTS]
 
 
 @dataclass(frozen=True, kw_only=True)

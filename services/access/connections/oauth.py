@@ -48,7 +48,7 @@ def grant_token(
         return _refuse("invalid_scope", text, client_id=connection.name)
     seconds = CONNECTION_TOKEN_SECONDS
     # Without the list, even an empty one, the token could read every event type.
-    events = connection.public_events
+    events = connection.events.split()
     token = tokens.sign(
         connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds, events=events
     )

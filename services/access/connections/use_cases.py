@@ -62,7 +62,6 @@ def create_connection(
         "secret_digest": digest(secret),
     }
     if stored := session.get(Connection, request.name):
-        stored.events = _join(stored.public_events)
         if any(getattr(stored, column) != value for column, value in values.items()):
             text = "A connection has this name already. Use another name."
             raise Conflict("connection_name_in_use", text, {"name": [text]})

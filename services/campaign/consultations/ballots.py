@@ -10,7 +10,7 @@ from typing import TypedDict
 from uuid import UUID
 
 from cryptography.fernet import InvalidToken
-from sqlalchemy import ForeignKey, LargeBinary, String, bindparam, delete, select
+from sqlalchemy import ForeignKey, LargeBinary, bindparam, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
@@ -38,13 +38,12 @@ class BallotSums(TypedDict):
 class BallotBox(Base):
     """A consultation's answers: their number, and their encrypted sums.
 
-    `unit` is the unit that asks. The length of `sums` never changes, so it reveals nothing.
+    The length of `sums` never changes, so it reveals nothing.
     """
 
     __tablename__ = "consultation_ballot_box"
 
     consultation_id: Mapped[UUID] = mapped_column(ForeignKey("consultation.id"), primary_key=True)
-    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     answers: Mapped[int]
     sums: Mapped[bytes] = mapped_column(LargeBinary)
 
@@ -80,7 +79,7 @@ STATEMENT_IDS = (
 )
 LOCKED_BOX = (
     select(BallotBox)
-    .filter_by(consultation_id=bindparam("id"), unit=bindparam("unit"))
+    .filter_by(consultation_id=bindparam("id"))
     .with_for_update()
     .execution_options(populate_existing=True)
 )
@@ -118,18 +117,18 @@ def read_ballot(
 
 def statement_sums(session: Session, cipher: Cipher, consultation: Consultation) -> Sums:
     """Return the sums of a consultation with statements. They are empty if nobody has answered."""
-    box = session.get(BallotBox, (consultation.id, consultation.unit))
+    box = session.get(BallotBox, consultation.id)
     size = len(consultation.statements)
     return box.read_statements(cipher, size) if box else Sums(size)
 
 
 def lock_box(session: Session, consultation: Consultation) -> BallotBox:
     """Lock and return the ballot box. A new box has no sums, so the caller must write them."""
-    key = {"id": consultation.id, "unit": consultation.unit}
+    key = {"id": consultation.id}
     if box := session.scalar(LOCKED_BOX, key):
         return box
-    empty = BallotBox(consultation_id=consultation.id, unit=consultation.unit, answers=0, sums=b"")
-    insert_ignore(session, BallotBox, [empty], "unit")
+    empty = BallotBox(consultation_id=consultation.id, answers=0, sums=b"")
+    insert_ignore(session, BallotBox, [empty], "consultation_id")
     return session.scalars(LOCKED_BOX, key).one()
 
 

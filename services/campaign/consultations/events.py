@@ -49,7 +49,7 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
     """A consultation (a poll of members) has closed. `results` is for the unit that asked.
 
     `results` is empty if fewer than 5 members answered, or if they reacted to statements instead of
-    choosing among options. Older events have results for the party and each district.
+    choosing among options.
     """
 
     consultation_id: UUID

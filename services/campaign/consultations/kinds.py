@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from uuid import UUID
 
 import orjson
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
@@ -46,12 +45,11 @@ class OptionPoll(_Poll):
         box.write(self.cipher, sums)
 
     def store_result(self) -> None:
-        # A consultation that opened under an earlier version has a box for each member's unit.
-        query = select(BallotBox).filter_by(consultation_id=self.consultation.id)
-        boxes = [box.read(self.cipher) for box in self.session.scalars(query)]
-        counts = [sum(of_option) for of_option in zip(*boxes, strict=True)]
-        shown = counts if sum(counts) >= MIN_PEOPLE else [None] * len(self.consultation.options)
-        self.consultation.results = {self.consultation.unit: [sum(counts), *shown]}
+        size = len(self.consultation.options)
+        box = self.session.get(BallotBox, self.consultation.id)
+        counts = box.read(self.cipher) if box else [0] * size
+        shown = counts if sum(counts) >= MIN_PEOPLE else [None] * size
+        self.consultation.results = [sum(counts), *shown]
 
 
 class StatementPoll(_Poll):
@@ -71,7 +69,7 @@ class StatementPoll(_Poll):
         sums = statement_sums(self.session, self.cipher, self.consultation)
         result = summarise([each.id for each in self.consultation.statements], sums)
         self.consultation.statement_result = orjson.loads(orjson.dumps(result))
-        self.consultation.results = {self.consultation.unit: [sums.total().people]}
+        self.consultation.results = [sums.total().people]
 
 
 POLLS: dict[str, type[OptionPoll | StatementPoll]] = {

@@ -18,8 +18,8 @@ DRAFT_LIFETIME = timedelta(days=180)
 MIN_ANSWERS = 7
 """How many statements a ballot must answer, unless the consultation has fewer."""
 
-Results = dict[str, list[int | None]]
-"""Maps the unit that asked to [total answers, count for option 0, count for option 1, ...].
+Results = list[int | None]
+"""The total number of answers, followed by the count for each option.
 
 The option counts are None if fewer than five members answered.
 """
@@ -46,8 +46,7 @@ class Consultation(Replayable):
     """A question to members, with either `options` to choose from or `statements` to react to.
 
     `unit` is the unit that asks the question. Members of `units`, and of the units below them, can
-    answer. The opening lists them all in `units_at_opening`, unless the whole party is asked or an
-    earlier release opened it.
+    answer. The opening lists them all in `units_at_opening`, unless the whole party is asked.
 
     `opens_at` and `closes_at` are the scheduled times. Closing early moves `closes_at`. `opened_at`
     and `closed_at` are set when the corresponding events are published. Closing also stores

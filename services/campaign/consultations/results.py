@@ -88,8 +88,8 @@ def list_consultations(
 
 def show_results(session: Session, tree: Tree, consultation: Consultation) -> ResultsResponse:
     """Return a consultation's result. Until the close, it has only the number of answers."""
-    so_far = select(func.sum(BallotBox.answers)).filter_by(consultation_id=consultation.id)
-    final = (consultation.results or {}).get(consultation.unit)
+    so_far = select(BallotBox.answers).filter_by(consultation_id=consultation.id)
+    final = consultation.results
     answers, *counts = final or [session.scalar(so_far), *[None] * len(consultation.options)]
     stored = consultation.statement_result
     result = schema_of(StatementResult, ignore_unknown=True).load(stored) if stored else None

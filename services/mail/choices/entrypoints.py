@@ -7,7 +7,6 @@ from infra.domain.organisation.merges import follow_merges
 from infra.domain.texts import ADDRESSES
 from infra.http import Raw, route
 from infra.service import Service
-from infra.service.job import job
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (
@@ -15,7 +14,6 @@ from services.mail.choices.preferences import (
     ChoicesPatch,
     MergedPerson,
     lock_choices,
-    publish_older_choices,
     read_choices,
     save_choices,
 )
@@ -65,8 +63,3 @@ class ChoiceEntrypoints(Service):
     def update_choices(self, session: Session, body: ChoicesRequest) -> ChoicesResponse:
         """Change which mail and calls a person accepts, given their unsubscribe link's token."""
         return unsubscribe_links.update_choices(session, body)
-
-    @job(600)
-    def publish_older_choices(self) -> bool:
-        with self.database.transaction() as session:
-            return publish_older_choices(session)

@@ -12,7 +12,6 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock
-from infra.database.job_records import take_batch
 from infra.domain.organisation.merges import Merge, follow_merges
 from infra.events import outbox
 from infra.validation.fields import Text, Version
@@ -23,8 +22,6 @@ MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings", "week")
 """The groups of messages that a person can turn off."""
 
 CHOICES = (*MAIL_CHOICES, "calls")
-
-CHOICES_PER_BATCH = 500
 
 
 class Choice(Base):
@@ -37,7 +34,6 @@ class Choice(Base):
     wanted: Mapped[bool]
     version: Mapped[int]
     changed_at: Mapped[datetime] = mapped_column(Instant)
-    published_version: Mapped[int | None]
 
 
 class MergedPerson(Merge, Base):
@@ -153,22 +149,6 @@ def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
     session.flush()
 
 
-def publish_older_choices(session: Session) -> bool:
-    """Publish a batch of choices that an earlier version stored. Returns whether any were found."""
-    lock_choices(session)
-    query = select(Choice).filter_by(name="mailings").limit(CHOICES_PER_BATCH)
-    is_unpublished = Choice.published_version.is_distinct_from(Choice.version)
-    rows = take_batch(session, query.where(is_unpublished), Choice.person_id)
-    for row in rows:
-        _publish_mailing_choice(session, row)
-    return bool(rows)
-
-
-def _publish_mailing_choice(session: Session, row: Choice) -> None:
-    row.published_version = row.version
-    outbox.append(session, from_attributes(MailingChoiceChanged, row))
-
-
 def _change(session: Session, row: Choice, wanted: bool) -> None:
     if row.wanted == wanted:
         return
@@ -178,7 +158,7 @@ def _change(session: Session, row: Choice, wanted: bool) -> None:
     row.wanted, row.version = wanted, row.version + 1
     session.add(row)
     if row.name == "mailings":
-        _publish_mailing_choice(session, row)
+        outbox.append(session, from_attributes(MailingChoiceChanged, row))
     elif row.name == "calls":
         outbox.append(
             session,

@@ -42,13 +42,13 @@ def pause_if_unauthorised(database: Database, lookups: Lookups, message: Message
     """Pause the message if its author is unknown or lacks the authority. Returns whether so."""
     if message.kind not in SENT_BY_OFFICERS or message.sender is None or message.unit is None:
         return False
-    # An earlier release stored only the creator.
-    author = message.ordered_by or (str(message.creator) if message.creator else None)
     is_to_chosen = (message.audience or {}).get("member_ids") and not message.send_at
     needed = MAY_INVITE if is_to_chosen and message.kind != "mailing" else MAY_SEND
     if message.kind == "fee_reminder":
         needed = [*MAY_SEND, "fees", "register"]
-    request = AuthorityRequest(author=author, unit=message.unit, responsibilities=needed)
+    request = AuthorityRequest(
+        author=message.ordered_by, unit=message.unit, responsibilities=needed
+    )
     authority = lookups.ask(GET_AUTHORITY, request)
     if not authority.is_held:
         with database.transaction() as session:

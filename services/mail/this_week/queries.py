@@ -50,9 +50,7 @@ def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = 
     """
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
     sources = [each for each in WEEK_CALLS if is_local or each != "training"]
-    request = WeekRequest(unit=unit)
-    if not is_local and not _specialities(roles):
-        request = replace(request, skip_branch_work=True)
+    request = WeekRequest(unit=unit, skip_branch_work=not is_local and not _specialities(roles))
     responses = _fetch_all(lookups, request, sources)
     facts = _facts(tree, unit, responses)
     missing = _missing(responses)

@@ -126,7 +126,7 @@ def find_gaps(
 ) -> list[tuple[datetime | None, datetime]]:
     """Return the start and end of each period that a restore has removed from these days' log.
 
-    The start is unknown after a point-in-time recovery, or a restore by an earlier version.
+    The start is unknown after a point-in-time recovery.
     """
     rows = session.scalars(select(AccessLogGap).order_by(AccessLogGap.ends_at)).all()
     gaps: list[tuple[datetime | None, datetime]] = [

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any, Final, NotRequired, TypedDict, cast
+from typing import Annotated, Any, Final, TypedDict, cast
 from uuid import UUID
 
 from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select
@@ -140,8 +140,8 @@ class MergeSnapshot(TypedDict):
     courses: list[tuple[str, str, int]]
     member: MemberSnapshot
     target: MemberSnapshot
-    member_consent: NotRequired[ConsentSnapshot]
-    target_consent: NotRequired[ConsentSnapshot]
+    member_consent: ConsentSnapshot
+    target_consent: ConsentSnapshot
 
 
 class MergeDetails(Base):
@@ -383,9 +383,8 @@ def _return_consents(
 ) -> None:
     """Give both members their own consents to tasks and offices, unless the target has a newer."""
     current = snapshot_consent(session, merge.into_id)
-    restore_consent(session, merge.id, details.get("member_consent", {}))
-    # An earlier version's snapshot does not say whose the consent is, so neither member keeps it.
-    moved, before = details.get("member_consent", current), details.get("target_consent", {})
+    moved, before = details["member_consent"], details["target_consent"]
+    restore_consent(session, merge.id, moved)
     if not moved:
         return
     if current == moved:
@@ -393,7 +392,7 @@ def _return_consents(
     # Voiding a later merge into the same target must not bring the moved consent back.
     for other in session.scalars(select(MergeDetails).filter_by(into_id=merge.into_id)):
         snapshot = vault.decrypt_as(MergeSnapshot, other.details)
-        if snapshot.get("target_consent") == moved:
+        if snapshot["target_consent"] == moved:
             snapshot["target_consent"] = before
             other.details = vault.encrypt(snapshot)
 
@@ -482,8 +481,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
             values[name] = UUID(value)
         elif value is not None and isinstance(column_type, Date):
             values[name] = date.fromisoformat(value)
-    # An earlier version's snapshot has no exemption.
-    return {"is_fee_exempt": False} | values
+    return values
 
 
 def _return_references(
@@ -545,8 +543,7 @@ def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapp
     if merge is None:
         return []
     details = vault.decrypt_as(MergeSnapshot, merge.details)
-    consent = details.get("member_consent", {})
-    return [{"merged_on": merge.merged_on, **consent, **details["member"]}]
+    return [{"merged_on": merge.merged_on, **details["member_consent"], **details["member"]}]
 
 
 def erase_details(session: Session, member_id: UUID) -> None:

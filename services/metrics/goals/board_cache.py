@@ -22,7 +22,7 @@ MAX_UNCHECKED_SECONDS = 0.25
 """After this time, a request waits for the check."""
 
 MAX_AGE_SECONDS = 60.0
-"""After this time, a board is read again, since older releases and manual SQL set no versions."""
+"""After this time, a board is read again, since manual SQL sets no versions."""
 
 MAX_BOARDS = 1000
 

@@ -96,8 +96,7 @@ class CompletionFact(TrainingFact):
     member_id: UUID
     unit: UnitCode
     completed_on: date
-    completion_id: UUID | None = None
-    """The id of the completion. Events that were published by version 1.0.0rc1 lack it."""
+    completion_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -113,8 +112,7 @@ class CourseCompleted(CompletionFact, subject="session/{session_id}"):
 class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
     """A completion was voided as a mistake.
 
-    This reverses the `course_completed` event with the same `completion_id`. If that event was
-    published without a `completion_id`, match it by the other fields, which are equal.
+    This reverses the `course_completed` event with the same `completion_id`.
     """
 
 

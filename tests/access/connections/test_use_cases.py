@@ -62,13 +62,9 @@ def test_event_types_are_granted_only_together_with_the_scope(session: Session) 
         change_connection(session, MANAGER, "fees", ConnectionPatch(events=[]))
 
 
-def test_internal_events_are_refused_and_left_out_of_older_grants(session: Session) -> None:
-    public, internal = "membership.member_left.v1", "membership.address_changed.v1"
+def test_internal_events_cannot_be_granted() -> None:
     with pytest.raises(Invalid):
-        load(ConnectionPatch, {"events": [internal]})
-    connection, _, _ = create_connection(session, OPERATOR, replace(FEES, scopes=["events:read"]))
-    connection.events = f"{internal} {public}"
-    assert caller_of(ask(session)).events == {public}
+        load(ConnectionPatch, {"events": ["membership.address_changed.v1"]})
 
 
 def test_client_can_ask_for_fewer_scopes(session: Session) -> None:

@@ -10,7 +10,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.organisation import units
 from infra.formats.csv import lines
-from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import list_consultations, results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one
@@ -72,15 +71,11 @@ def test_open_consultation_shows_only_answer_totals(
     assert result_counts(session, answered_consultation) == (31, None, None)
 
 
-def test_one_result_is_stored_and_includes_the_boxes_of_an_earlier_version(
+def test_one_result_is_stored_for_all_units(
     session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    box = BallotBox(consultation_id=answered_consultation.id, unit="0002")
-    box.write(CIPHER, [4, 1])
-    session.add(box)
-    assert result_counts(session, answered_consultation) == (36, None, None)
     close(session, answered_consultation, monkeypatch)
-    assert answered_consultation.results == {"SE": [36, 24, 12]}
+    assert answered_consultation.results == [31, 20, 11]
 
 
 def test_csv_export_is_protected_against_formula_injection(

@@ -46,8 +46,8 @@ LATER = timedelta(days=367)
 pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
 
-def sums(session: Session) -> dict[str, list[int]]:
-    return {box.unit: box.read(CIPHER) for box in session.scalars(select(BallotBox))}
+def sums(session: Session) -> list[list[int]]:
+    return [box.read(CIPHER) for box in session.scalars(select(BallotBox))]
 
 
 def respondents(session: Session) -> set[UUID]:
@@ -104,7 +104,7 @@ def test_close_deletes_respondents_and_sums(session: Session) -> None:
     consultation = make_consultation(session)
     make_answer(session, consultation.id)
     close_early(session, units.load_tree(session), CIPHER, consultation)
-    assert (respondents(session), sums(session)) == (set(), {})
+    assert (respondents(session), sums(session)) == (set(), [])
 
 
 def test_rotation_keeps_sums_and_needs_old_key(session: Session) -> None:
@@ -125,7 +125,7 @@ def test_second_answer_from_same_member_conflicts(
 
     with pytest.raises(Conflict, match="already answered"):
         make_answer(session, consultation.id, member_id=member_id, **changes)
-    assert sums(session) == {"SE": [1, 0, 0]}
+    assert sums(session) == [[1, 0, 0]]
     assert len(published_events(session)) == 1
 
 
@@ -134,14 +134,14 @@ def test_member_outside_consulted_units_cannot_answer(session: Session, unit: st
     consultation = make_consultation(session, unit="norr", units=["0001", "0001-by"])
     with pytest.raises(Forbidden, match="does not ask"):
         make_answer(session, consultation.id, unit=unit)
-    assert (respondents(session), sums(session)) == (set(), {})
+    assert (respondents(session), sums(session)) == (set(), [])
 
 
 def test_answer_with_unknown_option_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as refused:
         make_answer(session, make_consultation(session).id, option=3)
     assert list(refused.value.errors) == ["option"]
-    assert (respondents(session), sums(session)) == (set(), {})
+    assert (respondents(session), sums(session)) == (set(), [])
 
 
 def test_answers_are_refused_before_opening_and_after_closing(
@@ -201,7 +201,7 @@ def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Sessio
     with pytest.raises(Conflict):
         make_answer(session, consultation.id, member_id=member_id, option=1)
     make_answer(session, consultation.id, member_id=into_id, option=1)
-    assert sums(session) == {"SE": [1, 1, 0]}
+    assert sums(session) == [[1, 1, 0]]
 
 
 def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: Session) -> None:
@@ -212,7 +212,7 @@ def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: S
     merge_members(session, between, into_id)
     erase_members(session, {into_id})
 
-    assert (respondents(session), sums(session)) == (set(), {"SE": [1, 0, 0]})
+    assert (respondents(session), sums(session)) == (set(), [[1, 0, 0]])
     with pytest.raises(Forbidden, match="no longer a member"):
         make_answer(session, consultation.id, member_id=member_id)
 
@@ -226,7 +226,7 @@ def test_withdrawn_consultation_has_no_answers_or_results(
     for _ in range(2):
         withdraw_consultation(session, consultation, "Felstavad.")
 
-    assert (respondents(session), sums(session)) == (set(), {})
+    assert (respondents(session), sums(session)) == (set(), [])
     with pytest.raises(Conflict, match="withdrawn"):
         make_answer(session, consultation.id)
     with pytest.raises(Conflict, match="another reason"):
@@ -285,6 +285,3 @@ def test_moving_a_unit_does_not_change_who_may_answer(session: Session) -> None:
     make_answer(session, asked.id, member_id=members[0].id)
     with pytest.raises(Forbidden, match="when it opened"):
         make_answer(session, asked.id, member_id=members[1].id)
-
-    asked.units_at_opening = None  # As if an earlier release had opened it.
-    make_answer(session, asked.id, member_id=members[1].id)

@@ -4,24 +4,16 @@ from uuid import uuid4
 from sqlalchemy.orm import Session
 
 from infra import clock
-from services.mail.choices.preferences import Choice, publish_older_choices, save_choices
+from services.mail.choices.preferences import Choice, save_choices
 from tests.mail.factories import published_data
 
 
-def test_choices_of_an_earlier_version_are_published_once(session: Session) -> None:
-    row = Choice(
-        person_id=uuid4(), name="mailings", wanted=False, version=1, changed_at=clock.now()
-    )
-    session.add(row)
-    assert [publish_older_choices(session) for _ in range(2)] == [True, False]
-    save_choices(session, row.person_id, {"mailings": True, "reminders": False})
-    assert not publish_older_choices(session)
-
-    row.wanted, row.version = False, 3  # The earlier version does this after a rollback.
-    assert publish_older_choices(session)
-
+def test_only_changed_choices_about_mailings_are_published(session: Session) -> None:
+    person_id = uuid4()
+    for wanted in (True, False, False, True):
+        save_choices(session, person_id, {"mailings": wanted, "reminders": not wanted})
     events = published_data(session, "mailing_choice_changed")
-    assert [each["wanted"] for each in events] == [False, True, False]
+    assert [each["wanted"] for each in events] == [False, True]
 
 
 def test_later_choice_has_later_time_despite_a_slow_clock(session: Session) -> None:

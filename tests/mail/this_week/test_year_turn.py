@@ -113,29 +113,19 @@ def test_only_specialists_above_the_branches_see_the_branches_work(
 
 
 @pytest.mark.parametrize(
-    ("unit", "roles", "options"),
+    ("unit", "roles", "skips"),
     [
-        ("1280", ["chair"], [{}]),
-        ("SE", ["chair", "welcome_officer"], [{}]),
-        ("SE", ["chair"], [{"skip_branch_work": True}, {}]),
+        ("1280", ["chair"], False),
+        ("SE", ["chair", "welcome_officer"], False),
+        ("SE", ["chair"], True),
     ],
 )
-def test_leader_above_branches_skips_their_work_unless_a_service_refuses(
-    unit: str, roles: list[str], options: list[dict[str, bool]]
-) -> None:
+def test_leader_above_branches_skips_their_work(unit: str, roles: list[str], skips: bool) -> None:
     refusing = Mock(side_effect=Invalid)
     with pytest.raises(CallFailed):
         read_week(Lookups(Rpc(refusing, lambda: "token")), TREE, unit, roles)
     sent = [call.kwargs["body"] for call in refusing.call_args_list if call.args[0] == "membership"]
-    assert sent == [{"unit": unit, "children": False, **each} for each in options]
-
-
-def test_refusal_by_an_older_service_is_not_logged(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("infra.rpc.client.log", log := Mock())
-    lookups = Lookups(Rpc(Mock(side_effect=[Invalid, {"items": []}]), lambda: "token"))
-    request = weeks.WeekRequest(unit="SE", skip_branch_work=True)
-    assert lookups.week(weeks.GET_METRICS_WEEK, request).items == []
-    log.error.assert_not_called()
+    assert sent == [{"unit": unit, "children": False, "skip_branch_work": skips}]
 
 
 @pytest.mark.parametrize("is_listed", [is_shown, is_mailed])

@@ -18,7 +18,6 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import (
     MergeDetails,
-    MergeSnapshot,
     delete_old_details,
     has_voidable_merge,
     merge_members,
@@ -278,19 +277,6 @@ def test_consent_given_after_merge_stays_with_target(database: Database, vault: 
     consent(database, bo, 2)
     void(database, vault, anna)
     assert consents(database) == {anna: 1, bo: 2}
-
-
-def test_voiding_merge_by_earlier_version_drops_consent(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
-    consent(database, anna, 1)
-    merge(database, vault, anna, bo)
-    with database.transaction() as session:
-        row = session.get_one(MergeDetails, anna)
-        snapshot = vault.decrypt_as(MergeSnapshot, row.details)
-        del snapshot["member_consent"], snapshot["target_consent"]
-        row.details = vault.encrypt(snapshot)
-    void(database, vault, anna)
-    assert consents(database) == {}
 
 
 def test_voiding_merge_reopens_the_mentorship_it_ended(database: Database, vault: Vault) -> None:

@@ -15,7 +15,6 @@ import jwt
 import pika
 import pytest
 import requests
-from click import ClickException
 from click.testing import CliRunner, Result
 from nameko.exceptions import RemoteError
 from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
@@ -25,11 +24,10 @@ from samtal.backup import subscribers as backup
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
-from samtal.doctor.management import check_users, subscriber_findings
+from samtal.doctor.management import subscriber_findings
 from samtal.integrations import connection as connections
 from samtal.integrations.subscriber import command
 from samtal.keys.rotate_keys import lock_out_subscribers
-from services.access.connections.models import Connection
 from tests.conftest import System
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
@@ -346,37 +344,6 @@ def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: O
     operator.management.delete("permissions", VHOST, "osprey")
     assert read_settings(operator.says("add", "osprey").stdout) == settings
     assert operator.bindings("osprey") == {"conversation_logged"}
-
-
-@pytest.mark.parametrize(("name", "is_trusted"), [("raven", False), ("jackdaw", True)])
-def test_internal_events_from_an_earlier_release_are_taken_away_and_the_queue_is_kept(
-    operator: Operator, real: System, name: str, is_trusted: bool
-) -> None:
-    management, settings = operator.management, operator.add(name, *["--trusted"] * is_trusted)
-    events = frozenset({f"{LOGGED}.v1", "campaign.area_assigned.v1", "mail.address_bounced.v1"})
-    user = rabbitmq_subscribers.find_user(management, name)
-    assert user is not None
-    rabbitmq_subscribers.save(management, name, user["password_hash"], Grant(events, is_trusted), 9)
-    with (
-        closing(database_of(real.running["access"], "access")) as database,
-        database.transaction() as session,
-    ):
-        session.get_one(Connection, name).events = " ".join(events)
-    client = Mock(get_once=lambda service, path: real.call("GET", service, path).json())
-    with pytest.raises(ClickException, match=name):
-        check_users(management, client)
-    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
-        channel = connection.channel()
-        if is_trusted:
-            channel.queue_declare(name, durable=True)
-            for key in ("conversation_logged", "area_assigned"):
-                channel.queue_bind(name, "campaign.events", key)
-        operator.publish("conversation_logged", 1)
-        rabbitmq_subscribers.withdraw_internal_events(management)
-        assert channel.basic_get(name, auto_ack=True)[2] == b"0"
-    assert operator.bindings(name) == {"conversation_logged"}
-    narrowed = Grant(frozenset({f"{LOGGED}.v1"}), is_trusted)
-    assert rabbitmq_subscribers.load_grants(management)[name] == narrowed
 
 
 def test_secrets_from_an_earlier_key_are_named_and_a_rotation_locks_them_out(

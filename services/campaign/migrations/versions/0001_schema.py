@@ -243,7 +243,6 @@ def upgrade() -> None:
     op.create_table(
         "consultation_ballot_box",
         sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), primary_key=True),
-        sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("answers", sa.Integer, nullable=False),
         sa.Column("sums", sa.LargeBinary, nullable=False),
     )
@@ -405,7 +404,7 @@ def upgrade() -> None:
         sa.Column("since", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
-        sa.Column("recorded_at", INSTANT),
+        sa.Column("recorded_at", INSTANT, nullable=False),
     )
     op.create_table(
         "participation",

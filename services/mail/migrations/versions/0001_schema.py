@@ -17,7 +17,6 @@ def upgrade() -> None:
         sa.Column("wanted", sa.Boolean, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("changed_at", INSTANT, nullable=False),
-        sa.Column("published_version", sa.Integer),
     )
     op.create_table(
         "merged_person",

@@ -1,13 +1,10 @@
 """Tests who is on the voting roll of a day, and that making it counts as an export."""
 
 from datetime import date, timedelta
-from importlib import import_module
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from alembic.migration import MigrationContext
-from alembic.operations import Operations
 
 from infra import clock
 from infra.database import Database
@@ -132,22 +129,3 @@ def test_roll_needs_a_passkey_and_is_audited(membership: Client) -> None:
     assert [each["kind"] for each in audit] == ["list_exported"]
     accesses = membership.get("/me/access-log", membership.sign_in(member))["items"]
     assert [each["what"] for each in accesses] == ["export"]
-
-
-def test_upgrade_puts_backdated_departures_back_on_past_rolls(
-    database: Database, vault: Vault
-) -> None:
-    seed_member(database, vault, name="Imported", left_on=day(-50), reason="unpaid")
-    leave(database, seed_member(database, vault, name="Ended"), day(-50))
-
-    with (
-        database.transaction() as session,
-        Operations.context(MigrationContext.configure(session.connection())) as op,
-    ):
-        for table in ("member", "past_membership"):
-            op.drop_column(table, "is_fee_exempt")
-            op.drop_column(table, "unlisted_on")
-        op.drop_column("member", "own_paid_until")
-        import_module("services.membership.migrations.versions.0005_fee_exemptions").upgrade()
-
-    assert [each.name for each in roll(database, vault, -9).voters] == ["Ended"]

@@ -7,7 +7,7 @@ import secrets as random_source
 from base64 import urlsafe_b64encode
 from collections.abc import Iterable
 from contextlib import suppress
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import IO
@@ -19,14 +19,11 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_private_key,
 )
 
-from infra.errors import ConfigError
+from infra.errors import ConfigError, ObsoleteData
 
 FILE = "secrets.json"
 TOKEN_FILE = "token-key.json"  # noqa: S105
-"""The file with embedded mode's signing key, which is separate because people keep copies of FILE.
-
-The `token_key` in FILE is used only by earlier versions, after a rollback.
-"""
+"""The file with embedded mode's signing key. It is separate because people keep copies of FILE."""
 
 
 @dataclass(frozen=True)
@@ -98,21 +95,19 @@ def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) 
         if configured.data_keys and not needs_token_key:
             return configured
         if not (home / FILE).exists():
-            _create(home / FILE, () if configured.data_keys else (new_data_key(home),))
-        stored = _load(home / FILE)
+            _create(home / FILE, data_keys=[] if configured.data_keys else [new_data_key(home)])
+        stored = stored_data_keys(home)
         token_key = _token_key(home / TOKEN_FILE) if needs_token_key else configured.token_key
     except OSError as error:
         raise ConfigError(
             f"can't use the folder {home}: {error.strerror}. "
             "Set SAMTAL_HOME to a folder that belongs to you, on a disk with some space."
         ) from error
-    if decrypts and not (configured.data_keys or stored.data_keys):
+    if decrypts and not (configured.data_keys or stored):
         raise ConfigError(
             f"the data key of {home} is kept elsewhere. Set SAMTAL_DATA_KEY_FILE to its file."
         )
-    return replace(
-        configured, token_key=token_key, data_keys=configured.data_keys or stored.data_keys
-    )
+    return replace(configured, token_key=token_key, data_keys=configured.data_keys or stored)
 
 
 def new_data_key(home: Path) -> str:
@@ -126,56 +121,58 @@ def new_data_key(home: Path) -> str:
 
 
 def stored_data_keys(home: Path) -> tuple[str, ...]:
-    """Return the data encryption keys that are stored in the `home` folder."""
-    return _load(home / FILE).data_keys if (home / FILE).exists() else ()
+    """Return the data encryption keys that are stored in the `home` folder.
+
+    Raises ConfigError if their file is damaged, and ObsoleteData for a release candidate's folder.
+    """
+    path = home / FILE
+    if not path.exists():
+        return ()
+    try:
+        stored = json.loads(path.read_text(encoding="utf-8"))
+        data_keys = tuple(stored["data_keys"])
+        _check_fernet("SAMTAL_DATA_KEY", data_keys)
+    except (ValueError, LookupError, TypeError, ConfigError) as error:
+        raise ConfigError(
+            f"{path} is damaged. It may have the data key: restore the file from your copy."
+        ) from error
+    if "token_key" in stored:
+        raise ObsoleteData.of_folder(home)
+    return data_keys
 
 
 def remove_data_keys(home: Path) -> None:
-    """Remove the data encryption keys from the secrets file, and leave the rest unchanged."""
-    _overwrite(home / FILE, replace(_load(home / FILE), data_keys=()))
+    """Remove the data encryption keys from the secrets file, which keeps its owner."""
+    owner = (home / FILE).stat()
+    with NamedTemporaryFile("w", encoding="utf-8", dir=home, delete=False) as draft:
+        _write(draft.file, {"data_keys": []})
+    if os.geteuid() == 0:
+        os.chown(draft.name, owner.st_uid, owner.st_gid)
+    Path(draft.name).replace(home / FILE)
 
 
 def _token_key(path: Path) -> str | None:
     """Return the signing key in `path`, which is generated if the file is missing."""
     if not path.exists():
-        _create(path, ())
+        _create(path, token_key=random_source.token_urlsafe(48))
     try:
-        return _load(path).token_key
-    except ConfigError as error:
+        stored = json.loads(path.read_text(encoding="utf-8"))
+        return Secrets(token_key=stored["token_key"]).checked(decrypts=False).token_key
+    except (ValueError, LookupError, TypeError, AttributeError, ConfigError) as error:
         raise ConfigError(f"{path} is damaged: delete it, and Samtal creates another.") from error
 
 
-def _overwrite(path: Path, secrets: Secrets) -> None:
-    owner = path.stat()
-    with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent, delete=False) as draft:
-        _write(draft.file, secrets)
-    if os.geteuid() == 0:
-        os.chown(draft.name, owner.st_uid, owner.st_gid)
-    Path(draft.name).replace(path)
-
-
-def _load(path: Path) -> Secrets:
-    try:
-        stored = json.loads(path.read_text(encoding="utf-8"))
-        secrets = Secrets(token_key=stored["token_key"], data_keys=tuple(stored["data_keys"]))
-        return secrets.checked(decrypts=False)
-    except (ValueError, LookupError, TypeError, AttributeError, ConfigError) as error:
-        raise ConfigError(
-            f"{path} is damaged. It may have the data key: restore the file from your copy."
-        ) from error
-
-
-def _create(path: Path, data_keys: tuple[str, ...]) -> None:
+def _create(path: Path, **keys: object) -> None:
     # Only its owner can read a temporary file.
     with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent) as draft:
-        _write(draft.file, Secrets(token_key=random_source.token_urlsafe(48), data_keys=data_keys))
+        _write(draft.file, keys)
         # `link` fails if the file exists, so only one of two concurrent processes creates the keys.
         with suppress(FileExistsError):
             os.link(draft.name, path)
 
 
-def _write(file: IO[str], secrets: Secrets) -> None:
-    json.dump(asdict(secrets), file)
+def _write(file: IO[str], keys: dict[str, object]) -> None:
+    json.dump(keys, file)
     file.flush()
     os.fsync(file.fileno())
 

@@ -1,6 +1,6 @@
 """After a rollback, unbinds the events that the earlier version would dead-letter.
 
-The events stay in the feeds. The earlier version runs this file, which may use only what it has.
+The events stay in the feeds. Run this file with the version that you have gone back to.
 """
 
 from infra import config

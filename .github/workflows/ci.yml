@@ -31,8 +31,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # A test upgrades from an earlier commit.
-          fetch-depth: 0
       - id: python
         uses: actions/setup-python@v6
         with:

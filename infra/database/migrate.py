@@ -15,13 +15,13 @@ from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import OperationalError
 
 from infra.database.locks import AdvisoryLock
-from infra.errors import ConfigError
+from infra.errors import ObsoleteData
 
 PROJECT = Path(__file__).resolve().parents[2]
 PARTS = ("infra", "service")
 
-PRERELEASE = re.compile(r"\d+|draft_\w+")
-"""Revision ids from before 1.0. No migration upgrades such a schema."""
+OBSOLETE_REVISION = re.compile(r"v1_0(_[a-z_]+)?")
+"""The release candidates' revision ids. Any other unknown id is taken for a newer version's."""
 
 LOCK_TIMEOUT_MS = 500
 """How long a migration waits for a lock.
@@ -44,7 +44,7 @@ def upgrade(engine: Engine, service: str) -> None:
     Several processes can call this concurrently. Requests are blocked while a migration waits for a
     table lock. The migration therefore uses a short lock timeout, and is retried if it times out.
 
-    Raises ConfigError for an outdated pre-1.0 schema.
+    Raises ObsoleteData for a release candidate's schema.
     """
     for attempt in range(1, MAX_ATTEMPTS + 1):
         try:
@@ -65,17 +65,19 @@ def _upgrade(engine: Engine, service: str) -> None:
                 f"SELECT pg_advisory_xact_lock({AdvisoryLock.MIGRATIONS.value})"
             )
             connection.exec_driver_sql(f"SET LOCAL lock_timeout = {LOCK_TIMEOUT_MS}")
-        if state(connection, service) == "obsolete":
-            raise ConfigError(
-                f"the database of {service} is from an earlier version that cannot be upgraded: "
-                "move it aside, and create an empty one."
-            )
+        refuse_obsolete(connection, service)
         for part in PARTS:
             if _state(_read_revision(connection, part), part, service) == "older":
                 config = _config(part, service)
                 config.attributes["connection"] = connection
                 config.attributes["version_table"] = _version_table(part)
                 command.upgrade(config, "head")
+
+
+def refuse_obsolete(connection: Connection, service: str) -> None:
+    """Raise ObsoleteData if the database has a release candidate's schema."""
+    if state(connection, service) == "obsolete":
+        raise ObsoleteData(f"The database of {service}", "move it aside, and create an empty one")
 
 
 def is_ready(connection: Connection, service: str) -> bool:
@@ -123,7 +125,7 @@ def _state(revision: str | None, part: str, service: str) -> str:
         return "current"
     if revision is None or revision in revisions:
         return "older"
-    return "obsolete" if PRERELEASE.fullmatch(revision) else "newer"
+    return "obsolete" if OBSOLETE_REVISION.fullmatch(revision) else "newer"
 
 
 @cache

@@ -17,6 +17,7 @@ from packaging.version import Version
 
 from infra.config import SERVICES
 from infra.database import migrate
+from infra.errors import ObsoleteData
 from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
 from samtal.backup import encryption
@@ -117,16 +118,14 @@ def move(source: Path, target: Path) -> None:
 def read_manifest(path: Path, archive: ZipFile) -> Manifest:
     """Return the backup's manifest.
 
-    Raises ClickException if the backup is damaged, or if a newer version of Samtal took it.
+    Raises ClickException if the backup is damaged, or if a newer version of Samtal took it, and
+    ObsoleteData if a release candidate did.
     """
     try:
         fields = json.loads(archive.read(MANIFEST))
-        # The first backups did not have these fields.
-        added = {"commit": None, "known_revisions": fields["revisions"], "why_no_subscribers": None}
-        fields = added | fields
-        # Earlier backups have a signing key, which may since have been stolen and replaced.
-        fields.pop("encrypted_token_key", None)
-        # This check comes first, because a newer manifest may have other fields.
+        if migrate.OBSOLETE_REVISION.fullmatch(fields["revisions"]["membership"]["infra"]):
+            raise ObsoleteData(path, "set Samtal up without a restore")
+        # A newer manifest may have other fields, so this check comes before they are read.
         _check_not_newer(path, fields["version"], fields["commit"], fields["known_revisions"])
         manifest = Manifest(**fields)
         datetime.fromisoformat(manifest.taken_at)

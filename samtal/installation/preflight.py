@@ -11,7 +11,7 @@ from sqlalchemy.exc import DatabaseError
 from infra.config import Config
 from infra.database import migrate
 from infra.domain.programme.current import PROGRAMME
-from infra.errors import ConfigError
+from infra.errors import ConfigError, ObsoleteData
 from samtal.installation.migrate import check_data
 
 MIN_FREE_MB = 100
@@ -62,10 +62,7 @@ def _check_schemas(config: Config, services: Sequence[str]) -> None:
                 "folder aside and run `samtal restore`."
             ) from error
         if state == "obsolete":
-            raise ConfigError(
-                f"{config.home} is from an earlier version that cannot be upgraded: move it "
-                f"aside (mv {config.home} {config.home}-old) and start again."
-            )
+            raise ObsoleteData.of_folder(config.home)
 
 
 def _check_ports(config: Config, services: Sequence[str]) -> None:

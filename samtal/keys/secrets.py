@@ -1,8 +1,8 @@
 """`samtal secrets`: creates the operator's key file, and each container's secrets.
 
 The operator keeps copies of the key file, so nothing that opens the running site may come from it.
-Signing keys and the passwords of reachable servers are derived from the server secret instead,
-which is in no backup either. A new machine simply generates another.
+Signing keys and the servers' passwords are derived from the server secret instead, which is in no
+backup either. A new machine simply generates another.
 """
 
 import hmac
@@ -22,7 +22,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from infra.config import DEMO_DATABASE, SERVICES
-from infra.errors import ConfigError
+from infra.errors import ConfigError, ObsoleteData
 from infra.rabbitmq import users
 from infra.secrets import Secrets, derive_webhook_keys
 from infra.security.public_keys import key_set
@@ -31,7 +31,6 @@ from samtal.keys import servers
 
 INSTALLED_COPY = "operator/samtal.env"
 SERVER_SECRET_FILE = "operator/server_secret"  # noqa: S105
-COMPOSE_DATABASE = "postgres:5432"
 NO_TLS = "sslmode=disable"
 
 
@@ -87,7 +86,7 @@ class Seed:
 @click.command("secrets")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
-@click.option("--database", default=COMPOSE_DATABASE, help="PostgreSQL's host and port.")
+@click.option("--database", default="postgres:5432", help="PostgreSQL's host and port.")
 @click.option(
     "--broker", multiple=True, envvar="SAMTAL_BROKER_NODES", help="Each node's host:port."
 )
@@ -107,6 +106,7 @@ def command(
     before it changes anything, and then creates Samtal's users and databases there.
     """
     try:
+        _refuse_obsolete(folder)
         database_admin = _checked_database(file, folder, demo)
         broker_admin, broker = _checked_broker(file, folder, broker)
         keys, server = _prepare_keys(file, folder, rotate)
@@ -129,6 +129,18 @@ def command(
             "solve that, and try again."
         ) from error
     click.echo(f"The secrets are in place. Keep a copy of {file}, apart from the backups.")
+
+
+def _refuse_obsolete(folder: Path) -> None:
+    """Raise ObsoleteData for a release candidate's secrets, which new ones would lock out.
+
+    They are recognised by their database passwords, which came from the key file.
+    """
+    password_file = folder / "postgres/admin_password"
+    if password_file.exists() and (folder / INSTALLED_COPY).exists():
+        seed = Seed(KeyFile.read(folder / INSTALLED_COPY).secret)
+        if password_file.read_text("utf-8").strip() == seed.password("database", "postgres"):
+            raise ObsoleteData("This installation", "run docker compose down --volumes")
 
 
 def _checked_database(file: Path, folder: Path, is_demo: bool) -> SplitResult | None:
@@ -253,21 +265,16 @@ def contents(
     api = api or urlsplit(f"http://{broker[0].rsplit(':', 1)[0]}:15672")
     amqp = "amqps" if api.scheme == "https" else "amqp"
     database_name = DEMO_DATABASE if is_demo else "{service}"
-    saved = Seed(keys.secret)
-    # Compose publishes no port of its database. Earlier versions derive these passwords from the
-    # key file, and must be able to connect during an upgrade and after a rollback.
-    database_seed = saved if database == COMPOSE_DATABASE and not tls else server
     signing_key, data_key = server.private_key("operator"), ",".join(keys.data_keys)
     service_keys = {name: server.private_key(f"service:{name}") for name in SERVICES}
     operator = users.operator()
     passwords = {name: server.password("broker", name) for name in (operator.name, *SERVICES)}
 
     def credentials(role: str, user: str) -> dict[str, str]:
-        login = f"{role}:{database_seed.password('database', role)}"
+        login = f"{role}:{server.password('database', role)}"
         return {
             "database_url": f"postgresql://{login}@{database}/{database_name}?{tls}".rstrip("?"),
             "amqp_uri": ";".join(f"{amqp}://{user}:{passwords[user]}@{at}/samtal" for at in broker),
-            # An earlier version keeps rereading its token_jwks.json during an upgrade.
             "public_keys.json": key_set(signing_key, service_keys),
         }
 
@@ -275,7 +282,8 @@ def contents(
         name: {**credentials(name, name), "service_key": service_keys[name]} for name in SERVICES
     }
     files["membership"]["data_key"] = files["campaign"]["data_key"] = data_key
-    files["mail"]["data_key"] = urlsafe_b64encode(saved.derive("data key of mail")).decode()
+    mail_key = Seed(keys.secret).derive("data key of mail")
+    files["mail"]["data_key"] = urlsafe_b64encode(mail_key).decode()
     files["access"]["signing_key"] = signing_key
     files["access"]["webhook_key"] = ",".join(derive_webhook_keys(keys.data_keys))
     api_address = servers.address(api) + api.path
@@ -290,8 +298,8 @@ def contents(
     files["operator"]["database_url"] += ("&" if tls else "?") + "options=-c%20role%3D{service}"
     script = [r"\set ON_ERROR_STOP on", r"\set VERBOSITY terse"]
     files["postgres"] = {
-        "admin_password": database_seed.password("database", "postgres"),
-        "databases.sql": "\n".join(script + _create_databases(database_seed, is_demo)),
+        "admin_password": server.password("database", "postgres"),
+        "databases.sql": "\n".join(script + _create_databases(server, is_demo)),
     }
     broker_users = [operator, *map(users.service, SERVICES)]
     definitions = users.definitions("samtal", broker_users, passwords)

@@ -44,7 +44,7 @@ Ignore fields that you do not know, and accept values that you do not know. Any 
 published as a new version. It has the routing key `<event>.v2` and its own schema, and the first
 version is still published beside it.
 
-`make check` compares the code with the schemas that each release has recorded in `docs/releases`,
+`make check` compares the code with the schemas that each release has recorded,
 and refuses changes that break them. An event or a field that is in no release may still change.
 
 ## Corrections

@@ -65,22 +65,22 @@ class Stack:
 
     @classmethod
     @contextmanager
-    def cloned(cls, folder: Path, source: Path = PROJECT) -> Iterator["Stack"]:
+    def cloned(cls, folder: Path) -> Iterator["Stack"]:
         """Clone the project. On exit, remove the containers and their data."""
         stack = cls(folder / "samtal")
         stack.folder.mkdir()
-        stack.copy(source)
+        stack.copy()
         try:
             yield stack
         finally:
             stack.compose("down", "--volumes", "--timeout", "5")
 
-    def copy(self, source: Path = PROJECT) -> None:
+    def copy(self) -> None:
         """Copy the project's files into the clone."""
-        for path in [path for pattern in CLONED for path in source.glob(pattern)]:
+        for path in [path for pattern in CLONED for path in PROJECT.glob(pattern)]:
             if path.is_dir():
                 ignored = shutil.ignore_patterns("__pycache__", "node_modules")
-                shutil.copytree(path, self.folder / path.relative_to(source), ignore=ignored)
+                shutil.copytree(path, self.folder / path.relative_to(PROJECT), ignore=ignored)
             else:
                 shutil.copy(path, self.folder)
         compose = self.folder / BASE[0]

@@ -1,7 +1,4 @@
-"""Upgrades from a version whose key file opened the site, then rotates, restores and rolls back.
-
-The test needs the project's git history, because the earlier version's own script does the upgrade.
-"""
+"""Rotates stolen secrets, and then restores an older backup and rolls back an upgrade."""
 
 import gzip
 import shutil
@@ -19,11 +16,8 @@ from samtal.backup.nightly import LOGS_FILE_NAME
 from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.operating_guide import shell_blocks
-from tests.support.process import PROJECT
 
 pytestmark = [pytest.mark.timeout(2400), pytest.mark.extended]
-
-EARLIER_COMMIT = "152386ff"
 
 
 class Thief:
@@ -52,15 +46,7 @@ class Thief:
         return ways | {"broker"}
 
 
-def publish_this_version(stack: Stack) -> None:
-    remote = Stack(stack.folder.with_name("remote"))
-    remote.run("git", "rm", "-r", "--quiet", ".")
-    remote.copy()
-    stack.publish({})
-
-
-def rotate(stack: Stack) -> None:
-    thief = Thief(stack)
+def rotate(stack: Stack, thief: Thief) -> None:
     urls = [
         stack.secret("mail", "database_url").replace("{service}", "mail"),
         f"postgresql://postgres:{stack.secret('postgres', 'admin_password')}@postgres/postgres",
@@ -91,29 +77,22 @@ def check_data(stack: Stack, member_id: str, conversations: int) -> str:
 
 
 def test_stolen_keys_stop_working_and_nothing_is_lost(tmp_path: Path) -> None:
-    archive = tmp_path / "earlier.tar"
-    Stack(PROJECT).run("git", "archive", "--output", str(archive), EARLIER_COMMIT)
-    Stack(tmp_path).run("tar", "--extract", "--one-top-level", "--file", str(archive))
-    with Stack.cloned(tmp_path, tmp_path / "earlier") as stack:
+    with Stack.cloned(tmp_path) as stack:
         stack.add_remote()
-        publish_this_version(stack)
         stack.up("--build")
         member = {"name": "Ida Alm", "unit": BRANCH, "source": "digital", "joined_on": DAY}
         member_id = Caller(stack).post("/membership/members", member).json()["id"]
         atlas = add_subscriber(stack, "atlas", "--events", "campaign.conversation_logged")
-        # The earlier version derives all of these secrets from the key file.
         thief = Thief(stack)
         assert thief.find_ways_in() == {"operator", "service", "broker"}
 
-        output = stack.run("scripts/upgrade", "--no-pull")
-        assert "All is well" in output
-        assert "samtal subscriber add atlas" in output
+        stack.publish({"NEWS": "A made-up next version."})
+        assert "All is well" in stack.run("scripts/upgrade", "--no-pull")
         pika.BlockingConnection(pika.URLParameters(atlas["AMQP_URI"])).close()
-        assert thief.find_ways_in() == set()
         check_data(stack, member_id, 1)
         shutil.copy(max(stack.folder.glob("backups/samtal-*")), stack.folder / "earlier.backup")
 
-        rotate(stack)
+        rotate(stack, thief)
         with pytest.raises(ProbableAuthenticationError):
             pika.BlockingConnection(pika.URLParameters(atlas["AMQP_URI"]))
         request_id = check_data(stack, member_id, 2)

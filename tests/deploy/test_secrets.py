@@ -21,7 +21,7 @@ from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.installation.migrate import open_database
-from samtal.keys.secrets import KeyFile, command
+from samtal.keys.secrets import KeyFile, Seed, command
 from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER
@@ -132,16 +132,20 @@ def test_second_run_changes_no_secret(folder: Path, key_file: Path) -> None:
     assert (folder.stat().st_mode & 0o777, key_file.stat().st_mode & 0o777) == (0o700, 0o600)
 
 
-@pytest.mark.parametrize("database", ["postgres:5432", "db.example:5432"])
-def test_key_file_alone_gives_nothing_that_opens_the_site(folder: Path, database: str) -> None:
-    for each in (folder, folder.parent / "thief"):
-        make(each, "--database", database)
+def test_key_file_alone_gives_nothing_that_opens_the_site(folder: Path) -> None:
+    make(folder.parent / "thief")
     known = contents(folder.parent / "thief").items() & contents(folder).items()
-    expected = {"samtal.env", "data_key", "webhook_key"}
-    if database == "postgres:5432":
-        assert "ports" not in COMPOSE["postgres"]
-        expected |= {"database_url", "databases.sql", "admin_password"}
-    assert {Path(path).name for path, _ in known} == expected
+    assert {Path(path).name for path, _ in known} == {"samtal.env", "data_key", "webhook_key"}
+
+
+def test_secrets_of_release_candidate_are_refused_and_kept(folder: Path, key_file: Path) -> None:
+    password_file = folder / "postgres/admin_password"
+    password_file.unlink()
+    password_file.write_text(Seed(KeyFile.read(key_file).secret).password("database", "postgres"))
+    before = contents(folder)
+    with pytest.raises(ConfigError, match="is from a release candidate"):
+        make(folder, "--rotate")
+    assert contents(folder) == before
 
 
 def test_rotation_replaces_every_secret(folder: Path, key_file: Path) -> None:

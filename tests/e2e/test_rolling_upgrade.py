@@ -1,7 +1,6 @@
 """Tests a rolling upgrade, as Kubernetes does it, against a fake next release."""
 
 import re
-import shutil
 import subprocess
 import sys
 import threading
@@ -16,7 +15,8 @@ from uuid import uuid4
 from infra import clock
 from infra.config import SERVICES
 from tests.e2e.shared import Platform
-from tests.support.process import PROJECT, Running, environment, eventually, launch
+from tests.support.next_release import write_next_release
+from tests.support.process import Running, environment, eventually, launch
 
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
 JOIN = {"unit": "1280", "joined_on": "2026-03-03", "source": "digital", "name": "Kim Öst"}
@@ -28,27 +28,6 @@ REQUESTS: dict[str, tuple[str, str, Any, int]] = {
     "metrics": ("GET", "/goals/conversations?unit=SE&year=2026", None, 200),
 }
 """One request per service: its method, path, body and expected status."""
-
-NEXT_MIGRATION = """
-from runpy import run_path
-
-import sqlalchemy as sa
-from alembic import op
-
-revision = "next"
-down_revision = run_path({last!r})["revision"]
-
-
-def upgrade():
-    op.add_column({table!r}, sa.Column("added", sa.Integer, nullable=False, server_default="0"))
-"""
-CHANGED_TABLES = {
-    "infra/database": "unit",
-    "services/membership": "member",
-    "services/campaign": "conversation",
-    "services/training": "obligation",
-    "services/metrics": "day_counter",
-}
 
 
 class Traffic:
@@ -84,16 +63,6 @@ class Traffic:
                 for service, (method, path, body, _) in REQUESTS.items():
                     response = self._replicas[service].call(method, service, path, body)
                     self.statuses[service, response.status_code] += 1
-
-
-def write_next_release(folder: Path) -> None:
-    """Copy the code to `folder` and add migrations that each add one column."""
-    for package in ("infra", "programmes", "samtal", "services", "web"):
-        shutil.copytree(PROJECT / package, folder / package)
-    for part, table in CHANGED_TABLES.items():
-        versions = folder / part / "migrations" / "versions"
-        migration = NEXT_MIGRATION.format(last=str(max(versions.glob("*.py"))), table=table)
-        (versions / "next.py").write_text(migration, encoding="utf-8")
 
 
 def restart(platform: Platform, traffic: Traffic, service: str) -> None:

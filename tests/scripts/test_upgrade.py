@@ -163,13 +163,6 @@ def test_rollback_stops_nothing_if_the_programme_is_too_new(clone: Clone) -> Non
     clone.upgrade("--rollback")
 
 
-def test_rollback_never_leaves_a_rented_server(clone: Clone) -> None:
-    clone.publish({"docker-compose.yml": COMPOSE + "SAMTAL_DATABASE_ADMIN"})
-    clone.upgrade()
-    (clone.folder / ".env").write_text("SAMTAL_DATABASE_ADMIN=postgresql://db.example")
-    assert "outdated data" in clone.upgrade("--rollback", ok=False)
-
-
 def test_service_with_its_own_image_is_not_left_behind(clone: Clone) -> None:
     override = "services:\n  metrics:\n    image: samtal-metrics:1.1.0\n"
     (clone.folder / "docker-compose.override.yml").write_text(override)

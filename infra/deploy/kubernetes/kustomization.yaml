@@ -6,7 +6,7 @@ namespace: samtal
 resources: [namespace.yaml, services.yaml, gateway.yaml, ../gateway]
 
 images:
-  - {name: samtal, newName: registry.example.org/samtal, newTag: 1.0.0rc2}
+  - {name: samtal, newName: registry.example.org/samtal, newTag: 1.0.0.dev0}
 
 configMapGenerator:
   # Any setting of docs/operating/configure.md, but no password. A change replaces the pods.

@@ -123,8 +123,8 @@ def test_schema_from_newer_release_is_accepted_unchanged(tmp_path: Path) -> None
     database.close()
 
 
-@pytest.mark.parametrize("revision", ["0001", "0012", "draft_0123456789ab"])
-def test_schema_of_earlier_prerelease_is_refused(tmp_path: Path, revision: str) -> None:
+@pytest.mark.parametrize("revision", ["v1_0", "v1_0_board_version"])
+def test_schema_of_release_candidate_is_refused(tmp_path: Path, revision: str) -> None:
     database = with_revision(tmp_path, revision)
     with pytest.raises(ConfigError, match="move it aside"):
         migrate.upgrade(database.engine, "metrics")
@@ -135,7 +135,7 @@ def test_schema_of_earlier_prerelease_is_refused(tmp_path: Path, revision: str) 
 
 @pytest.mark.parametrize("name", ["run", "demo"])
 def test_outdated_data_folder_is_refused_and_left_unchanged(tmp_path: Path, name: str) -> None:
-    with_revision(tmp_path, "0012").close()
+    with_revision(tmp_path, "v1_0").close()
     embedded_secrets(tmp_path, Secrets())
     before = {path: path.read_bytes() for path in tmp_path.iterdir()}
     done = fork_server.samtal(

@@ -66,8 +66,8 @@ def test_missing_secrets_file_is_not_regenerated(home: Path) -> None:
         "",
         "{}",
         "[]",
-        '{"token_key": 5, "data_keys": []}',
-        json.dumps({"token_key": "x" * 48, "data_keys": ["cut short"]}),
+        '{"data_keys": [5]}',
+        json.dumps({"data_keys": ["cut short"]}),
     ],
 )
 def test_damaged_secrets_file_prevents_startup(home: Path, content: str) -> None:

@@ -16,6 +16,13 @@ def release(root: Path, version: str, *options: str) -> tuple[int, str]:
     return in_process.script("release", *options, root)
 
 
+def test_development_version_needs_no_record_and_gets_none(tmp_path: Path) -> None:
+    assert release(tmp_path, "1.0.0.dev0", "--check") == (0, "")
+    status, output = release(tmp_path, "1.0.0.dev0")
+    assert (status, (tmp_path / "docs").exists()) == (1, False)
+    assert "is a development version" in output
+
+
 def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
     (tmp_path / "services").symlink_to(PROJECT / "services")
     assert release(tmp_path, "1.0.0") == (0, "written: docs/releases/1.0.0.txt\n")

@@ -17,7 +17,7 @@ from tests.support.process import eventually
 pytestmark = EMBEDDED
 
 OWN_PAGES = (
-    "campaign GET /me/calendar",
+    "campaign GET /me/activities",
     "mail GET /me/choices",
     "membership GET /me",
     "training GET /me/introduction",
@@ -38,8 +38,9 @@ def wait_until_refused(system: System, token: str) -> None:
     eventually(is_refused, "the last token is refused", 30)
 
 
-def new_calendar(member: Member, service: str, path: str, unit: str | None = None) -> str:
-    return member.address + str(ok(member.call("POST", service, path, {}, unit))["address"])
+def new_calendar(officer: Member, unit: str) -> str:
+    created = ok(officer.call("POST", "campaign", f"/units/{unit}/calendar", {}, unit))
+    return officer.address + str(created["address"])
 
 
 def unsubscribe_token(member: Member) -> str:
@@ -58,7 +59,6 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
         system.settle()
     ok(member.use_code())
     token = member.session()["token"]
-    calendar = new_calendar(member, "campaign", "/me/calendar")
     answer_token = consultation_link_token(system.running["access"], str(uuid4()), member.member_id)
     links = {
         "/access/consultation-links/token": answer_token,
@@ -66,13 +66,13 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
     }
 
     def statuses() -> list[int]:
-        responses = [member.post("/access/me/token"), member.http.get(calendar)]
+        responses = [member.post("/access/me/token")]
         responses += [
             member.post(path, {"token": link_token}) for path, link_token in links.items()
         ]
         return [each.status_code for each in responses]
 
-    assert statuses() == [200] * 4
+    assert statuses() == [200] * 3
     if way == "address":
         member.change_address()
     else:
@@ -86,7 +86,7 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
         }[way]
         ok(send(system, system.token(), *request))
     wait_until_refused(system, token)
-    assert statuses() == [401, 404, 403, 404]
+    assert statuses() == [401, 403, 404]
 
 
 def test_session_counts_from_the_request_for_its_code(system: System) -> None:
@@ -107,12 +107,11 @@ def test_ending_a_role_ends_only_its_tokens(system: System, officer: Officers) -
     system.settle()
     tokens = {unit: holder.session(unit)["token"] for unit in units}
     phones = [Phone(system, unit, token) for unit, token in tokens.items()]
-    calendars = [new_calendar(holder, "campaign", f"/units/{u}/calendar", u) for u in units]
-    calendars.append(new_calendar(holder, "campaign", "/me/calendar"))
+    calendars = [new_calendar(holder, unit) for unit in units]
 
     holder.step_down()
 
     wait_until_refused(system, tokens[DISTRICT])
     assert [each.token()["ended"] for each in phones] == [True, False]
-    assert [holder.http.get(each).status_code for each in calendars] == [401, 200, 200]
+    assert [holder.http.get(each).status_code for each in calendars] == [401, 200]
     ok(holder.call("GET", "mail", "/messages"))

@@ -19,10 +19,7 @@ from tests.support.process import PROJECT
 REASONS = {
     "Prometheus polls it.": ["GET /prometheus"],
     "Callers read the reference there.": ["GET /docs", "GET /docs/{}", "GET /openapi.json"],
-    "A calendar program subscribes to it.": [
-        "mail GET /me/calendar.ics",
-        "campaign GET /units/{}/calendar.ics",
-    ],
+    "A calendar program subscribes to it.": ["campaign GET /units/{}/calendar.ics"],
     "The browser loads the application from it.": ["access GET /web/{}", "access GET /covers/{}"],
     "A response has the picture's URL.": [
         "campaign GET /activities/{}/picture/{}",

@@ -56,7 +56,6 @@ def test_link_tokens_and_anonymous_requests_are_not_logged(tmp_path: Path) -> No
     with gateway(tmp_path) as (url, log):
         calendar = f"{url}/campaign/units/1280/calendar.ics?token=opensesame"
         assert requests.get(calendar, timeout=60).status_code == 503
-        requests.get(f"{url}/mail/me/calendar.ics?token=opensesame", timeout=60)
         requests.post(f"{url}/mail/unsubscribe?token=opensesame", timeout=60)
         for size, status in ((10, 503), (7_000_000, 413)):
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)

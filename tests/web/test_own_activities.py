@@ -1,4 +1,4 @@
-"""A member's own activities, calendar, conversations and canvasses, in a browser."""
+"""A member's own activities, conversations and canvasses, in a browser."""
 
 import re
 from collections.abc import Callable
@@ -23,13 +23,20 @@ def plan(system: System, title: str, **more: Any) -> str:
     return str(ok(system.call("POST", "campaign", "/activities", activity))["id"])
 
 
+def show_all(page: Page) -> None:
+    """Unfold the list of activities, which is long if other tests have planned for the district."""
+    wait_until_loaded(page)
+    for button in page.get_by_role("button", name=re.compile(r"Visa alla \d+$")).all()[:1]:
+        button.click()
+
+
 def conversations(system: System) -> int:
     system.settle()
     path = f"/goals/conversations?unit={BRANCH}&year={today().year}"
     return int(ok(system.call("GET", "metrics", path))["value"])
 
 
-def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -> None:
+def test_member_waits_gets_a_seat_and_withdraws(page: Page, embedded: System) -> None:
     other = Member(embedded, BRANCH)
     sign_in(page, embedded, "member", BRANCH)
     embedded.settle()
@@ -37,11 +44,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     signups = f"/activities/{activity}/signups"
     seat = ok(embedded.call("POST", "campaign", signups, {"member_id": other.member_id}))
     page.goto("/me/calendar")
-    show_all = page.get_by_role("button", name=re.compile(r"Visa alla \d+$"))
-    wait_until_loaded(page)
-    # Other tests plan activities for the whole district.
-    for button in show_all.all()[:1]:
-        button.click()
+    show_all(page)
     row = page.get_by_role("listitem").filter(has_text="Vården i Bjuv")
     row.get_by_role("button", name="Jag kommer").click()
     page.get_by_role("button", name="Köa till en plats i lokalen").click()
@@ -49,27 +52,15 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     expect(row.get_by_role("link")).to_have_count(0)
 
     ok(embedded.call("POST", "campaign", f"{signups}/{seat['id']}/cancel", {}))
-    page.get_by_role("button", name="Prenumerera").click()
+    page.reload()
+    show_all(page)
     expect(row.get_by_role("link", name="Anslut till mötet")).to_have_attribute("href", LINK)
-    address = page.get_by_role("textbox", name="Länk").input_value()
-    assert LINK in page.request.get(address).text()
 
     row.get_by_role("button", name="Vården i Bjuv", exact=True).click()
     check(page)
     page.get_by_role("dialog").get_by_role("button", name="Avanmäl").click()
     page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()
     expect(row.get_by_role("button", name="Jag kommer")).to_be_visible()
-    assert LINK not in page.request.get(address).text()
-    page.get_by_role("button", name="Skapa ny adress").click()
-    page.get_by_role("dialog").get_by_role("button", name="Skapa ny adress").click()
-    expect(page.get_by_role("textbox", name="Länk")).not_to_have_value(address)
-    assert page.request.get(address).status == 404
-    address = page.get_by_role("textbox", name="Länk").input_value()
-    assert page.request.get(address).ok
-    page.get_by_role("button", name="Avsluta", exact=True).click()
-    page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
-    expect(page.get_by_text("Prenumerationen är avslutad.")).to_be_visible()
-    assert page.request.get(address).status == 404
 
 
 def test_activity_has_a_description_and_somebody_to_ask(page: Page, embedded: System) -> None:
@@ -122,9 +113,7 @@ def test_member_signs_up_for_a_series_and_withdraws(page: Page, embedded: System
     body |= {"place": "Ugglan", "every": "week", **times}
     ok(embedded.call("POST", "campaign", "/activities/series", {**body, "count": 3}))
     page.goto("/me/calendar")
-    wait_until_loaded(page)
-    for button in page.get_by_role("button", name=re.compile(r"Visa alla \d+$")).all()[:1]:
-        button.click()
+    show_all(page)
     rows = page.get_by_role("listitem").filter(has_text="Läsecirkel")
     check(page)
     rows.get_by_role("button", name="Alla 3 gånger").click()

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
@@ -11,8 +11,6 @@ from infra.domain.tree import Tree
 from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 
-HISTORY_PERIOD = timedelta(days=365)
-"""How long past activities and courses stay in a member's personal calendar."""
 Mode = Literal["physical", "remote", "hybrid"]
 
 
@@ -79,35 +77,6 @@ class Participants:
 
 
 @dataclass(frozen=True, kw_only=True)
-class OwnActivitiesRequest:
-    """Identifies a member by the token in their calendar's URL, or by id if they are signed in."""
-
-    token: Annotated[str | None, Text(20, 100)] = None
-    member_id: UUID | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class OwnActivities:
-    """The id of a member, and the activities in which they have a seat, for their calendar."""
-
-    member_id: UUID
-    items: list[OccasionDetails]
-
-
-@dataclass(frozen=True, kw_only=True)
-class OwnOccasionsRequest:
-    member_id: UUID
-    since: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class OwnOccasions:
-    """The course sessions in which a member has a seat, for their calendar."""
-
-    items: list[OccasionDetails]
-
-
-@dataclass(frozen=True, kw_only=True)
 class DayRequest:
     day: date
 
@@ -135,8 +104,6 @@ class WelcomeOccasion:
     """Those who have already signed up for the activity, and so need no invitation."""
 
 
-LIST_OWN_ACTIVITIES = Call("campaign", "list_own_activities", OwnActivitiesRequest, OwnActivities)
-LIST_OWN_OCCASIONS = Call("training", "list_own_occasions", OwnOccasionsRequest, OwnOccasions)
 GET_OCCASION = {
     service: Call(service, "get_occasion", OccasionRequest, OccasionDetails)
     for service in ("campaign", "training")

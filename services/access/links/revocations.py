@@ -27,8 +27,7 @@ class TokensRevoked(AccessFact, subject="member/{member_id}"):
     """A member's tokens were revoked, as their e-mail address, role or passkeys became invalid.
 
     Secret links that they created as an officer, such as for door-knocking, were revoked too,
-    except in `kept_units` and below. If `includes_own` is true, so were the member's calendar URLs
-    and the links mailed to them.
+    except in `kept_units` and below. If `includes_own` is true, so were the links mailed to them.
     """
 
     member_id: UUID

@@ -7,17 +7,11 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
-from infra.domain.correspondence.occasions import (
-    LIST_OWN_ACTIVITIES,
-    OwnActivities,
-    OwnActivitiesRequest,
-)
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import based_on_copy, invalid
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
-from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.token_revocations import check_may_create_link_token
@@ -26,7 +20,6 @@ from infra.validation.schema import from_attributes
 from services.campaign.annual_plans import (
     calendars,
     conferences,
-    own_calendars,
     queries,
     schemas,
     templates,
@@ -50,11 +43,6 @@ from services.campaign.annual_plans.conferences import (
     ConferenceResponse,
 )
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
-from services.campaign.annual_plans.own_calendars import (
-    MemberCalendar,
-    OwnCalendar,
-    OwnCalendarRequest,
-)
 from services.campaign.annual_plans.queries import annual_plan_progress
 from services.campaign.annual_plans.templates import (
     ReviewRequest,
@@ -78,7 +66,6 @@ from services.campaign.annual_plans.templates import (
     with_results,
 )
 from services.campaign.annual_plans.use_cases import add_entry, change_entry, copy_annual_plan
-from services.campaign.known_members import lock_merges, signed_in_member
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
@@ -403,32 +390,6 @@ class AnnualPlanEntrypoints(Service):
             )
         text = render(code, name, clock.today(), occasions)
         return Raw.tagged(text, CONTENT_TYPE)
-
-    @route("GET", "/me/calendar", "me")
-    def get_own_calendar(self, session: Session) -> OwnCalendar:
-        """Show whether the caller has a calendar URL for their activities and courses."""
-        return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
-
-    @route("POST", "/me/calendar", "me")
-    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
-        """Create a secret URL for the caller's calendar, which invalidates the previous URL."""
-        lock_merges(session)
-        member = signed_in_member(session, self.caller)
-        check_may_create_link_token(session, self.caller)
-        return MemberCalendar.replace(session, member.id)
-
-    @route("DELETE", "/me/calendar", "me")
-    def delete_own_calendar(self, session: Session) -> OwnCalendar:
-        """Revoke the URL of the caller's calendar."""
-        MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
-        return OwnCalendar()
-
-    @internal(LIST_OWN_ACTIVITIES, "campaign:mail")
-    def internal_list_own_activities(self, body: OwnActivitiesRequest) -> OwnActivities:
-        """Get the member who owns a calendar token, and the activities they have a seat in."""
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return own_calendars.open_calendar(session, body)
 
     @route("POST", "/units/<code>/calendar", "campaign:write", guard="routine")
     def create_calendar_token(

@@ -21,7 +21,6 @@ from services.campaign.activities.boards import erase_seats
 from services.campaign.activities.leaders import reassign_leader, release_leaders
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.annual_plans.calendars import replace_creators
-from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
 from services.campaign.consultations.ballots import erase_respondents
 from services.campaign.conversations.use_cases import (
@@ -104,7 +103,6 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
         restore_signups(session, changes.reinstated)
     if changes.rejoined:
         make_cancellations_final(session, changes.rejoined)
-        MemberCalendar.delete_all(session, changes.rejoined)
     joins = [event.data for event in events if isinstance(event.data, JoinedProspectData)]
     if links := [(each.prospect_id, each.member_id) for each in joins if each.prospect_id]:
         follow_prospects(session, links)
@@ -149,7 +147,6 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
-    MemberCalendar.delete_all(session, member_ids)
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
@@ -177,7 +174,6 @@ def move_to_survivor(session: Session, member_id: UUID) -> None:
     offers = update(HostOffer).filter_by(member_id=member_id)
     session.execute(offers.values(member_id=current_id, leader_is_public=False))
     replace_creators(session, {member_id}, current_id)
-    MemberCalendar.delete_all(session, {member_id})
     if has_left(session, current_id):
         _release(session, {current_id})
 

@@ -21,7 +21,6 @@ from infra.service import subscribe
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.annual_plans.calendars import revoke_tokens_of
-from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.known_members import (
     forget_erased,
     is_erased,
@@ -56,8 +55,6 @@ class MemberEntrypoints(TokenRevocations):
         tree = self.units.tree(session)
         for each in revocations:
             revoke_tokens_of(session, tree, each.member_id, each.made_before, each.kept_units)
-            if each.includes_own:
-                MemberCalendar.revoke(session, each.member_id, each.made_before)
 
     @internal(EXPORT_PERSON["campaign"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:

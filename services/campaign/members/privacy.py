@@ -13,7 +13,6 @@ from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.leaders import LeaderOffer
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.annual_plans.calendars import CalendarToken
-from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent
@@ -97,7 +96,6 @@ SECTIONS = {
         select(CalendarToken.made_at, CalendarToken.revoked_at, CalendarToken.unit),
         CalendarToken.creator,
     ),
-    "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.unit), MemberUnit.member_id),
     "roles": Section(
         select(BoardSeat.started_on, BoardSeat.ended_on, BoardSeat.role, BoardSeat.unit),

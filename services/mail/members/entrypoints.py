@@ -3,7 +3,6 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.occasions import OwnActivitiesRequest
 from infra.domain.organisation.erasures import store_erasures
 from infra.domain.organisation.merges import MergeData
 from infra.domain.privacy.schemas import (
@@ -15,18 +14,10 @@ from infra.domain.privacy.schemas import (
 )
 from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
-from infra.formats.ical import CONTENT_TYPE
-from infra.http import Raw, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.mail.choices.preferences import OptOutData, apply_opt_outs
-from services.mail.dependencies import MailBase
-from services.mail.members.calendars import (
-    OwnCalendarQuery,
-    fetch_own_occasions,
-    render_own_calendar,
-)
 from services.mail.members.changes import (
     ErasedData,
     LinkedData,
@@ -40,19 +31,11 @@ from services.mail.members.changes import (
 from services.mail.members.privacy import SECTIONS, history_of
 
 
-class MemberEntrypoints(TokenRevocations, MailBase):
+class MemberEntrypoints(TokenRevocations):
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         for each in revocations:
             if each.includes_own:
                 revoke_unsubscribe_tokens(session, each.member_id, each.revoked_at)
-
-    @route("GET", "/me/calendar.ics", "me", takes_link_token=True)
-    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
-        """Get the activities and course sessions in which a member has a seat, as iCalendar."""
-        member_id = None if query.token else self.caller.require_person().member_id
-        request = OwnActivitiesRequest(token=query.token, member_id=member_id)
-        occasions = fetch_own_occasions(self.lookups(), request)
-        return Raw.tagged(render_own_calendar(occasions), CONTENT_TYPE)
 
     @internal(EXPORT_PERSON["mail"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:

@@ -12,14 +12,11 @@ from infra.domain.correspondence.occasions import (
     GET_OCCASION,
     GET_WELCOME_OCCASION,
     LIST_OCCASIONS,
-    LIST_OWN_OCCASIONS,
     LIST_PARTICIPANTS,
     DayRequest,
     OccasionDetails,
     OccasionIds,
     OccasionRequest,
-    OwnOccasions,
-    OwnOccasionsRequest,
     Participants,
     WelcomeOccasion,
     WelcomeRequest,
@@ -38,7 +35,6 @@ from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import create_first_courses
 from services.training.courses.models import CourseSession
 from services.training.enrolments import (
-    calendars,
     completions,
     invitations,
     own_courses,
@@ -46,7 +42,6 @@ from services.training.enrolments import (
     schemas,
     use_cases,
 )
-from services.training.enrolments.calendars import check_member_within
 from services.training.enrolments.introduction import (
     IntroductionRequest,
     IntroductionResponse,
@@ -60,7 +55,7 @@ from services.training.enrolments.introduction import (
 )
 from services.training.enrolments.invitations import UpcomingSession
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.queries import list_member_courses
+from services.training.enrolments.queries import check_member_within, list_member_courses
 from services.training.known_members import lock_known_members
 from services.training.obligations.offers import withdraw_offer
 from services.training.obligations.queries import units_of_members
@@ -315,12 +310,6 @@ class EnrolmentEntrypoints(Service):
     ) -> Page[UpcomingSession]:
         """List the course sessions that a unit's members can be invited to, earliest first."""
         return invitations.list_upcoming(session, tree, query, self.caller.unit)
-
-    @internal(LIST_OWN_OCCASIONS, "training:mail")
-    def internal_list_own_occasions(self, body: OwnOccasionsRequest) -> OwnOccasions:
-        """List the course sessions for a member's calendar feed, which the mail service serves."""
-        with self.database.read_only() as session:
-            return calendars.list_own_occasions(session, self.authorise_unit(session, ROOT), body)
 
     @internal(GET_OCCASION["training"], "training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:

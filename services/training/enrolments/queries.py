@@ -7,11 +7,14 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_among, matches
+from infra.domain.tree import ROOT, Tree
+from infra.errors import NO_SUCH_MEMBER, NotFound, based_on_copy
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import EnrolmentsQuery, ListedEnrolment, MemberCourse
 from services.training.known_members import resolve_merged_ids
+from services.training.obligations.queries import units_of_members
 from services.training.obligations.records import Completion
 
 
@@ -69,6 +72,17 @@ def enrolments_of_members(
         is_among(session, Enrolment.member_id, members),
     )
     return session.scalars(query.order_by(Enrolment.session_id, Enrolment.number)).all()
+
+
+def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str) -> None:
+    """Check that the member belongs to `unit` or one of its descendants.
+
+    Raises the same NotFound for an unknown member as for a member of another unit.
+    """
+    current_id = resolve_merged_ids(session, [member_id])[member_id]
+    member_unit = units_of_members(session, [current_id]).get(current_id)
+    if member_unit is None or (unit != ROOT and not tree.within(member_unit, unit)):
+        raise based_on_copy(NotFound(NO_SUCH_MEMBER))
 
 
 def list_member_courses(session: Session, member_id: UUID) -> list[MemberCourse]:

@@ -17,7 +17,6 @@ from services.campaign.activities.boards import (
 from services.campaign.activities.kinds import find_faults
 from services.campaign.activities.schemas import ActivityChange
 from services.campaign.activities.use_cases import change_activity
-from services.campaign.annual_plans.own_calendars import list_own_activities
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
 from services.campaign.members.signups import release_signups
@@ -69,15 +68,14 @@ def test_ended_role_hides_meeting_despite_signup(session: Session) -> None:
     sign_up(session, ANNA, meeting)
 
     def traces() -> list[int]:
-        entries = list_own_activities(session, ANNA)
         seated = mail_lookups.participants_of(session, meeting).seated
-        return [len(activities(session, ANNA)), len(entries), len(seated)]
+        return [len(activities(session, ANNA)), len(seated)]
 
-    assert traces() == [1, 1, 1]
+    assert traces() == [1, 1]
     assert history_of(session, [ANNA]) == []
     assert mail_lookups.calendars_of(session, load_tree(session), "SE").items == []
     deliver(session, "ended", end)
-    assert traces() == [0, 0, 0]
+    assert traces() == [0, 0]
 
 
 @frozen

@@ -11,8 +11,7 @@ from infra.database import Database
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.campaign.activities import own_activities
 from services.campaign.activities.models import Activity
-from services.campaign.annual_plans.own_calendars import MemberCalendar, list_own_activities
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.changes import erase_members
 from tests.campaign.activities.participants import CLOSED, activities, member, sign_up
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
@@ -61,7 +60,7 @@ def test_closed_activity_of_another_unit_is_not_found(session: Session) -> None:
         sign_up(session, ANNA, make_activity(session, unit="1281", **CLOSED))
 
 
-def test_link_and_calendar_entry_need_a_seat(session: Session) -> None:
+def test_link_needs_a_seat(session: Session) -> None:
     activity = make_activity(session, mode="remote", link=LINK, capacity=1)
     assert activities(session, ANNA)[0].link is None
     first, *_ = (sign_up(session, each, activity) for each in (ANNA, BO, CILLA))
@@ -71,11 +70,9 @@ def test_link_and_calendar_entry_need_a_seat(session: Session) -> None:
         (None, 1),
         (None, 2),
     ]
-    assert list_own_activities(session, BO) == []
 
     own_activities.cancel_signup(session, member(session, ANNA), first.id)
     assert [activities(session, each)[0].link for each in (ANNA, BO)] == [None, LINK]
-    assert [each.link for each in list_own_activities(session, BO)] == [LINK]
 
 
 def test_cancelled_activity_stays_only_for_those_signed_up(session: Session) -> None:
@@ -84,7 +81,6 @@ def test_cancelled_activity_stays_only_for_those_signed_up(session: Session) -> 
     activity.status = "cancelled"
 
     assert [each.is_cancelled for each in activities(session, ANNA)] == [True]
-    assert [each.is_cancelled for each in list_own_activities(session, ANNA)] == [True]
     assert activities(session, BO) == []
 
 
@@ -115,15 +111,6 @@ def test_erased_member_is_refused(session: Session) -> None:
     erase_members(session, {ANNA})
     with pytest.raises(Forbidden):
         member(session, ANNA)
-
-
-def test_merge_ends_calendar_address_of_duplicate(session: Session) -> None:
-    for each in (ANNA, BO):
-        MemberCalendar.replace(session, each)
-    merge_members(session, BO, ANNA)
-
-    assert MemberCalendar.describe(session, BO).made_at is None
-    assert MemberCalendar.describe(session, ANNA).made_at == NOW
 
 
 def test_last_seat_goes_to_one_of_simultaneous_members(postgresql: Database) -> None:

@@ -640,8 +640,6 @@ EXAMPLES = {
     ),
     "campaign POST /guest-signups/lookup": Example(_guest_token, replay="harmless"),
     "campaign POST /guest-signups/withdraw": Example(_guest_token, replay="harmless"),
-    "campaign DELETE /me/calendar": Example(replay="harmless"),
-    "campaign POST /me/calendar": Example(empty, replay="differs"),
     "campaign POST /me/consultation-answers": Example(
         lambda given: {
             **_consultation_answer(given),

@@ -9,14 +9,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import get_row
-from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Invalid
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.coverage import CoverageQuery, find_coverage
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.calendars import list_own_occasions
 from services.training.enrolments.completions import CompletionRequest, complete_course
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
@@ -100,9 +98,6 @@ def test_former_member_cannot_enrol(session: Session, introduction: CourseSessio
 def test_always_open_session_cannot_be_edited_or_cancelled(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
-    enrol(session, introduction, MEMBER)
-    request = OwnOccasionsRequest(member_id=MEMBER, since=introduction.starts_on)
-    assert list_own_occasions(session, tree, request).items == []
     with pytest.raises(Conflict):
         change_session(session, tree, introduction, request_of(SessionChange, {"capacity": 3}))
     with pytest.raises(Conflict):

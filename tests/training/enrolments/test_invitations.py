@@ -18,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("fixed_now")
 ANNA, BO, CILLA = people(3)
 
 
-def test_details_agree_with_the_subscribed_calendar(session: Session, tree: Tree) -> None:
+def test_details_agree_with_the_calendar_file(session: Session, tree: Tree) -> None:
     basic = course(session, tree, description="Ta med dator.")
     planned = plan(session, tree, basic, place="1280", address="Folkets hus")
     details, entry = (

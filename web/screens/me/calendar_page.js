@@ -4,7 +4,6 @@
 /** @import { Card } from "./cards.js" */
 import { page } from "../../parts/layout.js";
 import { activitiesCard } from "./activities.js";
-import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
 import { coursesCard } from "./courses.js";
 import { introductionCard } from "./introduction.js";
@@ -16,6 +15,6 @@ export default function calendar() {
   /** @type {Card[]} */
   const first = [activitiesCard(), newsCard()];
   /** @type {Card[]} */
-  const second = [coursesCard(), introductionCard(), subscriptionCard()];
+  const second = [coursesCard(), introductionCard()];
   return () => page({ title: t("me.calendar") }, columns(first, second));
 }

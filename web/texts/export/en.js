@@ -28,7 +28,6 @@ export default {
   "title.attendance": "Attendance",
   "title.audit": "Log of roles, exports and passkeys",
   "title.calendars": "Calendar links",
-  "title.own_calendar": "Your calendar link",
   "title.called": "When you called members",
   "title.calls": "Calls to you",
   "title.campaigns": "Campaigns",

@@ -28,7 +28,6 @@ export default {
   "title.attendance": "Närvaro",
   "title.audit": "Logg över uppdrag, utdrag och nycklar",
   "title.calendars": "Kalenderlänkar",
-  "title.own_calendar": "Din kalenderlänk",
   "title.called": "När du har ringt medlemmar",
   "title.calls": "Ringningar till dig",
   "title.campaigns": "Kampanjer",

@@ -374,13 +374,6 @@ def upgrade() -> None:
     op.create_index("door_in_order", "door", ["area_id", "ordinal"], unique=True)
     op.create_index("door_by_round", "door", ["area_id", "round", "ordinal"])
     op.create_table(
-        "member_calendar",
-        sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Column("made_at", INSTANT, nullable=False),
-    )
-    op.create_index("member_calendar_by_digest", "member_calendar", ["digest"], unique=True)
-    op.create_table(
         "member_departure",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False),

@@ -322,22 +322,6 @@ export default {
   "nominate.title": "Elections",
   "nominate.who_sees":
     "Those who prepare the election see this, with your name. The person can ask to read it, without your name. It cannot be taken back, and is deleted after a year.",
-  "own_calendar.create": "Subscribe",
-  "own_calendar.created": "The address is ready. Open it in your calendar.",
-  "own_calendar.end": "Stop",
-  "own_calendar.end_about": "The address stops working in all calendars. You can create a new one afterwards.",
-  "own_calendar.end_title": "Stop the subscription?",
-  "own_calendar.ended": "The subscription has stopped.",
-  "own_calendar.once":
-    "Or paste the address into your calendar. It is shown only now. Don't share it: anybody who has it can see where you will be.",
-  "own_calendar.open": "Open in the calendar",
-  "own_calendar.about":
-    "The activities and courses that you have signed up for show in your phone's calendar, and are updated if they are rescheduled.",
-  "own_calendar.renew": "Get a new address",
-  "own_calendar.renew_about": "The old address stops working in all calendars. Add the new one instead.",
-  "own_calendar.renew_title": "Get a new address?",
-  "own_calendar.since": "Your calendar address was created on {day}.",
-  "own_calendar.title": "In your own calendar",
 
   "own_conversations.arena.door": "At the door",
   "own_conversations.arena.member_activity": "At a members' activity",

@@ -318,22 +318,6 @@ export default {
   "nominate.title": "Val",
   "nominate.who_sees":
     "De som förbereder valet ser detta, med ditt namn. Personen kan begära att få läsa det, utan ditt namn. Det går inte att ta tillbaka, och raderas efter ett år.",
-  "own_calendar.create": "Prenumerera",
-  "own_calendar.created": "Adressen är klar. Öppna den i din kalender.",
-  "own_calendar.end": "Avsluta",
-  "own_calendar.end_about": "Adressen slutar fungera i alla kalendrar. Du kan skapa en ny efteråt.",
-  "own_calendar.end_title": "Avsluta prenumerationen?",
-  "own_calendar.ended": "Prenumerationen är avslutad.",
-  "own_calendar.once":
-    "Eller klistra in adressen i din kalender. Den visas bara nu. Dela den inte: den visar var du ska vara.",
-  "own_calendar.open": "Öppna i kalendern",
-  "own_calendar.about":
-    "Möten och kurser som du är anmäld till visas i telefonens kalender, och uppdateras om de flyttas.",
-  "own_calendar.renew": "Skapa ny adress",
-  "own_calendar.renew_about": "Den gamla adressen slutar fungera i alla kalendrar. Lägg in den nya i stället.",
-  "own_calendar.renew_title": "Skapa en ny adress?",
-  "own_calendar.since": "Din kalenderadress skapades {day}.",
-  "own_calendar.title": "I din egen kalender",
 
   "own_conversations.arena.door": "Vid dörren",
   "own_conversations.arena.member_activity": "På en medlemsaktivitet",

@@ -1,18 +1,14 @@
-"""Tests which units reach a member, and which sessions are in their calendar."""
+"""Tests which units reach a member."""
 
 from datetime import date
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.domain.tree import Tree
 from infra.errors import NotFound
-from services.training.enrolments.calendars import (
-    check_member_within,
-    list_own_occasions,
-)
-from tests.training.factories import MEMBER, OTHER, course, deliver, enrol, joined, left, plan
+from services.training.enrolments.queries import check_member_within
+from tests.training.factories import MEMBER, OTHER, deliver, joined, left
 
 pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
@@ -36,13 +32,3 @@ def test_branch_can_still_access_its_former_member(session: Session, tree: Tree)
     check_member_within(session, tree, MEMBER, "1280")
     with pytest.raises(NotFound):
         check_member_within(session, tree, OTHER, "1280")
-
-
-def test_own_occasions_need_a_seat(session: Session, tree: Tree) -> None:
-    deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
-    planned = plan(session, tree, course(session, tree), capacity=1)
-    enrol(session, planned, MEMBER, OTHER)
-
-    requests = [OwnOccasionsRequest(member_id=each, since=JOINED) for each in (MEMBER, OTHER)]
-    seated, waiting = (list_own_occasions(session, tree, each).items for each in requests)
-    assert ([each.id for each in seated], waiting) == ([planned.id], [])

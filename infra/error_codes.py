@@ -151,7 +151,6 @@ ConflictCode = Literal[
     "course_session_over",
     "no_elected_office",
     "prerequisite_missing",
-    "study_plan_full",
     "too_many_enrolled",
     # Metrics
     "no_target",

@@ -391,14 +391,6 @@ const TRAINING = {
       screen: () => import("./screens/training/catalogue.js"),
     },
     {
-      path: "/courses/plan",
-      title: "courses.title",
-      help: "officers/courses#plan-a-session",
-      scope: "training:write",
-      tab: "tab.study_plan",
-      screen: () => import("./screens/training/plan.js"),
-    },
-    {
       path: "/courses/sessions/{id}",
       title: "courses.title",
       help: "officers/courses#record-who-completed-it",

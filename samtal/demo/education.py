@@ -18,7 +18,6 @@ LEADERS, SPEAKING = "leader_education", "argument_training"
 COURSES = {
     SPEAKING: ("Våga ta samtalet", "Öva på att lyssna och svara, vid dörren och på jobbet."),
 }
-PLANNED_IN_BRANCHES = {EDUCATION: 2, SPEAKING: 1}
 OWN_SESSIONS = (
     (EDUCATION, 12, 6, 8),
     (EDUCATION, 33, 16, 3),
@@ -29,14 +28,11 @@ OWN_SESSIONS = (
 
 
 def catalogue(plan: Plan) -> Iterator[Fact]:
-    """Yield the courses, and how often each branch should hold them."""
+    """Yield the courses that the demo adds to those of the programme."""
     steps = []
     for kind, (title, description) in COURSES.items():
         course = {"id": _course_id(plan, kind), "title": title, "description": description}
         steps.append(Request("training", "/courses", {**course, "kind": kind}))
-    for kind, count in PLANNED_IN_BRANCHES.items():
-        path = f"/study-plans/{plan.started_on.year}/{ROOT}/courses/{_course_id(plan, kind)}"
-        steps.append(Request("training", path, {"sessions": count, "level": "branch"}, "PUT"))
     yield Fact(plan.started_on, steps)
 
 

@@ -67,7 +67,7 @@ def test_undone_merge_stays_in_audit_log_and_mail(
         each: str(ok(send(embedded, token, each)))
         for each in (*reads, "campaign GET /me/proposals")
     }
-    secrets = proposal["text"], "'grades'", f"'who': '{victim.member_id}'"
+    secrets = proposal["text"], f"'who': '{victim.member_id}'"
     assert [(each, secret) for each in seen for secret in secrets if secret in seen[each]] == []
     call(registrar, f"POST /members/{victim.member_id}/merge/void", {})
 

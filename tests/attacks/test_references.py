@@ -72,7 +72,6 @@ SHARED = {
     "campaign GET /templates": "it has the templates that others share",
     "campaign GET /units/{code}/calendar.ics": "it has the party's conference",
     "training GET /upcoming-sessions": "it has the sessions that the party opened to all",
-    "training GET /coverage": "it has the sessions that other units opened to all",
     "membership GET /audit": "each export adds to it",
     "membership GET /members/{member_id}/export": "it has the access log",
     "membership GET /prospects/{prospect_id}/export": "it has the access log",

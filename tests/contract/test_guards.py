@@ -56,7 +56,7 @@ EXCEPTIONS = {
         "reopen_area reopen_support_agreement replace_election_districts replace_election_results "
         "resend_message restore_activity review_template revoke_calendar_token "
         "revoke_canvass_link revoke_session reword_statement send_invitation set_activity_picture "
-        "set_campaign_goal set_fee set_required_courses set_study_plan_course share_template "
+        "set_campaign_goal set_fee set_required_courses share_template "
         "skip_step "
         "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
         "upload_import_part void_attendance void_completion void_conversation void_dismissal "

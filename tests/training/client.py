@@ -2,11 +2,9 @@
 
 from dataclasses import dataclass
 from typing import Any
-from uuid import UUID, uuid4
 
 import requests
 
-from infra.security.caller import NO_UNIT, Person
 from tests.support.process import Running
 
 
@@ -31,10 +29,3 @@ class Client:
         """Like `request`, but return the status code and the JSON body."""
         response = self.request(method, path, body, unit)
         return response.status_code, response.json()
-
-    def as_member(
-        self, member_id: UUID, method: str, path: str, body: Any = None
-    ) -> requests.Response:
-        person = Person(member_id, uuid4())
-        token = self.process.token("me", NO_UNIT, subject=str(member_id), person=person)
-        return self.process.call(method, "training", path, body, token)

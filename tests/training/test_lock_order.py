@@ -14,7 +14,7 @@ from sqlalchemy.orm import ORMExecuteState, Session
 from infra.database import Database
 from infra.domain.organisation.units import Units, load_tree
 from services.training.enrolments.completions import CompletionRequest
-from services.training.enrolments.own_courses import GradeRequest, OwnEnrolmentRequest
+from services.training.enrolments.own_courses import OwnEnrolmentRequest
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
 from services.training.service import TrainingService
 from tests.training.factories import MEMBER, NOW, course, enrol, join, plan
@@ -44,7 +44,6 @@ def locked_tables() -> Iterator[list[str]]:
         ("complete_course", [CompletionRequest(member_id=MEMBER, completed_on=NOW.date())]),
         ("enrol_self", [OwnEnrolmentRequest()]),
         ("withdraw_self", [OwnEnrolmentRequest()]),
-        ("grade_own_session", [GradeRequest(grade=4)]),
     ],
 )
 def test_route_locks_member_before_session(

@@ -146,18 +146,15 @@ def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: 
     expect(row_with(page, "Gun Gäst").locator("a, button")).to_have_count(0)
 
 
-def test_study_plan_is_set_and_undone(page: Page, embedded: System) -> None:
-    unit, title = "2262", "Tala i Timrå"
-    plan_session(embedded, unit, "academy", title)
-    sign_in(page, embedded, "study_organiser", unit)
-    page.goto("/courses/plan")
-    press_last(page, "Lägg till i planen")
-    page.get_by_label("Kurs", exact=True).select_option(label=title)
-    page.get_by_label("Antal gånger").fill("7")
-    press_last(page, "Spara")
-    expect(row_with(page, title)).to_contain_text("7")
-    press_last(page, "Ångra")
-    expect(row_with(page, title)).to_have_count(0)
+def test_district_sees_who_is_waiting_in_each_branch(page: Page, embedded: System) -> None:
+    add_member(embedded, "2262", "Tove Timrå")
+    sign_in(page, embedded, "study_organiser", "vasternorrland")
+    embedded.settle()
+    page.goto("/courses")
+    table = page.get_by_role("table", name="Medlemsutbildning per enhet")
+    table.get_by_role("link", name="Timrå").click()
+    expect(table).to_have_count(0)
+    expect(row_with(page, "Tove Timrå")).to_be_visible()
 
 
 def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:

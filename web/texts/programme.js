@@ -28,7 +28,6 @@
  * @property {({source: string, years: number[]} & Record<"code" | "name" | "eligible" | "voted" | "valid" | "party" | "category" | "votes", string[]>) | null} elections
  * @property {Translated[]} [built_in] Titles and other texts that the services store in the first language.
  * @property {{grace_days: number, lapse_months: number}} fees
- * @property {{first_year: number, years: number}} term
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_exceed: boolean, must_grow: boolean, first_year: number | null, years_without_target: number[]}>} goals
  * @property {Record<string, ActivityKind>} activity_kinds

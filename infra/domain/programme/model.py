@@ -116,14 +116,6 @@ class Features:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Term:
-    """The length in years of a planning period for courses, and a year in which one begins."""
-
-    first_year: Year
-    years: Annotated[int, Count(1, 10)]
-
-
-@dataclass(frozen=True, kw_only=True)
 class Fees:
     """What follows when a membership fee expires. Both periods run from the last day paid for."""
 
@@ -279,7 +271,6 @@ class Decisions:
     country: Country
     elections: Elections | None = None
     features: Features = field(default_factory=Features)
-    term: Term = field(default_factory=lambda: Term(first_year=2020, years=1))
     fees: Fees = field(default_factory=Fees)
     levels: dict[LevelKey, Level]
     roles: dict[Key, Role]

@@ -16,7 +16,6 @@ DETAILS = (
     "minimum_age",
     "elections",
     "fees",
-    "term",
     "obligations",
     "goals",
     "activity_kinds",

@@ -134,7 +134,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> Mapping[str, object]:
         """Export what all services store about a member, except data hidden from officers.
 
-        The member's proposals and course ratings, for example, are left out. An officer must have
+        The member's proposals and sign-ins, for example, are left out. An officer must have
         just used their passkey. Responds with 503 if a service does not answer.
         """
         self.caller.require_confirmation()

@@ -1,1 +1,1 @@
-"""Courses, their sessions, units' study plans, and which courses are held near each branch."""
+"""Courses and their sessions."""

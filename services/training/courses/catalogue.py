@@ -6,7 +6,6 @@ from operator import attrgetter
 from typing import Annotated
 from uuid import UUID, uuid5
 
-from marshmallow import validate
 from marshmallow.validate import Length
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
@@ -17,7 +16,6 @@ from infra.database.changes import note_changed
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
@@ -95,10 +93,6 @@ class CourseResponse(CourseRequest):
     """A course."""
 
     version: Annotated[int, Count(1)]
-    grade: Annotated[float | None, validate.Range(1, 5)]
-    """The participants' mean rating from 1 to 5, or null if too few have rated the course."""
-    reviews: Annotated[int | None, Count(MIN_PEOPLE)]
-    """The number of ratings that `grade` is the mean of."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -18,13 +18,11 @@ from infra.http import Created, Raw, route
 from infra.security.caller import Caller
 from infra.service import Service, subscribe
 from infra.validation.schema import from_attributes
-from services.training.courses import catalogue, sessions, study_plans
-from services.training.courses.coverage import CoverageQuery, CoverageResponse, find_coverage
+from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.programme_changes import find_faults, hand_over_courses
 from services.training.courses.sessions import calendar_entry
 from services.training.enrolments.queries import count_participants
-from services.training.enrolments.reviews import SUPPRESSED, grade_of_session, grades_of_courses
 from services.training.enrolments.use_cases import cancel_session, fit_capacity
 
 
@@ -149,59 +147,17 @@ class CourseEntrypoints(Service):
         cancel_session(session, course_session, body.reason)
         return _session_responses(session, [course_session])[0]
 
-    @route(
-        "PUT",
-        "/study-plans/<int:year>/<unit>/courses/<uuid:course_id>",
-        "training:write",
-        checks_itself=("course_id",),
-        guard="routine",
-    )
-    def set_study_plan_course(
-        self,
-        session: Session,
-        tree: Tree,
-        year: int,
-        unit: str,
-        course_id: UUID,
-        body: study_plans.PlannedCourseRequest,
-    ) -> study_plans.PlannedCourseResponse:
-        """Set how often a unit plans to hold a course during a term (a multi-year period).
-
-        `year` can be any year of the term.
-        """
-        return study_plans.set_planned_sessions(session, tree, year, unit, course_id, body)
-
-    @route("GET", "/study-plans/<int:year>", "training:read")
-    def get_study_plan(
-        self, session: Session, tree: Tree, year: int, query: study_plans.StudyPlanQuery
-    ) -> Page[study_plans.StudyPlanResponse]:
-        """List the courses that a unit plans to hold during a term (a multi-year period).
-
-        `year` can be any year of the term.
-        """
-        plan = study_plans.plan_of_unit(session, tree, year, query.unit, query.level)
-        return Page(plan, None)
-
-    @route("GET", "/coverage", "training:read")
-    def list_coverage(
-        self, session: Session, tree: Tree, query: CoverageQuery
-    ) -> Page[CoverageResponse]:
-        """List the upcoming course sessions available to each branch, nearby or remote."""
-        return find_coverage(session, tree, query)
-
 
 def _course_responses(
     session: Session, courses: Sequence[Course]
 ) -> list[catalogue.CourseResponse]:
-    ids = [course.id for course in courses]
-    required, grades = catalogue.required_courses(session, ids), grades_of_courses(session, ids)
+    required = catalogue.required_courses(session, [course.id for course in courses])
     return [
         from_attributes(
             catalogue.CourseResponse,
             course,
             partner_names=course.partner_names or [],
             required=required[course.id],
-            **grades.get(course.id, SUPPRESSED)._asdict(),
         )
         for course in courses
     ]
@@ -221,7 +177,6 @@ def _session_responses(
             enrolled=counts[each.id, "enrolled"],
             waiting=counts[each.id, "waiting"],
             completed=counts[each.id, "completed"],
-            **grade_of_session(each)._asdict(),
         )
         for each in course_sessions
     ]

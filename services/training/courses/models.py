@@ -76,9 +76,6 @@ class CourseSession(Replayable):
 
     `version` counts the changes to the session, and `seat_changes` counts the events about its
     enrolments. The mail service uses their sum as the version of its calendar invitations.
-
-    `grades` is the number of ratings received. `shown_grades` is the number of ratings included in
-    the published average. That average is updated only after MIN_PEOPLE new ratings have arrived.
     """
 
     __tablename__ = "course_session"
@@ -99,10 +96,6 @@ class CourseSession(Replayable):
     cancel_reason: Mapped[str | None] = mapped_column(String(20))
     version: Mapped[int] = mapped_column(server_default="1")
     seat_changes: Mapped[int] = mapped_column(server_default="0")
-    grades: Mapped[int] = mapped_column(server_default="0")
-    grade_sum: Mapped[int] = mapped_column(server_default="0")
-    shown_grades: Mapped[int] = mapped_column(server_default="0")
-    shown_grade_sum: Mapped[int] = mapped_column(server_default="0")
 
     @property
     def always_open(self) -> bool:

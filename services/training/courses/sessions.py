@@ -15,7 +15,6 @@ from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
 from infra.domain.correspondence.occasions import Mode
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.errors import invalid
@@ -114,10 +113,6 @@ class SessionResponse(SessionRequest):
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
     """Why the session was cancelled."""
     version: Annotated[int, Count(1)]
-    grade: Annotated[float | None, validate.Range(1, 5)]
-    """The participants' mean rating from 1 to 5, or null if too few have rated the session."""
-    reviews: Annotated[int | None, Count(MIN_PEOPLE)]
-    """The number of ratings that `grade` is the mean of."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -160,12 +155,7 @@ class SessionChanged(TrainingFact, subject="session/{session_id}"):
     session_id: UUID
 
 
-announce_changes(
-    CourseSession,
-    lambda key: SessionChanged(session_id=key),
-    SessionResponse,
-    also=("shown_grades", "shown_grade_sum"),
-)
+announce_changes(CourseSession, lambda key: SessionChanged(session_id=key), SessionResponse)
 
 
 def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[CourseSession]:
@@ -302,10 +292,6 @@ def _new_session(request: SessionRequest) -> CourseSession:
         **(vars(request) | times),
         status="planned",
         version=1,
-        grades=0,
-        grade_sum=0,
-        shown_grades=0,
-        shown_grade_sum=0,
     )
 
 

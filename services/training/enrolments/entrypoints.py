@@ -262,20 +262,6 @@ class EnrolmentEntrypoints(Service):
         member_id = self.caller.require_person().member_id
         return own_courses.withdraw_self(session, member_id, session_id)
 
-    @route(
-        "POST",
-        "/me/enrolments/<uuid:session_id>/grade",
-        "me",
-        response=own_courses.GradeResponse,
-        checks_itself=("session_id",),
-    )
-    def grade_own_session(
-        self, session: Session, session_id: UUID, body: own_courses.GradeRequest
-    ) -> Enrolment:
-        """Grade a course session that the signed-in member took. The grade cannot be changed."""
-        member_id = self.caller.require_person().member_id
-        return own_courses.grade_own(session, member_id, session_id, body.grade)
-
     @route("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:
         """Read the text of the online introductory course for new members."""

@@ -19,7 +19,6 @@ from infra.domain.tree import ROOT, Tree
 from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.training.courses.coverage import DEFAULT_KM, municipalities_within
 from services.training.courses.models import (
     INTRODUCTION_ID,
     Course,
@@ -27,6 +26,7 @@ from services.training.courses.models import (
     CourseSession,
 )
 from services.training.courses.sessions import venue_of
+from services.training.enrolments.distances import municipalities_near
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import count_participants
 from services.training.obligations.deadlines import INTRODUCTION
@@ -152,7 +152,7 @@ def describe_upcoming(
 def _distances(tree: Tree, unit: str) -> dict[str, int]:
     """Map the municipalities near the unit's branch to their distance in kilometres."""
     branch = _branch_of(tree, unit)
-    return {code: km for km, code in municipalities_within(branch, DEFAULT_KM)} if branch else {}
+    return municipalities_near(branch) if branch else {}
 
 
 def _branch_of(tree: Tree, unit: str) -> str | None:

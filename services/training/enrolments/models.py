@@ -12,8 +12,7 @@ STATES = ("enrolled", "waiting", "withdrawn")
 class Enrolment(Base):
     """A member's seat in a course session, or their entry on its waiting list.
 
-    `number` is the position in enrolment order, starting at 1. `grade` is the participant's rating,
-    from 1 to 5. `review_id` is the idempotency key of the request that submitted the rating.
+    `number` is the position in enrolment order, starting at 1.
 
     `offer_id` identifies the training offer that this enrolment created, if any. `member_id` is
     None after the member is erased.
@@ -32,6 +31,4 @@ class Enrolment(Base):
     enrolled_at: Mapped[datetime] = mapped_column(Instant)
     state: Mapped[str] = mapped_column(String(20))
     state_at_cancellation: Mapped[str | None] = mapped_column(String(20))
-    grade: Mapped[int | None]
-    review_id: Mapped[UUID | None]
     offer_id: Mapped[UUID | None]

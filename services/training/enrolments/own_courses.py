@@ -1,4 +1,4 @@
-"""Lets a signed-in member list courses, enrol, withdraw and rate a course session."""
+"""Lets a signed-in member list their courses, enrol and withdraw."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, unknown_member
-from infra.validation.fields import Count, Word
+from infra.validation.fields import Word
 from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import Description, required_courses
 from services.training.courses.models import Course, CourseSession, Link
@@ -24,8 +24,6 @@ from services.training.enrolments.invitations import (
 )
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.enrolments.queries import enrolment_of
-from services.training.enrolments.reviews import grade_session
-from services.training.enrolments.schemas import SessionReviewRequest
 from services.training.enrolments.use_cases import Eligibility, enrol_members, withdraw_enrolment
 from services.training.known_members import former_members, lock_known_members
 from services.training.obligations.deadlines import EDUCATION, INTRODUCTION
@@ -48,12 +46,10 @@ class OwnSession(UpcomingSession):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCompletion:
-    """A course that the member completed. `can_grade` is true until they rate its session."""
+    """A course that the member completed."""
 
-    session_id: UUID
     title: str
     completed_on: date
-    can_grade: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,16 +73,6 @@ class OwnEnrolmentRequest:
 class OwnEnrolmentResponse:
     session_id: UUID
     state: Annotated[str, Word(*STATES)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class GradeRequest:
-    grade: Annotated[int, Count(1, 5)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class GradeResponse(GradeRequest):
-    session_id: UUID
 
 
 def list_own_courses(
@@ -149,19 +135,9 @@ def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
 
 
 def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
-    ungraded = select(Enrolment.session_id).where(
-        Enrolment.member_id == member_id, Enrolment.state == "enrolled", Enrolment.grade.is_(None)
-    )
     query = (
-        select(
-            Completion.session_id,
-            Course.title,
-            Completion.completed_on,
-            (Completion.session_id.in_(ungraded) & (Completion.session_id != Course.id)).label(
-                "can_grade"
-            ),
-        )
-        .join(Course, Course.id == Completion.course_id)
+        select(Course.title, Completion.completed_on)
+        .join_from(Completion, Course, Course.id == Completion.course_id)
         .where(Completion.member_id == member_id, Completion.voided_at.is_(None))
         .order_by(Completion.completed_on.desc(), Completion.id)
     )
@@ -195,31 +171,17 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
 
 
 def withdraw_self(session: Session, member_id: UUID, session_id: UUID) -> Enrolment:
-    member_id, course_session = _lock_enrolled(session, member_id, session_id)
+    member_id, course_session = _lock(session, member_id, session_id)
+    unit_of_member(session, member_id)  # Raises Forbidden if the member has left.
+    if enrolment_of(session, course_session, member_id) is None:
+        raise NotFound("You are not enrolled in the session.")
     _check_not_over(course_session)
     return withdraw_enrolment(session, course_session, member_id)
-
-
-def grade_own(session: Session, member_id: UUID, session_id: UUID, grade: int) -> Enrolment:
-    member_id, course_session = _lock_enrolled(session, member_id, session_id)
-    # A member grades a session once, so the session's id identifies the request.
-    request = SessionReviewRequest(id=session_id, member_id=member_id, grade=grade)
-    return grade_session(session, course_session, request)[0]
 
 
 def _lock(session: Session, member_id: UUID, session_id: UUID) -> tuple[UUID, CourseSession]:
     member_id = lock_known_members(session, [member_id])[member_id]
     return member_id, get_row(session, CourseSession, session_id, lock=True)
-
-
-def _lock_enrolled(
-    session: Session, member_id: UUID, session_id: UUID
-) -> tuple[UUID, CourseSession]:
-    member_id, course_session = _lock(session, member_id, session_id)
-    unit_of_member(session, member_id)  # Raises Forbidden if the member has left.
-    if enrolment_of(session, course_session, member_id) is None:
-        raise NotFound("You are not enrolled in the session.")
-    return member_id, course_session
 
 
 def _check_not_over(course_session: CourseSession) -> None:

@@ -1,12 +1,11 @@
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.ids import new_id
-from infra.validation.fields import Count, NewId, Word, check_distinct
+from infra.validation.fields import Count, Word, check_distinct
 from infra.validation.query_strings import Paging
 from services.training.enrolments.models import STATES
 
@@ -75,10 +74,3 @@ class WithdrawEnrolmentRequest:
 
     mistake: bool = False
     """Whether the enrolment was a mistake. If so, it no longer counts as an offer of training."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class SessionReviewRequest:
-    id: NewId = field(default_factory=new_id)
-    member_id: UUID
-    grade: Annotated[int, Count(1, 5)]

@@ -44,15 +44,6 @@ SECTIONS = {
         .join(Course, Course.id == CourseSession.course_id),
         Enrolment.member_id,
     ),
-    # Officers see grades only as averages of at least five.
-    "grades": Section(
-        select(CourseSession.starts_on, Course.title, Enrolment.grade)
-        .join_from(Enrolment, CourseSession)
-        .join(Course, Course.id == CourseSession.course_id)
-        .where(Enrolment.grade.is_not(None)),
-        Enrolment.member_id,
-        is_secret=True,
-    ),
     "completions": Section(
         select(
             Completion.completed_on, Course.title, Completion.unit, Completion.voided_at

@@ -147,11 +147,6 @@ EXAMPLES = {
         path={"session_id": lambda given: given.training.upcoming_session(open=True)},
         replay="harmless",
     ),
-    "training POST /me/enrolments/{session_id}/grade": Example(
-        lambda _: {"grade": 4},
-        path={"session_id": lambda given: given.training.own_session(given.training.session())},
-        conflict={"grade": 2},
-    ),
     "training POST /me/enrolments/{session_id}/withdraw": Example(
         empty,
         path={
@@ -209,13 +204,6 @@ EXAMPLES = {
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": Example(
         lambda _: {"mistake": True},
         path={"member_id": lambda given: given.training.participant()},
-        replay="harmless",
-    ),
-    "training PUT /study-plans/{year}/{unit}/courses/{course_id}": Example(
-        lambda _: {
-            "sessions": 4,
-            "level": "association",
-        },
         replay="harmless",
     ),
 }

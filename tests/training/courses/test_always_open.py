@@ -11,11 +11,12 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Invalid
+from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.catalogue import CourseChange, change_course
-from services.training.courses.coverage import CoverageQuery, find_coverage
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.completions import CompletionRequest, complete_course
+from services.training.enrolments.invitations import list_upcoming
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     INTRODUCTION,
@@ -104,13 +105,12 @@ def test_always_open_session_cannot_be_edited_or_cancelled(
         introduction.cancel("weather")
 
 
-def test_always_open_course_is_listed_as_remote_session_today(
+def test_always_open_course_is_listed_as_remote_session_without_a_day(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
-    query = request_of(CoverageQuery, {"unit": "1280"})
-    (branch,) = find_coverage(session, tree, query).items
-    assert [(each.session_id, each.starts_on, each.remote) for each in branch.offers] == [
-        (introduction.id, TODAY, True)
+    upcoming = list_upcoming(session, tree, request_of(UnitPageQuery, {"unit": "1280"}), "1280")
+    assert [(each.id, each.starts_on, each.mode) for each in upcoming.items] == [
+        (introduction.id, None, "remote")
     ]
 
 

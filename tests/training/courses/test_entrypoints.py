@@ -68,7 +68,7 @@ def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
     listed = client.call("GET", "/courses?unit=1281&limit=500", unit="1281")[1]["items"]
     courses = {each["id"]: each for each in listed}
     circle = client.call("PUT", f"/courses/{first}/required", {"required": [last]})
-    assert (courses[last]["required"], courses[last]["grade"]) == ([first], None)
+    assert courses[last]["required"] == [first]
     assert first not in courses
     assert (circle[0], list(circle[1]["errors"])) == (422, ["required"])
     assert client.call("PUT", f"/courses/{first}/required", {"required": []}, unit="1281")[0] == 403
@@ -174,26 +174,6 @@ def test_cancelling_session_withdraws_enrolments(client: Client) -> None:
     assert client.call("POST", f"{path}/enrolments", enrolment_body(BO))[0] == 409
     assert client.call("GET", f"{path}/enrolments")[1]["items"][0]["state"] == "withdrawn"
     assert (event.sequence, str(event["STATUS"])) == (2, "CANCELLED")
-
-
-def test_mean_grade_appears_after_five_reviews(client: Client) -> None:
-    def grade(member_id: UUID, value: int) -> int:
-        path = f"/me/enrolments/{course_session}/grade"
-        return client.as_member(member_id, "POST", path, {"grade": value}).status_code
-
-    course_session = post_session(client, **all_day_fields())
-    *members, stranger = [each for each in people(9) if each != GONE][:6]
-    client.call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(*members))
-    statuses = [grade(each, 4) for each in members[:4]]
-    few = client.call("GET", f"/sessions/{course_session}")[1]
-    statuses += [grade(members[4], 4) for _ in range(2)]
-    enough = client.call("GET", f"/sessions/{course_session}")[1]
-
-    assert statuses == [200] * 6
-    assert (few["grade"], few["reviews"], enough["grade"], enough["reviews"]) == (None, None, 4, 5)
-    assert (grade(members[0], 1), grade(members[0], 6), grade(stranger, 4)) == (409, 422, 404)
-    courses = client.call("GET", "/courses?limit=500")[1]["items"]
-    assert [each["grade"] for each in courses if each["id"] == enough["course_id"]] == [4]
 
 
 def test_open_session_accepts_enrolments_from_other_units(client: Client) -> None:

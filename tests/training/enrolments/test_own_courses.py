@@ -11,7 +11,6 @@ from services.training.courses.models import Course
 from services.training.enrolments.own_courses import (
     OwnSession,
     enrol_self,
-    grade_own,
     list_own_courses,
     withdraw_self,
 )
@@ -109,13 +108,7 @@ def test_former_member_is_refused(session: Session, tree: Tree, basic_course: Co
         enrol_self(session, tree, ANNA, plan(session, tree, basic_course).id)
 
 
-def test_completion_can_be_graded_once(session: Session, tree: Tree, basic_course: Course) -> None:
-    def can_grade() -> list[bool]:
-        return [each.can_grade for each in list_own_courses(session, tree, ANNA, "1280").completed]
-
-    past = plan_day(session, tree, basic_course, HELD_ON)
-    enrol(session, past, ANNA)
-    record_completion(session, past, ANNA, HELD_ON)
-    assert can_grade() == [True]
-    grade_own(session, ANNA, past.id, 4)
-    assert can_grade() == [False]
+def test_completed_course_is_listed(session: Session, tree: Tree, basic_course: Course) -> None:
+    record_completion(session, plan_day(session, tree, basic_course, HELD_ON), ANNA, HELD_ON)
+    (completed,) = list_own_courses(session, tree, ANNA, "1280").completed
+    assert (completed.title, completed.completed_on) == (basic_course.title, HELD_ON)

@@ -44,7 +44,7 @@ ANNA, BO, CIA = people(3)
 def race_database(postgresql: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
     """The shared database, reset to have 24 members and no courses."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
-    tables = "course, course_requirement, planned_course, course_session, enrolment, completion"
+    tables = "course, course_requirement, course_session, enrolment, completion"
     with postgresql.transaction() as session:
         members = (
             "membership_start, membership_end, training_merged_member, training_member_departure"

@@ -1,7 +1,6 @@
 /** A member's courses: their seats, the sessions that they can enrol in, and what they have completed. */
 
 import { get, post } from "../../api/client.js";
-import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
 import { button, card, dateBadge, empty, tag } from "../../parts/layout.js";
@@ -79,32 +78,10 @@ const sessionRow = (session, all) => ({
 });
 
 /** @param {Training["OwnCompletion"]} completion */
-function grade({ session_id, title }) {
-  const grades = /** @type {const} */ (["5", "4", "3", "2", "1"]).map((value) => ({
-    value,
-    label: t(`courses.own.grade.${value}`),
-  }));
-  return openForm({
-    title,
-    fields: (fields) =>
-      fields.choices("grade", t("courses.own.how_was_it"), grades, { hint: t("courses.own.grade_about") }),
-    save: async (values) => {
-      await post("/training/me/enrolments/{session_id}/grade", {
-        path: { session_id },
-        body: { grade: values.number("grade") },
-      });
-      return { done: t("courses.own.graded") };
-    },
-  });
-}
-
-/** @param {Training["OwnCompletion"]} completion */
 const completionRow = (completion) => ({
   lead: icon("check"),
   title: completion.title,
   about: t("person.course.completed", { day: formatDay(completion.completed_on) }),
-  end:
-    completion.can_grade && button(t("courses.own.give_grade"), () => grade(completion), { about: completion.title }),
 });
 
 export function coursesCard() {

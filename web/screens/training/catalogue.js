@@ -11,7 +11,7 @@ import { button, card, empty, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
-import { compareTexts, formatNumber } from "../../texts/formats.js";
+import { compareTexts } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
 import { OWED_KINDS } from "./kinds.js";
@@ -40,7 +40,6 @@ export default function catalogue({ unit }) {
         onPhone: "unlabelled",
       },
       { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
-      { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
       { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : aboutButton(each)) },
     ],
   });

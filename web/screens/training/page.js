@@ -18,6 +18,7 @@ import { besideDate, nearestFirst } from "../../subjects/courses/words.js";
 import { dayCell, personLink, withUnit } from "../../subjects/roles/cells.js";
 import { today } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
+import { byUnitCard } from "./by_unit.js";
 import { countsOf } from "./count.js";
 import { OWED_KINDS } from "./kinds.js";
 import sessionsScreen from "./sessions.js";
@@ -40,6 +41,7 @@ export default function owed(context) {
   const counts = load(() => readCounts(unit.code));
   const sessions = load(() => readSessions(filter));
   const list = new MemberList(filter, unit);
+  const byUnit = unit.kind === "party" || unit.kind === "district" ? byUnitCard(unit, kind) : () => nothing;
   const actions = button(t("courses.plan_session"), () => planSession(unit, kind), {
     variant: "primary",
     icon: "plus",
@@ -52,7 +54,7 @@ export default function owed(context) {
       html`<div class="toolbar">${lists(filter, counts.value)}</div>
         ${card({}, list.view(counts.value?.get(kind)?.[filter.stage]))}
         ${filter.stage === "owed" ? html`<p class="soft">${t("courses.not_imported")}</p>` : nothing}
-        ${nearestCard(sessions, unit)}`,
+        ${nearestCard(sessions, unit)}${byUnit()}`,
     );
 }
 

@@ -58,7 +58,7 @@ function timesOf(session) {
 
 /** @param {Session} session */
 function details(session) {
-  const { mode, address, municipality, link, capacity, enrolled, open, grade, reviews } = session;
+  const { mode, address, municipality, link, capacity, enrolled, open } = session;
   const seats = capacity ? t("goals.part_of", { part: enrolled, whole: capacity }) : formatNumber(enrolled);
   return facts([
     [t("courses.when"), timesOf(session)],
@@ -69,7 +69,6 @@ function details(session) {
     [t("courses.link"), link && html`<a class="anywhere" href=${link} rel="noreferrer">${link}</a>`],
     [t("courses.list.enrolled"), seats],
     [t("courses.open_to"), t(open ? "courses.open_to_all" : "courses.open_to_own")],
-    [t("courses.grade"), grade && t("courses.mean_grade", { grade: formatNumber(grade), reviews: reviews ?? 0 })],
   ]);
 }
 

@@ -343,7 +343,7 @@ export default {
 
   "rights.export": "Export of personal data",
   "rights.export_about":
-    "The export has everything that Samtal stores about the person, except what only they may see, such as their proposals, course ratings and sign-ins. Members download those themselves on My page. Give the file only to the person.",
+    "The export has everything that Samtal stores about the person, except what only they may see, such as their proposals and sign-ins. Members download those themselves on My page. Give the file only to the person.",
   "rights.own_about":
     "The file has everything that Samtal stores about you, including which open consultations you have answered, but not what you answered. Keep it where nobody else can open it.",
   "rights.readable": "Download readable file",

@@ -343,7 +343,7 @@ export default {
 
   "rights.export": "Registerutdrag",
   "rights.export_about":
-    "Utdraget innehåller allt som Samtal har om personen, utom det som bara hen själv får se, till exempel förslag, betyg på kurser och inloggningar. Det hämtar medlemmen själv på Min sida. Lämna filen bara till personen själv.",
+    "Utdraget innehåller allt som Samtal har om personen, utom det som bara hen själv får se, till exempel förslag och inloggningar. Det hämtar medlemmen själv på Min sida. Lämna filen bara till personen själv.",
   "rights.own_about":
     "Filen innehåller allt som Samtal har om dig, också vilka pågående rådslag du har svarat i, men inte vad du svarade. Spara filen där ingen annan kommer åt den.",
   "rights.readable": "Hämta läsbar fil",

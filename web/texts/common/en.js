@@ -419,7 +419,6 @@ export default {
   "refusal.seed_in_use": "This sample has already been drawn, with another size. Reload the page to draw a new one.",
   "refusal.stale_revision":
     "Somebody else has just changed this person, so nothing was saved. Close the form, see what applies now, and repeat your change.",
-  "refusal.study_plan_full": "The study plan has no room for more courses. Remove one first.",
   "refusal.target_above_exceeded": "That is more than is left of the target of the unit above.",
   "refusal.target_not_divisible": "This target cannot be divided, because it holds for each unit by itself.",
   "refusal.task_taken": "A member has already taken the task.",
@@ -553,7 +552,6 @@ export default {
   "tab.owed": "To offer",
   "tab.sessions": "Sessions",
   "tab.catalogue": "Courses",
-  "tab.study_plan": "Study plan",
 
   "tab.doors": "Doors",
 

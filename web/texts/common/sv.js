@@ -423,7 +423,6 @@ export default {
   "refusal.seed_in_use": "Urvalet är redan draget, med en annan storlek. Ladda om sidan för att dra ett nytt.",
   "refusal.stale_revision":
     "Någon annan har just ändrat den här personen, så inget sparades. Stäng formuläret, se vad som gäller nu och gör om din ändring.",
-  "refusal.study_plan_full": "Studieplanen rymmer inte fler kurser. Ta bort en först.",
   "refusal.target_above_exceeded": "Det är mer än vad som återstår av målet för enheten ovanför.",
   "refusal.target_not_divisible": "Målet kan inte fördelas, eftersom det gäller för varje enhet för sig.",
   "refusal.task_taken": "En medlem har redan tagit sysslan.",
@@ -557,7 +556,6 @@ export default {
   "tab.owed": "Att erbjuda",
   "tab.sessions": "Tillfällen",
   "tab.catalogue": "Kurser",
-  "tab.study_plan": "Studieplan",
 
   "tab.doors": "Dörrar",
 

@@ -66,13 +66,9 @@ def upgrade() -> None:
         sa.Column("status", sa.String(20), nullable=False, server_default="planned"),
         sa.Column("cancel_reason", sa.String(20)),
         sa.Column("version", sa.Integer, nullable=False, server_default="1"),
-        sa.Column("grades", sa.Integer, nullable=False, server_default="0"),
-        sa.Column("grade_sum", sa.Integer, nullable=False, server_default="0"),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("open", sa.Boolean, nullable=False, server_default=sa.true()),
-        sa.Column("shown_grades", sa.Integer, nullable=False, server_default="0"),
         sa.Column("seat_changes", sa.Integer, nullable=False, server_default="0"),
-        sa.Column("shown_grade_sum", sa.Integer, nullable=False, server_default="0"),
         sa.Column("address", sa.String(200)),
     )
     op.create_index("course_session_by_day", "course_session", ["starts_on", "id"])
@@ -93,8 +89,6 @@ def upgrade() -> None:
         sa.Column("enrolled_at", INSTANT, nullable=False),
         sa.Column("state", sa.String(20), nullable=False),
         sa.Column("state_at_cancellation", sa.String(20)),
-        sa.Column("grade", sa.Integer),
-        sa.Column("review_id", sa.Uuid),
         sa.Column("offer_id", sa.Uuid),
         sa.UniqueConstraint("session_id", "member_id"),
     )
@@ -183,14 +177,6 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
     )
     op.create_index("offer_by_member", "offer", ["member_id"])
-    op.create_table(
-        "planned_course",
-        sa.Column("year", sa.Integer, primary_key=True),
-        sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("course_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),
-        sa.Column("level", sa.String(20), primary_key=True),
-        sa.Column("sessions", sa.Integer, nullable=False),
-    )
     op.create_table(
         "elected_office",
         sa.Column("role_id", sa.Uuid, primary_key=True),

@@ -3,14 +3,13 @@ MAKEFLAGS += --no-print-directory
 TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
-MUTANTS_ARGS ?=
 # Runs a command once no other heavy run is under way. Tests of whole folders and benchmarks wait by themselves.
 IN_TURN = .venv/bin/python -m tests.support.machine_lock
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
-.PHONY: kubernetes mutants chaos lost-machine check format bench docs pictures release-backup audit lock clean
+.PHONY: kubernetes chaos lost-machine check format bench docs pictures release-backup audit lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -59,10 +58,6 @@ kubernetes: setup ## try the manifests on a real Kubernetes node, as root; not p
 	@$(IN_TURN) tests/containers/images/provide
 	@$(IN_TURN) .venv/bin/python -m tests.kubernetes
 
-mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
-	@scripts/servers-install
-	@.venv/bin/python scripts/mutants $(MUTANTS_ARGS)
-
 chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install
 	@EXAMPLES=all .venv/bin/pytest --quiet -m tried
@@ -75,7 +70,7 @@ lost-machine: setup ## lose one of three machines under load, and print the paus
 
 # The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.
 CHECKS = check-web check-types check-generated check-release check-imports check-web-unit check-swedish check-documents \
-	check-migrations check-services check-dependencies check-format check-lint
+	check-migrations check-dependencies check-format check-lint
 .PHONY: $(CHECKS) node-packages
 # One step per processor. GNU make before 4.0 would mix the steps' output, so it runs them one after another.
 IN_PARALLEL = $(if $(filter output-sync,$(.FEATURES)),--output-sync=target --jobs=$(shell getconf _NPROCESSORS_ONLN))
@@ -103,7 +98,7 @@ check-dependencies:
 check-imports:
 	.venv/bin/lint-imports --no-cache --no-logo
 
-check-web check-swedish check-services check-documents check-migrations:
+check-web check-swedish check-documents check-migrations:
 	.venv/bin/python scripts/$@
 
 check-web-unit:

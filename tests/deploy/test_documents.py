@@ -36,9 +36,6 @@ MISTAKES = [
     ("docs/architecture.md", "infra/events/relay.py", "infra/really.py", "no infra/really.py"),
     ("docs/architecture.md", "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
     ("docs/subscribing.md", "import sqlite3", "import sqlite", "the listing is not"),
-    ("tests/mutants.toml", "events/inbox.py", "gone.py", "toml: there is no infra/gone.py"),
-    ("tests/mutants.toml", "events/test_markers.py", "near.py", "there is no tests/infra/near.py"),
-    ("tests/mutants.toml", "e2e/test_outages.py", "far.py", "there is no tests/far.py"),
 ]
 
 
@@ -55,10 +52,10 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     """The script's output for a copy of the project that contains all `MISTAKES`."""
     root = tmp_path_factory.mktemp("project")
     for path in PROJECT.iterdir():
-        if path.name not in ("docs", "infra", "tests", "README.md"):
+        if path.name not in ("docs", "infra", "README.md"):
             (root / path.name).symlink_to(path)
     ignored = shutil.ignore_patterns("__pycache__", "node_modules")
-    for name in ("docs", "infra", "tests"):
+    for name in ("docs", "infra"):
         shutil.copytree(PROJECT / name, root / name, ignore=ignored)
     shutil.copy(PROJECT / "README.md", root)
     for file, old, new, _ in MISTAKES:

@@ -577,7 +577,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.conversation_logged.v1:
     action: send
@@ -590,7 +589,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   training.publishes.training.course_completed.v1:
     action: send
@@ -603,7 +601,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.member_changed.v1:
     action: send
@@ -616,7 +613,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.member_confirmed.v1:
     action: send
@@ -629,7 +625,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.member_transferred.v1:
     action: send
@@ -642,7 +637,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.member_left.v1:
     action: send
@@ -655,7 +649,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.membership_voided.v1:
     action: send
@@ -668,7 +661,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.member_merged.v1:
     action: send
@@ -681,7 +673,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.merge_voided.v1:
     action: send
@@ -694,7 +685,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.member_erased.v1:
     action: send
@@ -707,7 +697,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.role_changed.v1:
     action: send
@@ -720,7 +709,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.role_started.v1:
     action: send
@@ -733,7 +721,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.role_term_changed.v1:
     action: send
@@ -746,7 +733,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.role_ended.v1:
     action: send
@@ -759,7 +745,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.role_voided.v1:
     action: send
@@ -772,7 +757,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.unit_registered.v1:
     action: send
@@ -785,7 +769,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.unit_changed.v1:
     action: send
@@ -798,7 +781,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.publishes.membership.unit_merged.v1:
     action: send
@@ -811,7 +793,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.conversation_changed.v1:
     action: send
@@ -824,7 +805,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.conversation_voided.v1:
     action: send
@@ -837,7 +817,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_changed.v1:
     action: send
@@ -850,7 +829,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_planned.v1:
     action: send
@@ -863,7 +841,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_cancelled.v1:
     action: send
@@ -876,7 +853,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_held.v1:
     action: send
@@ -889,7 +865,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_reopened.v1:
     action: send
@@ -902,7 +877,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_attended.v1:
     action: send
@@ -915,7 +889,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   campaign.publishes.campaign.attendance_voided.v1:
     action: send
@@ -928,7 +901,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   training.publishes.training.session_changed.v1:
     action: send
@@ -941,7 +913,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   training.publishes.training.completion_changed.v1:
     action: send
@@ -954,7 +925,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   training.publishes.training.course_completion_voided.v1:
     action: send
@@ -967,7 +937,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   metrics.publishes.metrics.goal_status_changed.v1:
     action: send
@@ -980,7 +949,6 @@ operations:
     bindings:
       amqp:
         deliveryMode: 2
-        mandatory: true
         bindingVersion: 0.3.0
   membership.follow_activities.campaign.activity_attended.v1:
     action: receive

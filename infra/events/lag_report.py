@@ -11,13 +11,12 @@ from itertools import islice
 import orjson
 
 from infra import clock
-from infra.events import dead_letters, losses, unroutable
+from infra.events import dead_letters, losses
 from infra.events.cursor import CheckedPage, Cursor, cursor_of, pages_after
 from infra.events.feed import Feed
 from infra.events.feed_table import Entry, Page
 from infra.events.losses import Loss
 from infra.events.subscription import Subscription
-from infra.events.unroutable import UnroutableEvents
 
 BATCH_SIZE = 1000
 MAX_PAGES = 10
@@ -43,15 +42,14 @@ class Lag:
     """How far a service is behind in handling the events of all other services.
 
     `kept` is the number of dead letters (events whose handler failed), and `set_aside` is how many
-    of them have no retries left. `returned` lists events that this service published but the broker
-    could not route. `lost` lists events that this service handled before their publisher lost them.
+    of them have no retries left. `lost` lists events that this service handled before their
+    publisher lost them.
     """
 
     current: bool
     kept: int
     set_aside: int
     sources: list[SourceLag]
-    returned: list[UnroutableEvents]
     lost: list[Loss]
 
 
@@ -66,10 +64,9 @@ class LagReport:
         sources = [self._measure(source) for source in self.subscription.sources]
         with self.subscription.database.read_only() as session:
             kept, set_aside = dead_letters.count(session, self.subscription.name)
-            returned = unroutable.list_all(session)
             lost = losses.unacknowledged(session)
         current = kept == 0 and all(source.behind_events == 0 for source in sources)
-        return Lag(current, kept, set_aside, sources, returned, lost)
+        return Lag(current, kept, set_aside, sources, lost)
 
     def seconds_behind(self, source: str) -> float:
         """Return the age in seconds of the oldest unhandled event, or 0 if there is none."""

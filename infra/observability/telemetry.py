@@ -23,7 +23,6 @@ REDELIVERED = Counter(
 )
 SEQUENCED = Counter("samtal_events_sequenced_total", "Events given a position", ["service"])
 PUBLISHED = Counter("samtal_events_published_total", "Events the broker confirmed", ["service"])
-RETURNED = Counter("samtal_events_returned_total", "Events that no queue is bound to", ["service"])
 LOG_WRITE_FAILURES = Counter("samtal_log_write_failures_total", "Log lines that were not written")
 
 OUTBOX = Gauge("samtal_outbox_events", "Events committed but not yet published", ["service"])

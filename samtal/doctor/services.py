@@ -104,9 +104,6 @@ def _event_findings(client: Client, service: str) -> Iterator[Finding]:
         text += f". List them with: samtal dead-letters list --subscription {service}"
     summary = f"dead letters {report['kept']}"
     yield Finding(not (stopped or recent), f"{service} dead letters", text, summary=summary)
-    for event in report["returned"]:
-        text = f"{event['count']} {event['name']}, the last at {event['returned_at'][:19]}Z"
-        yield Finding(True, f"{service} unroutable", f"{text}. No queue is bound to them")
 
 
 def _count_recent_letters(client: Client, service: str) -> int:

@@ -65,7 +65,7 @@ def _channel(fact: type[Fact]) -> dict[str, Any]:
 def _operations(
     facts: list[type[Fact]], subscribed: list[Subscribed]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
-    amqp = {"deliveryMode": 2, "mandatory": True, "bindingVersion": "0.3.0"}
+    amqp = {"deliveryMode": 2, "bindingVersion": "0.3.0"}
     for fact in facts:
         operation = _operation("send", fact.type(), fact.event_source)
         name = f"{fact.event_source}.publishes.{fact.type()}"

@@ -27,7 +27,6 @@ PLUMBING = {
     "feed",
     "feed_1",
     "published",
-    "returned",
     "processed_events",
     "cursor",
     "webhook_position",

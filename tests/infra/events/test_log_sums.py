@@ -83,7 +83,6 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
         "events_committed": 250,
         "events_published": 250,
         "events_handled": 250,
-        "events_unroutable": 1,
         "duplicates_skipped": 249,
         "event_dead_lettered": 1,
         "event_recovered": 1,
@@ -107,7 +106,7 @@ def test_batch_is_not_logged_as_published_if_its_position_is_not_committed(
         assert lines == []
         failing.side_effect = None
         publisher.deliver()
-    assert sums(lines) == {"events_published": 2, "events_unroutable": 1}
+    assert sums(lines) == {"events_published": 2}
 
 
 def test_anonymous_event_is_not_logged_as_published(

@@ -10,13 +10,10 @@ import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
 from infra.config import SERVICES
-from infra.database import Database
-from infra.events import outbox
 from infra.rabbitmq import users
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.finding import NAME_WIDTH
-from tests.infra.samples import ThingHappened
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
@@ -246,16 +243,6 @@ def test_exchange_check_is_skipped_without_permission(site: Site) -> None:
     manage(site.broker, "PUT", f"permissions/{VHOST}/onlooker", nothing)
     output = site.says("campaign exchange", ok=True, uri=uri)
     assert "this user has no permission" in output
-
-
-def test_unroutable_events_are_reported(site: Site, databases: PostgresServer) -> None:
-    url = databases.url("doctor_campaign").replace("postgresql://", "postgresql+psycopg2://")
-    database = Database(url, "campaign")
-    with database.transaction() as session:
-        outbox.append(session, ThingHappened(1))
-    database.close()
-    output = site.says("campaign unroutable", ok=True)
-    assert "1 thing_happened" in output
 
 
 def test_queue_without_consumer_is_reported(site: Site) -> None:

@@ -95,14 +95,6 @@ def upgrade() -> None:
         sa.Column("position", sa.BigInteger, nullable=False),
     )
     op.bulk_insert(published, [{"id": 1, "position": 0}])
-    op.create_table(
-        "returned",
-        sa.Column("name", sa.String(80), primary_key=True),
-        sa.Column("count", sa.BigInteger, nullable=False),
-        sa.Column("first_position", sa.BigInteger, nullable=False),
-        sa.Column("last_position", sa.BigInteger, nullable=False),
-        sa.Column("returned_at", INSTANT, nullable=False),
-    )
     tree_version = op.create_table(
         "tree_version",
         sa.Column("id", sa.Integer, primary_key=True),

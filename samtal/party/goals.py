@@ -8,7 +8,7 @@ from infra.domain.tree import ROOT
 from samtal.client import Client, sign_token
 from samtal.terminal import stdout_console
 
-NUMBERS = ("value", "target", "forecast")
+NUMBERS = ("value", "target")
 
 
 @click.command("goals")
@@ -20,7 +20,7 @@ NUMBERS = ("value", "target", "forecast")
     help="Print a link that opens the goals at this address of Samtal, signed in for an hour.",
 )
 def command(unit: str, year: int | None, link: str | None) -> None:
-    """Print each goal's value, target, forecast and status."""
+    """Print each goal's value, target and status."""
     settings = config.load()
     if link is not None:
         query = urlencode({"unit": unit, "year": year} if year else {"unit": unit})

@@ -41,7 +41,6 @@ FROM_ANY_UNIT = {
     "GET /frozen-reports",
     "GET /frozen-reports/{frozen_report_id}",
     "GET /targets",
-    "GET /weak-units",
     "GET /years",
     "GET /freshness",
     "GET /transport",

@@ -22,8 +22,8 @@ from tests.support.process import SHARED, eventually
 
 YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
-PEERS = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
-"""Branches without members are in no peer group, so these get one each."""
+MORE_BRANCHES = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
+"""These get one member each, so that the annual report's counts are too large to be suppressed."""
 
 CHAIR = scopes_of(["chair"])
 CHANGING_FIELDS = ("frozen_at", "current", "behind_seconds")
@@ -50,7 +50,7 @@ def frozen_report_id(unit: str) -> str:
 
 def populate(system: System, reason: str) -> None:
     member = {"joined_on": f"{YEAR}-02-03", "source": "digital", "name": "Ali Öz"}
-    leaver, staying = uuid4(), (BRANCH, OTHER_BRANCH, *PEERS)
+    leaver, staying = uuid4(), (BRANCH, OTHER_BRANCH, *MORE_BRANCHES)
     for member_id, unit in [(leaver, BRANCH), *((uuid4(), unit) for unit in staying)]:
         body = {**member, "id": str(member_id), "unit": unit}
         assert system.call("POST", "membership", "/members", body).ok
@@ -84,7 +84,7 @@ def list_paths() -> list[str]:
     for route, key, unit in product(routes, keys, units):
         operation = routes[route].get("get", {})
         if "metrics:read" in json.dumps(operation):
-            values = {"key": key, "goal": key, "unit": unit, "year": YEAR}
+            values = {"key": key, "unit": unit, "year": YEAR}
             values["frozen_report_id"] = frozen_report_id(unit)
             values |= {"as_of": DAY, "from": f"{YEAR}-04-01", "to": DAY}
             names = [each["name"] for each in operation["parameters"] if each["in"] == "query"]
@@ -131,17 +131,8 @@ def test_outsiders_cannot_tell_why_a_member_left(
 def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     assert find_differences(worlds, "metrics:read", "SE") == {
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
-        *("/goals", "/goals.csv", "/annual-report", "/weak-units"),
+        *("/goals", "/goals.csv", "/annual-report"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
         *(f"/frozen-reports/{frozen_report_id(unit)}" for unit in ("SE", DISTRICT, BRANCH)),
         *("/goals.xlsx", "/goals/members_left/series.csv"),
     }
-
-
-def test_district_token_cannot_compare_branches_by_number_of_departures(
-    worlds: list[System],
-) -> None:
-    path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
-    (behind,) = comparable_response(worlds[0], path, CHAIR, "SE")["units"]
-    assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")
-    assert comparable_response(worlds[0], path, CHAIR, DISTRICT)["units"] == []

@@ -132,7 +132,7 @@ def test_each_reader_gets_only_the_cards_that_they_may_read(page: Page, embedded
         expect(page.locator(".failure")).to_have_count(0)
 
 
-def test_district_sees_its_map_and_the_five_branches_furthest_behind(
+def test_district_sees_its_map_and_can_open_a_branch_from_the_list(
     page: Page, embedded: System
 ) -> None:
     def fall_behind(route: Route) -> None:
@@ -142,28 +142,16 @@ def test_district_sees_its_map_and_the_five_branches_furthest_behind(
             child |= {"members": 9, "value": value * 10, "target": 60, "status": status}
         route.fulfill(json=breakdown)
 
-    def give_members(route: Route) -> None:
-        counts = route.fetch().json()
-        for branch in counts["children"]:
-            branch["members"] = 9
-        route.fulfill(json=counts)
-
     page.route("**/breakdown?*", fall_behind)
-    # Until March, the card shows last year's results of the branches that have members now.
-    page.route("**/member-counts?*", give_members)
     sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
     embedded.settle()
     page.set_viewport_size(DESK)
     page.goto("/")
 
-    needy = page.locator(".needy li")
-    expect(needy).to_contain_text([f"{value} av 60" for value in (0, 10, 20, 30, 40)])
-    expect(needy).to_have_count(5)
-    expect(needy.first).to_contain_text("Långt efter · Saknar ordförande")
     expect(page.locator(".map [data-state]")).to_have_count(8)
-    expect(page.locator(".map-pin")).to_have_count(5)
     page.get_by_text("Visa alla som en lista").click()
     expect(page.locator(".ranking li")).to_have_count(8)
+    expect(page.locator(".ranking li").last).to_contain_text("0 av 60")
     check(page)
     page.locator(".ranking").get_by_role("link", name="Borås").press("Enter")
     page.wait_for_url(f"/?unit={BORAS}")
@@ -174,6 +162,27 @@ def open_overview_as_of(page: Page, day: str) -> None:
     page.route("**/metrics/goals?*", lambda to: to.continue_(url=f"{to.request.url}&as_of={day}"))
     page.goto("/")
     wait_until_loaded(page)
+
+
+def test_units_that_need_support_are_the_first_rows_of_the_linked_page(
+    page: Page, embedded: System
+) -> None:
+    for unit in ("1442", "1443", "1452", "1463", "1465", "1491"):
+        join(embedded, "2021-05-01", unit=unit)
+    sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
+    embedded.settle()
+    page.set_viewport_size(DESK)
+
+    for day in ("2024-01-02", "2024-06-01"):
+        open_overview_as_of(page, day)
+        needy = page.locator(".needy li")
+        expect(needy).to_contain_text(["Saknar ordförande"] * 5)
+        expect(page.locator(".map-pin")).to_have_count(5)
+        names = needy.get_by_role("link").all_inner_texts()
+        page.get_by_role("link", name="Se alla enheter").click()
+        rows = page.get_by_role("table", name="Enheter").get_by_role("link")
+        expect(rows).to_have_count(8)
+        assert rows.all_inner_texts()[:5] == names
 
 
 def test_figures_show_last_years_months_until_march(page: Page, embedded: System) -> None:
@@ -217,9 +226,8 @@ def test_map_shows_last_years_result_until_march_if_it_had_targets(
 
     open_overview_as_of(page, "2024-02-29")
 
-    expect(support).to_contain_text("Jämförda på förra årets resultat (2023):")
+    expect(support).to_contain_text("Förra årets resultat (2023):")
     expect(support.locator(".map [data-state=far_missed]")).to_have_count(8)
-    expect(support.locator(".needy li").first).to_contain_text("10 av 60")
     for day in ("2024-03-01", "2022-01-02"):
         open_overview_as_of(page, day)
-        expect(support).to_contain_text("Jämförda på:")
+        expect(support).to_contain_text("Läget i år:")

@@ -29,11 +29,6 @@ def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:
     return caller.unit in path and "membership:read" in caller.scopes
 
 
-def may_compare(caller: Caller, counts: str) -> bool:
-    """Return whether the caller may compare the counter named `counts` across all units."""
-    return may_read(caller, counts, [ROOT])
-
-
 def check_read(caller: Caller, counts: str, path: Collection[str]) -> None:
     """Raise Forbidden unless the caller may read the counter `counts` for the unit at `path`."""
     if not may_read(caller, counts, path):

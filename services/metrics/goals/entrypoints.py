@@ -62,7 +62,6 @@ from services.metrics.goals.targets.schemas import (
     WithdrawalQuery,
 )
 from services.metrics.reports.annual_report import find_last_report
-from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = (
     *("key", "value", "target", "local_target", "status", "expected", "baseline"),
@@ -94,17 +93,12 @@ class GoalEntrypoints(WithLag):
 
     @route("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
-        """One goal of a unit, with a year-end forecast.
-
-        The forecast uses the seasonal pattern of earlier years, if available.
-        """
+        """One goal of a unit."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         goal.check_followed(tree.check_known(query.unit).kind, period.year)
         board = self._board(query.unit, period)
         board_goal = next(each for each in board.goals if each.key == key)
-        with self.database.read_only() as session:
-            forecast = forecast_goal(session, goal, query.unit, period)
         return from_attributes(
             OneGoalResponse,
             board_goal,
@@ -114,11 +108,6 @@ class GoalEntrypoints(WithLag):
             as_of=board.as_of,
             current=board.current,
             behind_seconds=board.behind_seconds,
-            forecast=forecast.value,
-            forecast_line=board_goal.forecast,
-            forecast_by=forecast.by,
-            forecast_low=forecast.low,
-            forecast_high=forecast.high,
         )
 
     @route("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT, public=True)

@@ -55,15 +55,13 @@ class Pace:
     `gap` is the expected value minus the actual value. A positive gap means that the goal is
     behind, unless the target is an upper limit.
 
-    `rate_needed` is the amount needed per day, starting tomorrow, to reach the target. `forecast`
-    is the year-end value by linear extrapolation.
+    `rate_needed` is the amount needed per day, starting tomorrow, to reach the target.
     """
 
     status: str
     expected: float | None = None
     gap: float | None = None
     rate_needed: float | None = None
-    forecast: float | None = None
 
 
 def as_number(value: float) -> float:
@@ -77,7 +75,7 @@ def elapsed_days(year: int, today: date) -> tuple[int, int]:
     return max(0, min(total, (today - date(year, 1, 1)).days + 1)), total
 
 
-def is_too_early(goal: Goal, year: int, today: date) -> bool:
+def _is_too_early(goal: Goal, year: int, today: date) -> bool:
     """Return whether a unit could be behind on the goal merely because the year has just begun.
 
     Shares and filled roles do not grow with the year, so it is never too early to judge them.
@@ -102,24 +100,21 @@ def pace_of_goal(
     The status is `no_target` if the target is zero or None, or if the goal has no value. It is
     `no_baseline` instead if the target is None and would be derived from a baseline.
     """
-    days, total = elapsed_days(year, today)
-    forecast = None
-    if goal.kind in SUMS and value is not None and days:
-        forecast = as_number(round(value / days * total, 1))
     if not target:
         needs_baseline = goal.kind in FROM_BASELINE and year not in goal.years_without_target
         lacks_baseline = target is None and needs_baseline
-        return Pace("no_baseline" if lacks_baseline else "no_target", forecast=forecast)
+        return Pace("no_baseline" if lacks_baseline else "no_target")
     expected = expected_value(goal, target, year, today)
     if value is None:
         return Pace("no_target", expected)
     status = _status(goal, value, target, expected, is_over=today > date(year, 12, 31))
-    if status == "behind" and is_too_early(goal, year, today):
+    if status == "behind" and _is_too_early(goal, year, today):
         status = "too_early"
+    days, total = elapsed_days(year, today)
     rate_needed = None
     if goal.kind is Kind.FLOW and days < total:
         rate_needed = as_number(round(max(0.0, target - value) / (total - days), 2))
-    return Pace(status, expected, as_number(round(expected - value, 4)), rate_needed, forecast)
+    return Pace(status, expected, as_number(round(expected - value, 4)), rate_needed)
 
 
 def _status(goal: Goal, value: float, target: float, expected: float, *, is_over: bool) -> str:

@@ -88,8 +88,6 @@ class GoalResponse:
     """`expected` minus `value`."""
     rate_needed: Number
     """For a `flow` goal, the amount needed per day from tomorrow to reach the target."""
-    forecast: Number
-    """For a yearly sum, the value at the year's end if the pace stays the same."""
     baseline: Number
     """The goal's value before the programme began."""
     split: CountsByName
@@ -142,7 +140,7 @@ class BoardResponse(Board):
 
 @dataclass(frozen=True, kw_only=True)
 class OneGoalResponse(GoalResponse):
-    """One goal with its year-end forecasts."""
+    """One goal of a unit, with how up to date its numbers are."""
 
     unit: UnitCode
     name: str
@@ -154,16 +152,6 @@ class OneGoalResponse(GoalResponse):
     """Whether the numbers are up to date: false if counting may lag by over ten seconds."""
     behind_seconds: int | None
     """The age of the oldest event not yet counted. Null just after the service starts."""
-    forecast: Number
-    """For a yearly sum, the value at the year's end, by the method in `forecast_by`."""
-    forecast_line: Number
-    """The year-end value if the pace so far continues. The goal board shows this forecast."""
-    forecast_by: Annotated[str | None, Word("line", "shape")]
-    """The forecast method: `shape` uses earlier years' seasonal pattern, and `line` is linear."""
-    forecast_low: Number
-    """The lower end of the forecast's range."""
-    forecast_high: Number
-    """The upper end of the forecast's range."""
 
 
 @dataclass(frozen=True, kw_only=True)

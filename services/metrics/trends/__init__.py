@@ -1,1 +1,1 @@
-"""Goals over time, forecasts, and the units that are furthest behind."""
+"""Goals over time, and the results of the member panel's waves."""

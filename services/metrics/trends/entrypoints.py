@@ -12,14 +12,11 @@ from infra.http import Raw, route
 from infra.rpc.internal import internal
 from infra.service import Service
 from services.metrics.goals import departures
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.departures import ANY_UNIT
-from services.metrics.goals.pace import requested_period
 from services.metrics.goals.programme import Goal, get_goal
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import goal_series, series_table, values_by_day
-from services.metrics.trends.units_behind import units_behind_target
 
 
 class TrendEntrypoints(Service):
@@ -58,17 +55,6 @@ class TrendEntrypoints(Service):
         goals = [Goal(key=each, name={}, counts=f"panel.{each}") for each in PANEL_MEASURES]
         items = [panel_waves(session, tree, goal, query.unit) for goal in goals]
         return schemas.PanelResultsResponse(items=items)
-
-    @route("GET", "/weak-units", "metrics:read", checks_itself=ANY_UNIT)
-    def list_units_behind_target(
-        self, session: Session, tree: Tree, query: schemas.WeakUnitsQuery
-    ) -> schemas.WeakUnitsResponse:
-        """The units that are furthest behind on a goal. Units without members are left out."""
-        goal, period = get_goal(query.goal), requested_period(query.year)
-        with_peers = departures.may_compare(self.caller, goal.counts)
-        reader = GoalReader(session, tree, period)
-        departures.check_read(self.caller, goal.counts, tree.path(query.unit))
-        return units_behind_target(reader, goal, query, with_peers=with_peers)
 
     @internal(GET_PAST_WEEK, "metrics:mail")
     def internal_get_past_week(self, body: WeekRequest) -> PastWeek:

@@ -9,9 +9,8 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra.domain.tree import ROOT
-from infra.validation.fields import Day, QueryCount, UnitCode, Word
+from infra.validation.fields import Day, UnitCode, Word
 from services.metrics.goals import schemas
-from services.metrics.goals.programme import GOALS
 
 STEPS = ("day", "week", "month")
 
@@ -36,15 +35,6 @@ class SeriesQuery:
     """The last day. It defaults to today, or to `from` if that is later."""
     step: Annotated[str, Word(*STEPS)] = "day"
     """The period that each point covers."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class WeakUnitsQuery(schemas.GoalsQuery):
-    """The query for units behind target. Without `level`, only child units are compared."""
-
-    goal: Annotated[str, Word(*GOALS)]
-    level: Annotated[str | None, Word("district", "branch")] = None
-    limit: Annotated[int, QueryCount(1, 500)] = 10
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -79,37 +69,6 @@ class SeriesResponse:
     """The period that each point covers."""
     points: list[PointResponse]
     """One point for each step, oldest first."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class WeakUnitResponse(schemas.UnitResponse):
-    """A unit that is behind its target, or behind its peers if it has no target.
-
-    `behind_by` is the shortfall as a fraction of the expected value. Against a target, lapsed
-    members count as having left.
-    """
-
-    value: schemas.Number
-    target: schemas.Number
-    compared_with: Annotated[str, Word("target", "like")]
-    expected: schemas.Number
-    share_of_expected: schemas.Number
-    behind_by: Annotated[float, schemas.Figure()]
-    status: schemas.Status
-
-
-@dataclass(frozen=True, kw_only=True)
-class WeakUnitsResponse:
-    """The units that are behind on a goal.
-
-    `units` lists up to `limit` units, and `total` is the full count.
-    """
-
-    goal: str
-    unit: UnitCode
-    year: int
-    total: int
-    units: list[WeakUnitResponse]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -52,7 +52,8 @@ def goal_series(
     is a percentage, each point also holds the denominator (`due`) and numerator (`on_time_count`).
     """
     tree.check_known(unit)
-    check_counted(goal)
+    if goal.kind is Kind.PANEL:
+        raise invalid("key", "This goal is measured by the panel. Use `GET /goals/{key}/waves`.")
     first, last, length = span
     steps = cut_into_steps(first, last, length)
     targets = {
@@ -81,12 +82,6 @@ def goal_series(
 def series_table(series: SeriesResponse) -> list[Sequence[Any]]:
     """Return a header, and one row per point."""
     return [COLUMNS, *(tuple(vars(point).values()) for point in series.points)]
-
-
-def check_counted(goal: Goal) -> None:
-    """Raise Invalid for a goal that is measured by surveys, as it has no daily values."""
-    if goal.kind is Kind.PANEL:
-        raise invalid("key", "This goal is measured by the panel. Use `GET /goals/{key}/waves`.")
 
 
 def cut_into_steps(first: date, last: date, length: str) -> list[Step]:

@@ -22,7 +22,6 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.trends.forecasts import forecast_goal
 from tests.metrics.client import Client
 from tests.metrics.counting.histories import (
     DAYS,
@@ -112,12 +111,6 @@ def test_status_and_expected_value_depend_on_as_of_date(filled_session: Session)
     assert seen(date(2025, 4, 10)) == (date(2025, 4, 10), 100, 100, "on_pace")
     assert seen(date(2025, 5, 1)) == (date(2025, 5, 1), 120, 121, "behind")
     assert seen(date(2025, 12, 31)) == (date(2025, 12, 31), 420, 365, "met")
-
-
-def test_forecast_ignores_days_after_as_of_date(filled_session: Session) -> None:
-    day = date(2025, 4, 10)
-    result = forecast_goal(filled_session, CONVERSATIONS, "1001", Period(2025, day, past=True))
-    assert (result.by, result.value) == ("line", 365)
 
 
 def test_day_counter_query_uses_index(filled_session: Session) -> None:

@@ -15,8 +15,8 @@ from tests.support.process import PROJECT
 
 OFFICER = "membership:read metrics:read"
 LEFT = "/goals/members_left"
-ONE_UNIT = (f"{LEFT}?unit={{}}", f"{LEFT}/series?unit={{}}")
-UNITS_BELOW = (f"{LEFT}/breakdown?unit={{}}", "/weak-units?goal=members_left&unit={}")
+BREAKDOWN = f"{LEFT}/breakdown?unit={{}}"
+PATHS = (f"{LEFT}?unit={{}}", f"{LEFT}/series?unit={{}}", BREAKDOWN)
 
 
 def get(system: System, path: str, scopes: str, token_unit: str) -> Any:
@@ -43,7 +43,7 @@ def test_reading_departures_needs_membership_scope_or_party_wide_token(
     units = ("SE", "skane", "1280", "1281")
     assert {u for u in units if "members_left" in goals(system, u, scopes, token_unit)} == read
     for unit in units:
-        for path in (*ONE_UNIT, *UNITS_BELOW):
+        for path in PATHS:
             expected = 200 if unit in read else 403
             assert get(system, path.format(unit), scopes, token_unit).status_code == expected
         everything = goals(system, unit, "metrics:read", ROOT)
@@ -57,11 +57,10 @@ def test_reading_departures_needs_membership_scope_or_party_wide_token(
 
 
 def test_comparing_departures_between_units_needs_party_wide_token(system: System) -> None:
-    for path in UNITS_BELOW:
-        refused = get(system, path.format("SE"), OFFICER, "skane")
-        assert refused.status_code == 403
-        assert "membership:read" in refused.json()["detail"]
-        assert get(system, path.format("skane"), "metrics:read", "skane").status_code == 403
+    refused = get(system, BREAKDOWN.format("SE"), OFFICER, "skane")
+    assert refused.status_code == 403
+    assert "membership:read" in refused.json()["detail"]
+    assert get(system, BREAKDOWN.format("skane"), "metrics:read", "skane").status_code == 403
 
 
 def test_grafana_lists_only_goals_with_district_data() -> None:

@@ -12,8 +12,6 @@ from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.annual_report import write_annual_report
-from services.metrics.trends.schemas import WeakUnitsQuery
-from services.metrics.trends.units_behind import units_behind_target
 from tests.metrics.factories import TODAY, board, deliver, increment
 from tests.metrics.feeds import Metrics
 
@@ -83,14 +81,14 @@ def test_past_day_is_judged_without_those_who_had_paid_for_it(metrics: Metrics) 
     assert lapsed == [0, 10]
 
 
-def test_unit_that_is_behind_because_of_lapses_has_a_shortfall(metrics: Metrics) -> None:
+def test_breakdown_gives_each_unit_its_members_and_lapses(metrics: Metrics) -> None:
     count(metrics, LAST_YEAR, 19, 19)
     with metrics.database.read_only() as session:
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, date(TODAY.year, 6, 1)))
-        query = WeakUnitsQuery(goal=MEMBERS.key, level="district")
-        [north] = units_behind_target(reader, MEMBERS, query).units
+        children = {each.unit: each for each in reader.breakdown(MEMBERS, "SE").children}
 
-    assert (north.unit, north.behind_by) == ("north", 0.1)
+    north = children["north"]
+    assert (north.members, north.lapsed, north.status) == (100, 19, "behind")
 
 
 def test_annual_report_keeps_the_marks(metrics: Metrics) -> None:

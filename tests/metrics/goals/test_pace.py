@@ -114,12 +114,11 @@ def test_goal_value_includes_only_its_own_measures() -> None:
     assert RECRUITED.value({"recruited.union": 1, "recruited.digital": 2, "recruit": 9}) == 3
 
 
-def test_pace_calculation_includes_gap_and_forecast() -> None:
+def test_pace_calculation_includes_gap_and_rate_needed() -> None:
     pace = pace_of_goal(RECRUITED, 4_000, 10_000, 2025, MIDDLE)
     assert pace.expected == 5_013.7
     assert pace.gap == 1_013.7
     assert pace.rate_needed == round(6_000 / 182, 2)
-    assert pace.forecast == round(4_000 / 183 * 365, 1)
 
 
 @pytest.mark.parametrize(

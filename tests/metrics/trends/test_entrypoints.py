@@ -1,4 +1,4 @@
-"""Tests the HTTP routes for time series, peer comparisons and units behind target."""
+"""Tests the HTTP routes for time series."""
 
 import pytest
 
@@ -18,10 +18,6 @@ EVERY_DAY = "/goals/conversations/series"
         (f"{EVERY_DAY}?from=2026-02-30", "from"),
         (f"{EVERY_DAY}.csv?step=hour", "step"),
         (f"{EVERY_DAY}?unit=nowhere", "unit"),
-        ("/weak-units", "goal"),
-        ("/weak-units?goal=happiness", "goal"),
-        ("/weak-units?goal=conversations&level=street", "level"),
-        ("/weak-units?goal=conversations&limit=501", "limit"),
     ],
 )
 def test_invalid_query_parameter_returns_422(client: Client, path: str, field: str) -> None:
@@ -30,9 +26,8 @@ def test_invalid_query_parameter_returns_422(client: Client, path: str, field: s
     assert list(response.json()["errors"]) == [field]
 
 
-@pytest.mark.parametrize("last", ["series", "comparison"])
-def test_unknown_goal_returns_404(client: Client, last: str) -> None:
-    assert client.get(f"/goals/happiness/{last}").status_code == 404
+def test_unknown_goal_returns_404(client: Client) -> None:
+    assert client.get("/goals/happiness/series").status_code == 404
 
 
 def test_series_is_available_as_csv(client: Client) -> None:
@@ -50,9 +45,3 @@ def test_series_is_available_as_csv(client: Client) -> None:
 def test_series_of_future_days_has_no_values(client: Client) -> None:
     body = client.get(f"{EVERY_DAY}?from=2099-12-30").json()
     assert [point["value"] for point in body["points"]] == [None]
-
-
-def test_goal_response_includes_forecast_method_and_range(client: Client) -> None:
-    body = client.get("/goals/members_recruited?year=2025").json()
-    assert (body["forecast"], body["forecast_by"], body["forecast_line"]) == (0, "line", 0)
-    assert (body["forecast_low"], body["forecast_high"]) == (0, 0)

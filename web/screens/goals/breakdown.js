@@ -1,10 +1,10 @@
-/** A goal in the units below: all of the next level, and those that are furthest behind. */
+/** A goal's results in the units one level down. */
 
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
 import { addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { card, rows, total } from "../../parts/layout.js";
+import { card, total } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import {
@@ -81,29 +81,4 @@ export function unitsBelow({ board, goal, request, load }) {
     return html`${sum}${hasRest ? rest : nothing}${table.view(listed)}${hidden ? note : nothing}`;
   }
   return () => card({ title: t("goals.below") }, part(breakdown, view));
-}
-
-/** @param {Subject} subject */
-export function unitsBehind({ board, goal, request, load }) {
-  if (goal.kind === "panel") return () => nothing;
-  const isAboveBranches = board.above.length < 2;
-  const behind = load(() =>
-    get("/metrics/weak-units", {
-      query: { ...request.query, goal: goal.key, limit: 5, level: isAboveBranches ? "branch" : undefined },
-    }),
-  );
-  return () =>
-    part(behind, ({ units, total }) => {
-      if (!units.length && !isAboveBranches) return nothing;
-      const entries = units.map((unit) => ({
-        title: unitLink(goal, unit),
-        end: t("goals.behind_by", { value: formatValue(goal, unit.value), expected: formatValue(goal, unit.expected) }),
-      }));
-      const count = total > units.length ? t("goals.part_of", { part: units.length, whole: formatNumber(total) }) : "";
-      return card(
-        { title: t("goals.furthest_behind"), actions: html`<span class="soft">${count}</span>` },
-        html`${units.length ? rows(entries) : nothing}
-          <p class="soft">${t(units.length ? "goals.compared_with_peers" : "goals.none_behind")}</p>`,
-      );
-    });
 }

@@ -17,7 +17,6 @@ import { t } from "./texts/index.js";
 /** The lines differ in more than their colour. */
 const LOOKS = {
   main: { colour: "--good", borderWidth: 3 },
-  ahead: { colour: "--good", borderWidth: 2, borderDash: [1, 2] },
   target: { colour: "--ink", borderWidth: 1.5, borderDash: [7, 4] },
   other: { colour: "--behind", borderWidth: 1.5 },
   whole: { colour: "--ink", borderWidth: 3 },

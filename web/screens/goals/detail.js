@@ -24,7 +24,7 @@ import {
 import { poll } from "../../subjects/goals/live_board.js";
 import { formatNumber } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
-import { unitsBehind, unitsBelow } from "./breakdown.js";
+import { unitsBelow } from "./breakdown.js";
 import { goalMap } from "./map.js";
 import { t } from "./texts/index.js";
 import { trend } from "./trend.js";
@@ -41,13 +41,9 @@ const DETAILS_INTERVAL_MS = 10_000;
  * @property {typeof load} load
  */
 
-/**
- * @param {Goal} goal
- * @param {Metrics["OneGoalResponse"] | undefined} outlook The forecast that follows the seasons.
- */
-function figures(goal, outlook) {
+/** @param {Goal} goal */
+function figures(goal) {
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
-  const [low, high] = [outlook?.forecast_low, outlook?.forecast_high].map((each) => format(each && Math.round(each)));
   const { on_time = 0, took_part = 0, waiting = 0 } = goal.split;
   const due = (goal.split.due ?? 0) - waiting;
   const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
@@ -56,8 +52,6 @@ function figures(goal, outlook) {
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
     [t("goals.rate_needed"), format(goal.rate_needed)],
-    [t("goals.forecast"), outlook?.forecast === outlook?.value ? null : format(outlook?.forecast)],
-    [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
     [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
     [onTime, due ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) }) : null],
     [waitingLabel(goal), waiting ? formatNumber(waiting) : null],
@@ -124,23 +118,22 @@ export function goalDetail(board, goal) {
     await Promise.all(reloads.map((reload) => reload()));
   }, DETAILS_INTERVAL_MS);
 
-  const outlook = subject.load(() => get("/metrics/goals/{key}", subject.request));
   const overTime = goal.kind === "panel" ? waves(subject) : trend(subject);
-  const [open, behind, map, below] = [openCommitments, unitsBehind, goalMap, unitsBelow].map((start) => start(subject));
+  const [open, map, below] = [openCommitments, goalMap, unitsBelow].map((start) => start(subject));
   return (latest) => {
     shown = latest;
     return html`
       <div class="split">
-        <div class="stack">${summary(latest, outlook.value)}${open?.()}${below?.()}</div>
-        <div class="stack">${overTime(outlook.value)}${split(latest)}${map?.()}${behind?.()}</div>
+        <div class="stack">${summary(latest)}${open?.()}${below?.()}</div>
+        <div class="stack">${overTime(latest)}${split(latest)}${map?.()}</div>
       </div>
       <p class="ds-sr-only" role="status">${news}</p>`;
   };
 }
 
 /** @type {typeof figures} */
-const summary = (goal, outlook) => html`
+const summary = (goal) => html`
   <section class="card goal-card" data-goal=${goal.key}>
     <div class="heading">${figure(goal, { isLarge: true })}${statusTag(goal)}</div>
-    ${goalBar(goal)}${lapseNote(goal)}${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal, outlook)}
+    ${goalBar(goal)}${lapseNote(goal)}${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal)}
   </section>`;

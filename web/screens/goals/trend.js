@@ -1,4 +1,4 @@
-/** A goal over the year, beside the year before, what is expected and the forecast. */
+/** A goal over the year, beside the year before and what is expected. */
 
 /** @import { Line, Plot, Point } from "./chart.js" */
 /** @import { Subject } from "./detail.js" */
@@ -37,19 +37,16 @@ async function readPoints({ board, goal, request: { path } }, year) {
  * @param {Subject} subject
  * @param {Point[]} now
  * @param {Point[]} before
- * @param {Metrics["OneGoalResponse"] | undefined} outlook
+ * @param {number | null} target
  * @returns {Plot}
  */
-function plotOf({ board: { year }, goal }, now, before, outlook) {
+function plotOf({ board: { year }, goal }, now, before, target) {
   const [min, max] = [Date.UTC(year, 0, 1), Date.UTC(year, 11, 31)];
   const start = isSum(goal) ? [{ x: min, y: 0 }] : [];
-  const { target, forecast } = outlook ?? { target: goal.target, forecast: null };
-  const ahead = forecast ? [...now.filter(({ x }) => x < max).slice(-1), { x: max, y: forecast }] : [];
   const due = target ? [start[0] ?? { x: min, y: target }, { x: max, y: target }] : [];
   /** @type {Line[]} */
   const lines = [
     { label: String(year), look: "main", points: [...start, ...now] },
-    { label: t("goals.line_forecast"), look: "ahead", points: now.at(-1)?.x === max ? [] : ahead },
     { label: t(isSum(goal) ? "goals.line_due" : "goals.target"), look: "target", points: due },
     { label: String(year - 1), look: "other", points: before.some(({ y }) => y) ? [...start, ...before] : [] },
   ];
@@ -80,12 +77,12 @@ export function trend(subject) {
       { label: t("goals.value"), cell: ({ y }) => formatValue(goal, y), isNumber: true },
     ],
   });
-  return (/** @type {Metrics["OneGoalResponse"] | undefined} */ outlook) =>
+  return (/** @type {Subject["goal"]} */ latest) =>
     card(
       { title: t("goals.over_time") },
       part(now, (points) => {
         if (!points.length) return empty(t("goals.no_values"));
-        return chart(plotOf(subject, points, before.value ?? [], outlook), table.view([...points].reverse()));
+        return chart(plotOf(subject, points, before.value ?? [], latest.target), table.view([...points].reverse()));
       }),
     );
 }

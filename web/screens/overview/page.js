@@ -83,7 +83,7 @@ export default function overview(context) {
   const banner = loadBanner(context, isOwn);
   const figures = mainFigures(board);
   // This card has the slowest request, which should not queue behind the first day's many small ones.
-  const support = isAbove ? supportCard(context, board, week) : null;
+  const support = isAbove ? supportCard(context, board, mayRead("membership:read")) : null;
   const things = week && toDoCard(context, week);
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAbove) : null;
   const path = !isAbove && mayRead("membership:read") ? pathCard(context) : null;

@@ -50,10 +50,11 @@ function resultText(goal, { value, target }) {
   return target ? t("goals.part_of", { part, whole: formatValue(goal, target) }) : part;
 }
 
-/** A unit's name, result and bar, with a line of text between them. @type {(goal: Goal, unit: Ranked, name: Content, about: string) => Content} */
-export const unitProgress = (goal, unit, name, about) => html`
+/** A unit's name, result, state and bar. @type {(goal: Goal, unit: Ranked) => Content} */
+const unitProgress = (goal, unit) => html`
   <div class="unit-progress">
-    <b>${name}</b> <span class="nowrap">${resultText(goal, unit)}</span> <span class="soft">${about}</span>
+    <b><a href=${addressOf("/", { unit: unit.unit })}>${unit.name}</a></b>
+    <span class="nowrap">${resultText(goal, unit)}</span> <span class="soft">${t(`goals.state.${unit.state}`)}</span>
     ${bar(unit.share, { isBehind: isBehind(unit) })}
   </div>`;
 
@@ -63,20 +64,16 @@ export const rankedChart = (goal, units) => html`
     ${repeat(
       units,
       ({ unit }) => unit,
-      (each) => {
-        const link = html`<a href=${addressOf("/", { unit: each.unit })}>${each.name}</a>`;
-        return html`<li>${unitProgress(goal, each, link, t(`goals.state.${each.state}`))}</li>`;
-      },
+      (each) => html`<li>${unitProgress(goal, each)}</li>`,
     )}
   </ol>`;
 
 /**
  * Returns one area for each district of the party, or for each branch of a district.
  * @param {import("../../types.js").Unit} unit
- * @param {Parameters<typeof readMap>[1]} branches
  */
-export async function readAreas(unit, branches) {
-  const { shapes, viewBox } = await readMap([unit.code], branches);
+export async function readAreas(unit) {
+  const { shapes, viewBox } = await readMap([unit.code]);
   /** @type {Map<string, string>} */
   const areas = new Map();
   for (const { code, path, district } of shapes) {
@@ -98,7 +95,7 @@ function pin(path, number, radius) {
  * @param {Goal} goal
  * @param {Awaited<ReturnType<typeof readAreas>>} map
  * @param {Ranked[]} units
- * @param {Ranked[]} pinned The units that get a numbered pin.
+ * @param {{unit: string}[]} pinned The units that get a numbered pin.
  */
 export function progressMap(goal, { areas, viewBox, radius }, units, pinned) {
   const shapes = [...areas].map(([code, path]) => {

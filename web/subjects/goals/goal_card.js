@@ -226,13 +226,6 @@ export function valueLink(goal, address, text) {
 /** @type {(board: Board, goal: Goal) => import("../../types.js").Content} */
 const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));
 
-/** @param {Goal} goal */
-function footnote(goal) {
-  if (markOf(goal)) return t("goals.mark");
-  const hasForecast = goal.forecast && goal.forecast !== goal.value;
-  return hasForecast ? `${t("goals.forecast")}: ${formatValue(goal, goal.forecast)}` : nothing;
-}
-
 /**
  * @param {Board} board
  * @param {Goal} goal
@@ -245,7 +238,7 @@ export const goalCard = (board, goal, { chart, target, hasStatus = true } = {}) 
     <div class="values">
       ${figure(goal, { isLarge: true, target })}${chart ?? goalBar(goal)}${lapseNote(goal)}
       ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}</small>` : nothing}
-      ${chart ? nothing : html`<small class="soft">${footnote(goal)}</small>`}
+      ${!chart && markOf(goal) ? html`<small class="soft">${t("goals.mark")}</small>` : nothing}
     </div>
   </section>`;
 

@@ -32,17 +32,19 @@ function viewBoxOf(paths) {
 }
 
 /** Returns all branches of the party, each with its district and its number of members. */
-export const readBranches = async () =>
+const readBranches = async () =>
   (await get("/metrics/member-counts", { query: { unit: PARTY, level: "branch" } })).children;
 
 /**
  * Returns the shapes, and zooms in on a unit's own branch or on its district's.
  * @param {string[]} lineage The codes of the unit and of the units above it.
- * @param {ReturnType<typeof readBranches>} allBranches
  */
-export async function readMap(lineage, allBranches = readBranches()) {
+export async function readMap(lineage) {
   /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["MemberCount"][]]} */
-  const [country, branches] = await Promise.all([send(new URL("../../map.json", import.meta.url).href), allBranches]);
+  const [country, branches] = await Promise.all([
+    send(new URL("../../map.json", import.meta.url).href),
+    readBranches(),
+  ]);
   const byCode = new Map(branches.map((branch) => [branch.unit, branch]));
   const all = Object.entries(country.paths).map(([code, path]) => {
     const branch = byCode.get(code);

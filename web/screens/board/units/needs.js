@@ -6,8 +6,8 @@ import { html, nothing } from "../../../parts/html.js";
 import { empty, tag } from "../../../parts/layout.js";
 import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
+import { reasonsOf } from "../../../subjects/needs.js";
 import { compareTexts, formatDay, formatNumber, today } from "../../../texts/formats.js";
-import { FIRST_LEADER, roleInSentence } from "../../../texts/roles.js";
 import { t } from "../texts/index.js";
 import { associationButtons } from "./associations.js";
 import { undoneLines } from "./undone.js";
@@ -42,16 +42,7 @@ const isFullyKnown = (kind) => ["party", "district", "branch"].includes(kind);
 export function reasons(need, kind) {
   if (!need.members && !isFullyKnown(kind)) return nothing;
   if (!need.members) return html`<div class="buttons">${tag(t("goals.state.not_started"), "neutral")}</div>`;
-  const [vacancy, ...more] = need.vacancies;
-  const vacancies = more.length
-    ? t("units.vacancies", { count: need.vacancies.length })
-    : vacancy && t("units.vacancy", { role: roleInSentence(vacancy) });
-  const tags = [
-    need.lacks_chair && tag(t("units.vacancy", { role: roleInSentence(FIRST_LEADER) }), "warning"),
-    need.silent && tag(t("units.silent"), "warning"),
-    vacancies && tag(vacancies, "warning"),
-    changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),
-  ].filter(Boolean);
+  const tags = reasonsOf(need).map((reason) => tag(reason, "warning"));
   if (!tags.length && !isFullyKnown(kind)) return nothing;
   return html`<div class="buttons">${tags.length ? tags : tag(t("units.well"), "success")}</div>`;
 }

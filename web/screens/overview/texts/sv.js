@@ -63,7 +63,7 @@ export default {
   "overview.search": "Sök medlem",
   "overview.support": "Se alla enheter",
   "overview.as_list": "Visa alla som en lista",
-  "overview.compared": "Jämförda på:",
+  "overview.compared": "Läget i år:",
   "overview.curve":
     "Diagram: {name} från januari till i dag, då resultatet är {value}. Målets sida har värdena i en tabell.",
   "overview.dots": "Varje prick är en person.",
@@ -72,7 +72,7 @@ export default {
     one: "En importerad medlem räknas inte.",
     other: "{count} importerade medlemmar räknas inte.",
   },
-  "overview.compared_last_year": "Jämförda på förra årets resultat ({year}):",
+  "overview.compared_last_year": "Förra årets resultat ({year}):",
   "overview.election_year": "{year}, ett valår",
   "overview.in_year": "under {year}",
   "overview.months": "Diagram: {name} per månad sedan januari {year}. Målets sida har värdena i en tabell.",
@@ -90,9 +90,6 @@ export default {
   "overview.support.branch": "{Branch.other} som behöver stöd",
   "overview.support.district": "{District.other} som behöver stöd",
   "overview.topics_about": "Samtal sedan {day}. Dagens rapporter kommer med i morgon.",
-  "overview.why.expired": "En mandattid har gått ut",
-  "overview.why.quiet": "Inget är planerat",
-  "overview.why.quiet_branches": "Inget planerat i {count} av {all} {branch.other}",
 
   "week.title": "Ditt att göra",
   "week.nothing": "Inget väntar på dig.",

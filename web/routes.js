@@ -677,13 +677,6 @@ const OUTSIDE_PLACES = [
     scope: "me",
     screen: () => import("./screens/me/introduction.js"),
   },
-  {
-    path: "/harassment",
-    title: "harassment.title",
-    help: "members#get-help-if-you-are-harassed-or-threatened",
-    scope: "me",
-    screen: () => import("./screens/me/harassment_page.js"),
-  },
   { path: "/link", title: "meet.title", scope: null, screen: () => import("./screens/public/links/page.js") },
   { path: "/link/{unit}", title: "meet.title", scope: null, screen: () => import("./screens/public/links/page.js") },
   {

@@ -51,7 +51,6 @@ class RetentionPeriods:
     nominations: timedelta = timedelta(days=365)
     proposals: timedelta = timedelta(days=_CHOSEN.proposals_days)
     """A proposal with its author and answer, counted from the Monday of the week it arrived."""
-    harassment_reports: timedelta = timedelta(days=_CHOSEN.harassment_reports_days)
     door_outcomes: timedelta = timedelta(days=30)
     """The outcome at each door, counted from the end of the round's last assignment."""
     mail: timedelta = timedelta(days=400)

@@ -110,7 +110,6 @@ def stages(plan: Plan) -> list[Stage]:
             (wave.answers() for wave in waves),
             replies.application(plan, own),
             replies.petition(plan),
-            voice.harassment(plan, held),
             voice.visibility(plan, held),
         ),
         stage("Departures", members.departures(everybody)),

@@ -17,7 +17,6 @@ from samtal.demo.annual_plan import add_template
 from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.profiles import CHAIR
 from samtal.demo.roles import ELECTED_IN_DEMO, HeldRole
 
 BRANCH, DISTRICT, PARTY = range(3)
@@ -39,10 +38,6 @@ CONSULTATIONS = (
 NOMINATIONS = (
     ("Vice ordförande", "Har lett dörrknackningen hela hösten och får folk att komma tillbaka."),
     ("Ledamot i styrelsen", "Känner många på sjukhuset och lyssnar mer än hen pratar."),
-)
-HARASSMENT = (
-    "På de två senaste mötena har samma person avbrutit och hånat en ny medlem. "
-    "Hon har slutat komma. Kan ni prata med styrelsen?"
 )
 SUBJECT = "Tre sätt att komma igång"
 TEXT = """\
@@ -122,21 +117,6 @@ def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         body = {"id": plan.id("nomination", number), "unit": plan.demo.code, **texts}
         token = partial(own_token, nominator.id)
         yield Fact(plan.started_on, [Request("membership", "/me/nominees", body, token=token)])
-
-
-def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
-    """Yield requests that appoint two chairs to handle harassment reports, and file one report."""
-    chairs = {
-        held_role.path[0]: held_role.member.id for held_role in roles if held_role.role == CHAIR
-    }
-    reporter, *recipients = (chairs[unit] for unit in plan.demo.path)
-    report = {"id": plan.id("harassment report"), "unit": ROOT, "text": HARASSMENT}
-    token = partial(own_token, reporter)
-    steps = [
-        Request("membership", f"/units/{ROOT}/harassment-contacts", {"members": recipients}, "PUT"),
-        Request("membership", "/me/harassment-reports", report, token=token),
-    ]
-    yield Fact(plan.started_on, steps)
 
 
 def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:

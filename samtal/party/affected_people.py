@@ -49,16 +49,13 @@ def command(reader: str, path: Path, start: datetime | None, end: datetime | Non
         with database.read_only() as session:
             readings = affected.find_readings(session, chosen, first_day, last_day)
             people = affected.describe_people(session, vault, readings)
-            reports = affected.count_reports(session, readings)
         for ids in in_chunks(people, affected.CHUNK_SIZE):
             with database.transaction() as session:
                 log_access(session, who=CALLER, members=ids, purpose=PURPOSE, what="export")
     _write(path, [list(affected.COLUMNS), *people.values()])
     click.echo(f"People listed in {path}: {len(people)}. Delete the file after notifying them.")
-    if erased := len(readings) - len(people) - reports:
+    if erased := len(readings) - len(people):
         click.echo(f"Records that were read, but have since been erased: {erased}.")
-    if reports:
-        click.echo(f"Harassment reports that were read, whose senders are not listed: {reports}.")
     if first_day < (oldest := clock.today() - RETENTION.access_log):
         click.echo(f"Readings before {oldest} may have been deleted from the access log.")
 

@@ -13,14 +13,12 @@
 - `organisation/units.py`: UnitChanged, UnitRegistered
 - `panel/events.py`: PanelAnswered, PanelSampleDrawn
 - `privacy/audit.py`: ReadingLimitPassed
-- `privacy/harassment.py`: ReportRecipientAlerted
 - `register/addresses.py`: AddressChanged, AddressRequested
 - `register/lapses/counts.py`: LapsesCounted
 - `register/notices.py`: MembersAlerted
 - `register/segments/published_numbers.py`: SegmentCounted
 - `roles/events.py`: RoleChanged, RoleEnded, RoleStarted, RoleTermChanged, RoleVoided
 - `roles/oversight.py`: ChairsAlerted, ListExported
-- `roles/report_recipients.py`: ReportRecipientChanged, ReportRecipientReset
 - `welcome/calls.py`: MemberWelcomed, WelcomeVoided
 - `welcome/mentorships.py`: MentorAlerted, MentorshipEnded, MentorshipStarted, MentorshipVoided
 """

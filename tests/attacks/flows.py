@@ -100,29 +100,17 @@ def sign_petition(site: Site, person: Person) -> list[str]:
     return [token, link_token, confirmed["proof"]]
 
 
-def search_and_report(site: Site, person: Person, member_id: str) -> None:
-    """Search for a member by each personal field, then nominate and report harassment.
-
-    Both contain the name and phone number of the member.
-    """
+def search_and_nominate(site: Site, person: Person, member_id: str) -> None:
+    """Search for a member by each personal field, then nominate them with name and phone."""
     for field in ("name", "email", "phone", "personal_number"):
         search = {field: person.personal()[field]}
         assert member_id in site.ask("POST", "membership", "/members/search", search, **WHY).text
         assert site.tell("POST", "membership", "/members/search", search).status_code == 422
-    members = site.tell("GET", "membership", f"/members?unit={site.unit}").json()["items"]
-    contacts = {"members": [member["id"] for member in members[:2]]}
-    assert site.tell("PUT", "membership", "/units/skane/harassment-contacts", contacts).ok
     reporter = Reporter(UUID(member_id), uuid4())
     token = site.system.token("me", "", subject=member_id, person=reporter)
     own = {"Authorization": f"Bearer {token}"}
     nomination = {"unit": "SE", "name": person.name, "role": "Revisor", "reason": person.phone}
     assert site.tell("POST", "membership", "/me/nominees", nomination, **own).status_code == 201
-    for unit, status in (("skane", 201), ("SE", 422)):
-        report = {"unit": unit, "text": f"{person.name} ringer från {person.phone}"}
-        assert (
-            site.tell("POST", "membership", "/me/harassment-reports", report, **own).status_code
-            == status
-        )
 
 
 def sign_in(site: Site, person: Person, moved: Person) -> list[str]:

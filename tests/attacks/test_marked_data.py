@@ -30,7 +30,7 @@ from infra.config import SERVICES
 from tests.attacks.flows import (
     WHY,
     ask_a_prospect,
-    search_and_report,
+    search_and_nominate,
     send_mail,
     sign_in,
     sign_petition,
@@ -291,7 +291,7 @@ def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path)
         call_over_rpc(site, people[8])
     ask_a_prospect(site, people[5])
     write_texts(site, people[6], text)
-    search_and_report(site, people[0], member_id)
+    search_and_nominate(site, people[0], member_id)
     keys = [*use_secrets(site), use_public_form(site, people[7]), *open_links(site, member_id)]
     send_mail(site, people[9], text)
     keys += open_mail(site, people[9])

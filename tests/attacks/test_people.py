@@ -73,7 +73,7 @@ ONLY = {
     "membership POST /boards": {CHAIR},
     "membership PATCH /units/{code}": {CHAIR},
     "membership POST /units/{code}/merge": {CHAIR},
-    "membership PUT /units/{code}/harassment-contacts": {CHAIR},
+    "membership PUT /harassment-text": {CHAIR},
     "membership POST /members/batch": {REGISTRAR, CHAIR},
     "membership GET /applications": {REGISTRAR, CHAIR},
     "membership POST /applications/{application_id}/approve": {REGISTRAR, CHAIR},

@@ -77,7 +77,7 @@ def store_details_everywhere(site: Site, people: list[Person], text: str) -> Non
         send(site, "POST", "/members", person.joining(site.unit, member_number=person.mailbox))
         for person in people[:3]
     )
-    flows.search_and_report(site, people[0], member["id"])
+    flows.search_and_nominate(site, people[0], member["id"])
     flows.ask_a_prospect(site, people[3])
     flows.write_texts(site, people[4], text)
     flows.use_public_form(site, people[5])

@@ -1,4 +1,4 @@
-"""Attempts to learn from logs who is a member or who reported, and to block a member."""
+"""Attempts to learn from logs who is a member, and to block a member."""
 
 import re
 from collections.abc import Iterator
@@ -8,18 +8,12 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
 from tests.access.client import Device, Member, ok
-from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, OTHER_BRANCH, Officers, send
+from tests.attacks.officers import BRANCH, EMBEDDED, OTHER_BRANCH, Officers, send
 from tests.conftest import System
-from tests.support.harassment import send_morning_notices
-from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, texts_sent_to
+from tests.support.secret_mail import code_sent_to
 
 pytestmark = EMBEDDED
-
-REPORTS = "/me/harassment-reports"
-REPORT = {"unit": DISTRICT, "text": "Det som hände."}
 
 
 @pytest.fixture(scope="module")
@@ -31,16 +25,6 @@ def registrar(embedded: System) -> Iterator[Member]:
 def settled_member(system: System) -> Member:
     """An imported member is owed no course, so no job marks one as overdue during a test."""
     return Member(system, BRANCH, source="import")
-
-
-@pytest.fixture
-def recipients(system: System) -> list[Member]:
-    members = [settled_member(system), settled_member(system)]
-    named = {"members": [each.member_id for each in members]}
-    ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", named))
-    for each in members:
-        ok(each.accept())
-    return members
 
 
 def ask(caller: Member, request: str, body: object = None) -> Any:
@@ -92,14 +76,14 @@ def test_code_never_goes_to_a_similar_mailbox(system: System, registrar: Member)
     assert registrar.call("POST", "membership", "/members", body).status_code == 422
 
 
-def test_officers_export_hides_signing_in_and_reporting(
-    system: System, registrar: Member, recipients: list[Member]
-) -> None:
-    sender, recipient = settled_member(system), recipients[0]
+def test_officers_export_hides_signing_in(system: System, registrar: Member) -> None:
+    member, officer = settled_member(system), settled_member(system)
+    officer.appoint("welcome_officer", BRANCH)
+    ok(officer.accept())
 
     def exports() -> list[Any]:
         system.settle_mail()
-        both = [ask(registrar, f"GET /members/{m.member_id}/export") for m in (sender, recipient)]
+        both = [ask(registrar, f"GET /members/{m.member_id}/export") for m in (member, officer)]
         for export in both:
             assert not re.search(r"\dT\d\d:", str({**export, "member": None}))
             assert {each["who"] for each in export.pop("access_log")} == {registrar.member_id}
@@ -107,62 +91,8 @@ def test_officers_export_hides_signing_in_and_reporting(
         return both
 
     before = exports()
-    ok(sender.use_code())
-    ask(sender, "GET /me/export")
-    ask(sender, "GET /me/harassment-contacts")
-    ask(sender, f"POST {REPORTS}", REPORT)
-    send_morning_notices(system)
-    ok(recipient.use_passkey())
-    ask(recipient, f"GET {REPORTS}")
+    ok(member.use_code())
+    ask(member, "GET /me/export")
+    ok(officer.use_passkey())
 
     assert exports() == before
-    mailed = "".join(texts_sent_to(system, recipient.email))
-    assert "/harassment" in mailed
-    assert REPORT["text"] not in mailed
-
-
-def test_reset_recipient_reads_old_report_only_after_agreement(
-    system: System, registrar: Member, recipients: list[Member]
-) -> None:
-    seized, other = recipients
-    ask(registrar, f"POST {REPORTS}", REPORT)
-    seized.email, who = f"{uuid4().hex}@example.se", {"member_id": seized.member_id}
-
-    def content() -> Any:
-        # A new address revokes tokens a moment later, which can hit one that was just issued.
-        response = eventually(
-            lambda: send(system, seized.session()["token"], f"membership GET {REPORTS}"),
-            "a new token is accepted",
-        )
-        return response.json()["items"][0]["content"]
-
-    change = f"membership PATCH /members/{seized.member_id}"
-    ok(send(system, system.token(), change, {"email": seized.email}))
-    assert content() is None
-    system.settle()
-    ok(system.call("POST", "access", "/invitations", who))
-    ok(seized.accept())
-    system.settle_mail()
-    for impostor in (seized, registrar):
-        ask(impostor, f"POST {REPORTS}/reopen", who)
-    ok(other.use_code())
-    assert other.call("POST", "membership", f"{REPORTS}/reopen", who).status_code == 403
-
-    assert content() is None
-    assert sum("tills du godkänner" in each for each in texts_sent_to(system, other.email)) == 2
-    ok(other.use_passkey())
-    ask(other, f"POST {REPORTS}/reopen", who)
-    assert content()["text"] == REPORT["text"]
-
-
-def test_ended_membership_stops_no_notice_of_a_reset(
-    system: System, recipients: list[Member]
-) -> None:
-    seized, other = recipients
-    departure = {"left_on": str(clock.today()), "reason": "unpaid"}
-    ok(system.call("POST", "membership", f"/members/{other.member_id}/leave", departure))
-
-    ok(system.call("POST", "access", "/invitations", {"member_id": seized.member_id}))
-
-    system.settle_mail()
-    assert "tills du godkänner" in "".join(texts_sent_to(system, other.email))

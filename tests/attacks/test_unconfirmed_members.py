@@ -26,7 +26,6 @@ PAGES = (
     "mail GET /me/mailings",
     "membership GET /me/contacts",
     "membership GET /me/tasks",
-    "membership GET /me/harassment-contacts",
 )
 
 
@@ -41,8 +40,6 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     closed = {"open": False, "closed_reason": "Beslut", "starts_at": start, "ends_at": end}
     activity = create(system, "campaign", "/activities", **about, **closed)
     asked = given.campaign.consultation(unit=BRANCH, units=None, question=SECRET)
-    recipients = {"members": [Member(system, BRANCH, name=SECRET).member_id for _ in range(2)]}
-    ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", recipients))
     Member(system, BRANCH, name=SECRET).appoint("welcome_officer", BRANCH)
     create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
     for kind, about_id in (("activity", activity), ("consultation", asked)):

@@ -151,9 +151,6 @@ def _roles(history: History) -> None:
     for member_id in (REINSTATED, ERASED):
         history.add("role_ended", **history.appoint(member_id), ended_on=day(6))
         history.add("access.tokens_revoked", member_id=member_id, includes_own=True)
-        for is_recipient in (True, False):
-            history.add("report_recipient_changed", member_id=member_id, is_recipient=is_recipient)
-    history.add("report_recipient_changed", member_id=RETURNER, is_recipient=True)
 
 
 def _work(history: History) -> None:
@@ -209,8 +206,8 @@ def _notices(history: History) -> None:
         metrics.goal_status_changed metrics.target_broken_down training.seat_released
         training.session_moved training.session_cancelled address_requested application_submitted
         application_declined lapses_counted list_exported mentorship_ended panel_sample_drawn
-        panel_answered petition_outcome_written reading_limit_passed report_recipient_alerted
-        report_recipient_reset segment_counted signature_submitted signatures_counted
+        panel_answered petition_outcome_written reading_limit_passed
+        segment_counted signature_submitted signatures_counted
         subscription_requested chairs_alerted members_alerted campaign.host_declined mentor_alerted
     """
     for name in names.split():

@@ -141,7 +141,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
         check(op, response)
         if op.path == "/conversations/topics":
             continue  # Topics reported today are not listed until tomorrow.
-        may_be_empty = op.path in ("/dead-letters", "/areas/held", "/me/harassment-reports")
+        may_be_empty = op.path in ("/dead-letters", "/areas/held")
         if not (may_be_empty or response.json()["items"]):
             empty.append(str(op))
     assert empty == []

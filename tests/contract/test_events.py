@@ -39,7 +39,6 @@ from tests.mail.factories import stored_delivery, stored_message, stored_token, 
 from tests.membership.factories.mail import flag_address
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
-from tests.support.harassment import send_morning_notices
 from tests.support.panel import answered_wave
 from tests.support.process import eventually
 
@@ -223,9 +222,6 @@ EVENTS: dict[str, Body] = {
         "chair_ids": list,
     },
     "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
-    "membership.report_recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
-    "membership.report_recipient_alerted.v1": {"member_id": "id"},
-    "membership.report_recipient_reset.v1": {"member_id": "id", "partner_ids": list},
     "membership.member_changed.v1": {"member_id": "id"},
     "membership.member_erased.v1": {"member_id": "id"},
     "membership.opt_out_recorded.v1": {
@@ -604,7 +600,6 @@ def drive(given: Given) -> None:
         ("membership POST /interest/confirm", {}),
         ("membership POST /interest/withdraw", {}),
         ("membership POST /applications/{application_id}/decline", {}),
-        ("membership POST /me/harassment-reports", {}),
         ("mail PATCH /choices", {}),
         ("access POST /connections", {}),
         ("access POST /connections/{name}/secret", {}),
@@ -678,9 +673,6 @@ def drive(given: Given) -> None:
     drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)
-    send_morning_notices(api.system)
-    recipient = {"member_id": given.membership.mentor_id}
-    assert api.system.call("POST", "access", "/invitations", recipient).ok
     api.system.settle()
 
 

@@ -73,7 +73,7 @@ EXCEPTIONS = {
         "add_workplace delete_workplace discard_nominee match_nominee rename_workplace "
         "set_union_contact set_willingness submit_meeting_proposal "
         # The method writes an audit entry, and a second entry would say too much.
-        "erase_member erase_prospect pseudonymise_member remove_signature set_harassment_contacts "
+        "erase_member erase_prospect pseudonymise_member remove_signature "
     ),
 }
 ANONYMOUS = {"answer_consultation", "submit_door_proposal"}

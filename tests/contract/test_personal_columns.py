@@ -110,7 +110,6 @@ NOT_EXPORTED = {
     "membership merge_details.into_id": "exported with the merged duplicate",
     "membership prospect.invited_by": LINKS,
     "membership prospect_name_word.prospect_id": "a blind index of the name",
-    "membership report_recipient.member_id": "only the id; the audit has the naming",
     "membership unchecked_reading.who": "a job's queue of entries in the access log",
     "metrics metrics_merged_member.into_id": MERGES,
     "metrics metrics_merged_member.member_id": MERGES,

@@ -60,7 +60,6 @@ def test_link_tokens_and_anonymous_requests_are_not_logged(tmp_path: Path) -> No
         for size, status in ((10, 503), (7_000_000, 413)):
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
-        requests.post(f"{url}/membership/me/harassment-reports", b"{}", timeout=60)
         answers = ("consultations/1/answers", "me/consultation-answers")
         for path in (*answers, "me/proposals", "door-proposals"):
             requests.post(f"{url}/campaign/{path}", b"{}", timeout=60)

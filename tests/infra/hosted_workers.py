@@ -3,6 +3,7 @@
 import logging
 from collections import defaultdict
 from types import SimpleNamespace
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
@@ -33,9 +34,9 @@ class Client:
     rpc = RpcClient()
 
     @dummy
-    def call(self, method, token, arguments):
+    def call(self, service, method, token, arguments):
         try:
-            return self.rpc.send("membership", method, token, **arguments)
+            return self.rpc.send(service, method, token, **arguments)
         except Problem as problem:
             return problem.document()
 
@@ -72,9 +73,9 @@ def hosted(container_factory, caplog):
         with session() as connection:
             return connection.request(method, url, json=body, headers=headers).json()
 
-    def rpc(method, **arguments):
+    def rpc(method, service="membership", **arguments):
         with entrypoint_hook(client, "call") as call:
-            return call(method, token, arguments)
+            return call(service, method, token, arguments)
 
     def records():
         return caplog.get_records("setup") + caplog.get_records("call")
@@ -139,19 +140,20 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
         assert secret not in logged
 
 
-def test_anonymous_routes_leave_no_trace(hosted):
-    report = {"unit": "SE", "text": "Something happened."}
-    hosted.http("POST", "/me/harassment-reports", report)
-    hosted.rpc("report_harassment", body=report)
+def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
+    monkeypatch.setattr("infra.rpc.entrypoint.log", log := Mock())
+    for body in ({"unit": "SE", "topic": "skola", "text": "More buses."}, {}):
+        hosted.rpc("submit_door_proposal", "campaign", body=body)
+    assert log.mock_calls == []
     questions = ("voice_matters", "influence_local", "influence_regional", "influence_national")
     answer = {"token": "invitation", "participated": False} | dict.fromkeys(questions, 3)
     hosted.http("POST", "/panel/answers", answer)
     join_through(hosted, "HttpEntrypoint")
 
     methods = [call_id.split(".")[1] for call_id in hosted.hooks]
-    assert (methods.count("report_harassment"), methods.count("answer_panel")) == (2, 1)
+    assert (methods.count("submit_door_proposal"), methods.count("answer_panel")) == (1, 1)
     traced = {each["entrypoint_name"] for each in hosted.traces()}
-    assert traced & {"join", "report_harassment", "answer_panel"} == {"join"}
+    assert traced & {"join", "submit_door_proposal", "answer_panel"} == {"join"}
 
 
 def test_traced_caller_of_consultation_link_hides_the_member():

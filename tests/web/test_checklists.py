@@ -38,26 +38,26 @@ def expect_no_checklist(page: Page) -> None:
 def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) -> None:
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", BRANCH)
-        expect_steps_done(page, empty, 0, total=7)
+        expect_steps_done(page, empty, 0)
         check(page)
         member = Member(empty, BRANCH, name="Mona Van")
         member.appoint("welcome_officer", BRANCH)
-        expect_steps_done(page, empty, 1, total=7)
+        expect_steps_done(page, empty, 1)
         expect(page.get_by_text("vakant: verksamhetsansvarig, facklig ledare.")).to_be_visible()
         for role in ("programme_officer", "union_leader"):
             member.appoint(role, BRANCH)
         create_activity(empty, BRANCH, "Fika", str(today() + timedelta(days=3)))
-        expect_steps_done(page, empty, 3, total=7)
+        expect_steps_done(page, empty, 3)
         plan_ready_course(page)
-        expect_steps_done(page, empty, 4, total=7)
+        expect_steps_done(page, empty, 4)
         follow(page, "Till mentorerna")
         choose(page, "Ny mentor", member)
         expect(page.locator(".notice")).to_contain_text(member.name)
-        expect_steps_done(page, empty, 5, total=7)
+        expect_steps_done(page, empty, 5)
         district = {"email": "distriktet@example.org"}
         assert empty.call("PUT", "membership", "/units/varmland/contact-address", district).ok
         set_contact_address(page, before="Ärvd från Värmland")
-        expect_steps_done(page, empty, 6, total=7)
+        expect_steps_done(page, empty, 6)
         follow(page, "Till sysslorna")
         click(page, "Ny syssla")
         page.get_by_label("Vad ska göras?").fill("Koka kaffe")
@@ -75,7 +75,7 @@ def test_branch_is_new_until_90_days_after_an_activity(browser: Browser, empty: 
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", BRANCH)
         hold_activity(89)
-        expect_steps_done(page, empty, 1, total=7)
+        expect_steps_done(page, empty, 1)
         hold_activity(90)
         expect_no_checklist(page)
 
@@ -95,7 +95,7 @@ def test_established_party_is_not_asked_for_chairs(browser: Browser, empty: Syst
     call(empty, f"{path}/attendance", {})
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", "SE")
-        expect_steps_done(page, empty, 0, total=7)
+        expect_steps_done(page, empty, 0)
         expect(page.locator(".all-steps a[href*=chairs]")).to_have_count(0)
 
 

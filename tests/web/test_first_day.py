@@ -30,7 +30,6 @@ PEOPLE = [
     (7005, "Viktor Verksson", "viktor@example.org", "Malmö", date(2018, 3, 1)),
     (7006, "Stina Stavfel", "stina@example.org", "Atlantis", date(2020, 3, 1)),
 ]
-RECIPIENTS = ("Petra Partsson", "Maja Medlemsson")
 
 
 @pytest.fixture
@@ -58,7 +57,7 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     options = ["--name", "Petra Partsson", "--email", "petra@example.org", "--branch", "Stockholm"]
     link = fork_server.samtal(["setup", *options], home, system.running["access"].env).stdout
     create_passkey(page, link.strip(), "Ordförande i hela partiet")
-    expect(page.locator(".week li")).to_have_text([re.compile("Första dagen, steg 1 av 8")])
+    expect(page.locator(".week li")).to_have_text([re.compile("Första dagen, steg 1 av 7")])
     expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
     expect(page.locator("main svg:not(.icon)")).to_have_count(0)
     check(page)
@@ -127,21 +126,9 @@ def review_privacy_notice(page: Page) -> None:
     page.goto("/")
 
 
-def name_recipients(page: Page) -> None:
-    follow(page, "Utse mottagare")
-    click(page, "Utse: Hela partiet")
-    dialog = page.get_by_role("dialog")
-    for number, name in enumerate(RECIPIENTS, 1):
-        click(dialog, f"Välj: Mottagare {number}")
-        dialog.get_by_role("searchbox").fill(name)
-        click(dialog, name)
-    click(dialog, "Spara")
-    expect(row_of(page, "Mottagare", "Hela partiet")).to_contain_text(", ".join(RECIPIENTS))
-
-
 def appoint_last_chair(page: Page, system: System) -> None:
     """The other district with members has only Petra, who may not appoint herself."""
-    expect_steps_done(page, system, 6)
+    expect_steps_done(page, system, 5)
     expect(page.locator(".all-steps")).to_contain_text("Återstår: Stockholms arbetarekommun")
     unit = "stockholms-arbetarekommun"
     [petra] = system.call("GET", "membership", f"/members?unit={unit}").json()["items"]
@@ -228,8 +215,6 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect_steps_done(party, empty, 4)
     review_privacy_notice(party)
     expect_steps_done(party, empty, 5)
-    name_recipients(party)
-    expect_steps_done(party, empty, 6)
     follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
     choose_more(row_of(party, OWN, "Petra Partsson"), "Avsluta")
@@ -239,7 +224,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
     fill_vacancy(party, "Ordförande, Skåne", "Dan Distriktsson", "göra allt i Skåne")
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
     appoint_last_chair(party, empty)
-    expect_steps_done(party, empty, 7)
+    expect_steps_done(party, empty, 6)
     set_targets(party)
     expect_new_party(party)
 

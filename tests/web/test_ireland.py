@@ -118,7 +118,7 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
         ireland.system.settle()
         leader.page.goto("/")
         leader.page.locator("a[href*=first_day]").click()
-        expect(leader.page.locator(".all-steps")).to_contain_text(f"{done} of 8 steps done")
+        expect(leader.page.locator(".all-steps")).to_contain_text(f"{done} of 7 steps done")
         leader.click(link, "link")
 
     # units.csv has given the name.
@@ -146,19 +146,11 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     next_step(4, "Review the text")
     leader.save("Publish", "Version 2 is published.")
 
-    next_step(5, "Name recipients")
-    leader.click("Appoint: The whole movement")
-    for number, name in enumerate(("Aoife Byrne", "Orla Ryan"), 1):
-        leader.click(f"Choose: Recipient {number}")
-        leader.page.get_by_role("dialog").get_by_role("searchbox").fill(name)
-        leader.page.get_by_role("dialog").get_by_role("button", name=name).click()
-    leader.save("Save", "The recipients are saved.")
-
-    next_step(6, "Appoint the convenor")
+    next_step(5, "Appoint the convenor")
     leader.appoint("Convenor, West", "Declan Walsh")
 
     # East also has a member, so the step is not done until East has a convenor too.
-    next_step(6, "Set targets")
+    next_step(5, "Set targets")
     leader.click(f"Set targets for {today().year}")
     leader.page.get_by_role("dialog").locator("[name=public_meetings]").fill("80")
     leader.save("Save", "The targets are saved.")

@@ -43,9 +43,8 @@ def plan_week(system: System) -> dict[str, str]:
     period = {"opens_at": rfc3339(now()), "closes_at": rfc3339(now() + timedelta(days=7))}
     create("membership", "/tasks", title=TASK)
     create("campaign", "/consultations", question=QUESTION, options=["Ja", "Nej"], **period)
-    recipients = [Member(system, OTHER_BRANCH, name=name).member_id for name in ("Bo Ek", "Li Al")]
-    path = f"/units/{DISTRICT}/harassment-contacts"
-    ok(system.call("PUT", "membership", path, {"members": recipients}))
+    contact = {"email": "dalarna@example.org"}
+    ok(system.call("PUT", "membership", f"/units/{DISTRICT}/contact-address", contact))
     return {
         "session": create("training", "/sessions", **seats, starts_on=day, municipality=BRANCH),
         "activity": create(
@@ -82,11 +81,9 @@ def speak_up(page: Page) -> None:
     press_action(page, "Skicka svaret")
     expect(page.get_by_text("Ditt svar är sparat.")).to_be_visible()
     follow(page, "Mina uppgifter")
-    press_action(page, "Anmäl trakasserier")
-    page.get_by_label("Bo Ek och Li Al").check()
-    page.get_by_label("Vad har hänt?").fill("Det hände i tisdags.")
-    press_action(page, "Skicka anmälan")
-    expect_notice(page, "Anmälan är skickad.")
+    harassment = page.locator(".card").filter(has_text="Trakasserier")
+    expect(harassment).to_contain_text("Skriv till en styrelses kontaktadress")
+    expect(harassment.get_by_role("link", name="dalarna@example.org")).to_be_visible()
 
 
 @pytest.mark.story(5)

@@ -1,4 +1,4 @@
-"""The party's chair sets the name, colour, logo, shared words and recipients of reports."""
+"""The party's chair sets the name, colour, logo, shared words and the text about harassment."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import DESK, check, sign_in
-from tests.web.controls import click, row_of
+from tests.web.controls import click, expect_notice
 from tests.web.menus import choose_list
 
 LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
@@ -74,7 +74,7 @@ def test_menu_has_the_name_and_buttons_a_readable_colour(
         page.emulate_media(color_scheme="light")
 
 
-def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: System) -> None:
+def test_chair_adds_words(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     dialog = page.get_by_role("dialog").last
     page.goto("/settings?tab=words")
@@ -91,23 +91,24 @@ def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: 
         expect(page.locator(".card", has_text=kind).first).to_contain_text(word)
     check(page)
 
-    names = ["Tyra Tillitsson", "Ture Tystlåten"]
-    for name in names:
-        details = {"unit": "2513", "joined_on": "2024-05-06", "source": "digital", "name": name}
-        details["email"] = f"{name.split()[0].lower()}@example.se"
-        assert embedded.call(
-            "POST", "membership", "/members", details, embedded.token(unit="2513")
-        ).ok
+
+def test_chair_writes_and_empties_the_harassment_text(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="SE")
+    field = page.get_by_role("textbox", name="Vem man kan kontakta")
+    card = page.locator(".card", has_text="Ring 112")
+    page.goto("/settings")
     choose_list(page, "Trakasserier")
-    click(page, "Utse: Gotland")
-    for number, name in enumerate(names, 1):
-        click(dialog, "Spara")
-        expect(dialog.get_by_role("alert")).to_contain_text("Välj två olika personer")
-        click(dialog, f"Välj: Mottagare {number}")
-        dialog.get_by_role("searchbox").fill(name)
-        click(dialog, name)
-    expect(dialog.get_by_text("Någon med lägre behörighet")).to_have_count(2)
+    field.fill("Ring\x07")
+    click(page, "Spara")
+    expect(page.get_by_role("link", name="Skriv högst 2 000 tecken")).to_be_visible()
     check(page)
-    click(dialog, "Spara")
-    expect(row_of(page, "Mottagare", "Gotland")).to_contain_text(", ".join(names))
-    check(page)
+    for text, shown in (
+        ("Ring <b>Tyra</b>.\nEller Ture.", "Ring <b>Tyra</b>."),
+        (" ", "Har du eller någon annan"),
+    ):
+        field.fill(text)
+        click(page, "Spara")
+        expect_notice(page, "Inställningarna är sparade.")
+        page.get_by_role("link", name="Se den som medlem").click()
+        expect(card).to_contain_text(shown)
+        page.go_back()

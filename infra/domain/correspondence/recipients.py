@@ -153,7 +153,6 @@ class RecipientsRequest:
     is_logged: bool = True
     despite_bounce: bool = False
     despite_departure: bool = False
-    despite_death: bool = False
     sending_unit: UnitCode | None = None
 
 

@@ -180,7 +180,6 @@ class Retention:
     prospects_days: Annotated[int, Count(30, 36_500)] = 365
     calls_days: Annotated[int, Count(365, 36_500)] = 730
     proposals_days: Annotated[int, Count(30, 36_500)] = 730
-    harassment_reports_days: Annotated[int, Count(30, 36_500)] = 730
     access_log_days: Annotated[int, Count(365, 36_500)] = 730
     audit_log_days: Annotated[int, Count(365, 36_500)] = 1825
 

@@ -42,7 +42,7 @@ TASK_ROLES = (
 )
 """The roles that count as volunteer tasks. All other roles are formal positions."""
 
-BUILT_IN_ROLES = (ELECTED_OFFICE, *TASK_ROLES, "harassment_recipient", "member", "volunteer")
+BUILT_IN_ROLES = (ELECTED_OFFICE, *TASK_ROLES, "member", "volunteer")
 """The roles that every programme has. A programme cannot use these keys for its own roles."""
 
 TRAINING_OBLIGATIONS = (INTRODUCTION, "member_education", "leader_education")

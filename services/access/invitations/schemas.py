@@ -8,7 +8,6 @@ from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.access.invitations.models import State
-from services.access.roles.holders import RECIPIENT
 from services.access.sign_in.passkeys import PasskeyOptions, PasskeySignInRequest
 
 RoleName = Annotated[str, Word(*OFFICER_ROLES)]
@@ -48,7 +47,7 @@ class InvitationPreview(PasskeyOptions):
     """Who is invited to create a passkey, for which role, and the browser's WebAuthn options."""
 
     name: str
-    role: Annotated[str, Word(*OFFICER_ROLES, RECIPIENT)]
+    role: RoleName
     unit: UnitCode
     unit_name: str
 

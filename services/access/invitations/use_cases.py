@@ -22,7 +22,7 @@ from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued, State
 from services.access.invitations.schemas import AppointmentData, Holder, HoldersQuery
 from services.access.links.revocations import revoke_tokens
-from services.access.roles.holders import RECIPIENT, KnownRole, opens
+from services.access.roles.holders import KnownRole, opens
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import after_restore, end_sessions, lock_member
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
@@ -57,7 +57,6 @@ def list_holders(
     """Return a page of held roles, each saying whether its holder has a passkey or is invited."""
     statement = select(KnownRole).where(
         KnownRole.is_held(),
-        KnownRole.role != RECIPIENT,
         is_within(KnownRole.unit, tree, query.unit),
         agrees(KnownRole.unit == query.unit, query.own),
         agrees(KnownRole.unit.in_(tree.children(query.unit)), query.children),
@@ -128,7 +127,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleDa
 
     Officers who were imported from a file, or whose e-mail address is shared, are not invited.
     """
-    earliest = event_cutoff(session)
+    earliest = _event_cutoff(session)
     for event in events:
         data = event.data
         if not isinstance(data, AppointmentData) or data.role not in OFFICER_ROLES or data.revision:
@@ -141,20 +140,15 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleDa
             continue
         lock_member(session, data.member_id)
         query = select(KnownRole).filter_by(role_id=data.role_id).where(KnownRole.is_held())
-        if role := session.scalar(query):
-            invite_if_needed(session, tree, role)
+        role = session.scalar(query)
+        if role and describe_holders(session, tree, [role])[0].state == "uninvited":
+            invite(session, role, "appointment")
 
 
-def event_cutoff(session: Session) -> datetime:
+def _event_cutoff(session: Session) -> datetime:
     """Return when this database was created or restored. Earlier appointments invite nobody."""
     query = select(func.coalesce(FeedHead.restored_at, FeedHead.created_at))
     return session.scalars(query).one()
-
-
-def invite_if_needed(session: Session, tree: Tree, role: KnownRole) -> None:
-    """Invite a role's holder to register a passkey, if they need one. Call `lock_member` first."""
-    if describe_holders(session, tree, [role])[0].state == "uninvited":
-        invite(session, role, "appointment")
 
 
 def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:

@@ -6,22 +6,20 @@ An event can arrive late or twice, so it never revokes a sign-in that is newer t
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from sqlalchemy import delete, select, union
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation.erasures import store_erasures
-from infra.domain.tree import ROOT, Tree
+from infra.domain.tree import Tree
 from infra.events.event import Event
 from services.access.invitations.models import Invitation
-from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.canvasses import erase_creators
 from services.access.links.consultations import revoke_links
 from services.access.links.revocations import revoke_tokens
 from services.access.members.owners import erase_owners
-from services.access.roles.holders import RECIPIENT, KnownRole
+from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
@@ -40,11 +38,6 @@ class LeftData(MemberData):
 @dataclass(frozen=True, kw_only=True)
 class AddressData(MemberData):
     cause: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class RecipientData(MemberData):
-    is_recipient: bool
 
 
 Events = Sequence[Event[MemberData]]
@@ -106,27 +99,3 @@ def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID,
         for event in events
         if event.data.member_id in known
     ]
-
-
-def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
-    """Give members who handle harassment reports an internal role, so that they get a passkey.
-
-    The role ends when the member is no longer appointed to receive such reports.
-    """
-    for event in events:
-        member_id, at = event.data.member_id, datetime.fromisoformat(event.time)
-        key, day = uuid5(member_id, RECIPIENT), clock.day_of(at)
-        lock_member(session, member_id)
-        role = session.get(KnownRole, key)
-        if role is None:
-            role = KnownRole(role_id=key, member_id=member_id, unit=ROOT, role=RECIPIENT)
-            session.add(role)
-        elif at < role.changed_at:
-            continue
-        role.changed_at = at
-        if not event.data.is_recipient:
-            role.ended_on = day
-            continue
-        role.started_on, role.ended_on = day, None
-        if at >= event_cutoff(session):
-            invite_if_needed(session, tree, role)

@@ -17,12 +17,10 @@ from services.access.members.changes import (
     AddressData,
     LeftData,
     MemberData,
-    RecipientData,
     end_mailed_sign_ins,
     end_sign_ins,
     end_single_sign_on_sessions,
     erase_members,
-    sync_recipients,
 )
 from services.access.members.owners import sync_suspensions
 from services.access.members.privacy import SECTIONS
@@ -39,7 +37,6 @@ class MemberEntrypoints(Service):
     @subscribe("membership.role_started.v1", AppointmentData)
     @subscribe("membership.role_ended.v1", EndedData)
     @subscribe("membership.role_voided.v1", RoleData)
-    @subscribe("membership.report_recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
         """Update this service's copy of the members' roles, and then remove erased members."""
@@ -51,9 +48,6 @@ class MemberEntrypoints(Service):
             for member_id in sorted(sync_roles(session, roles)):
                 revoke_tokens(session, self.units.tree(session), member_id, "role")
             invite_appointed(session, self.units.tree(session), roles)
-        if recipient_events := [event for event in events if isinstance(event.data, RecipientData)]:
-            changes = cast("list[Event[RecipientData]]", recipient_events)
-            sync_recipients(session, self.units.tree(session), changes)
         if erased := [event for event in events if type(event.data) is MemberData]:
             erase_members(session, cast("list[Event[MemberData]]", erased))
         sync_suspensions(session)

@@ -15,12 +15,6 @@ from infra.domain.programme.vocabulary import BUILT_IN_ROLES
 from infra.domain.tree import Tree
 from infra.events.event import Event
 
-RECIPIENT = "harassment_recipient"
-"""An internal role for the members who handle harassment reports.
-
-It grants no scopes. It exists because only the holder of a role can create a passkey.
-"""
-
 
 class KnownRole(RolePeriod, Base):
     """A member's role, copied from the register. `changed_at` is when that copy last changed."""
@@ -37,7 +31,7 @@ class KnownRole(RolePeriod, Base):
     def is_held(cls) -> ColumnElement[bool]:
         """SQL condition: the role has started, has not ended, and is one that gives access."""
         is_current = cls.started_on.is_not(None) & cls.ended_on.is_(None)
-        return is_current & cls.role.in_((*OFFICER_ROLES, RECIPIENT))
+        return is_current & cls.role.in_(OFFICER_ROLES)
 
 
 def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]:

@@ -15,7 +15,7 @@ from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import delete_expired_labels
-from services.access.roles.holders import RECIPIENT, KnownRole, held_roles, holder_ids, opens
+from services.access.roles.holders import KnownRole, held_roles, holder_ids, opens
 from services.access.roles.scopes import scopes_of
 from services.access.sessions import schemas, use_cases
 from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
@@ -54,7 +54,7 @@ class SessionEntrypoints(Service):
         if body.is_active:
             sign_in.use(now)
         held = held_roles(session, tree, sign_in.member_id)
-        known = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
+        known = [each for each in held if tree.get(each.unit)]
         unit = use_cases.choose_unit(tree, sign_in.reach, known, body.unit)
         roles = tuple(
             dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit)

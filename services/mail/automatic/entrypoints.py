@@ -203,16 +203,6 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             queue_notice(session, event, "new_mentee", [event.data.member_id])
 
-    @subscribe("membership.report_recipient_alerted.v1")
-    def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "report_waiting", [event.data.member_id])
-
-    @subscribe("membership.report_recipient_reset.v1")
-    def warn_recipients(self, session: Session, events: list[Event[schemas.ResetData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "recipient_reset", event.data.partner_ids)
-
     @subscribe("membership.reading_limit_passed.v1")
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
         for event in new_events(session, events):

@@ -136,11 +136,6 @@ class AlertData:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ResetData:
-    partner_ids: list[UUID]
-
-
-@dataclass(frozen=True, kw_only=True)
 class ReadingData:
     unit: UnitCode
     day: date

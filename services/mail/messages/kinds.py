@@ -35,11 +35,8 @@ KINDS = {
     "member_merged": Kind(URGENT, is_security=True, flags_address=False),
     "merge_voided": Kind(URGENT, is_security=True, flags_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
-    # Officers see bounce flags, and must not learn that a harassment report has arrived.
-    "report_waiting": Kind(URGENT, is_security=True, flags_address=False),
     # Nothing may tie this mail to a member: no bounce flag, unsubscribe link or reply address.
     "proposal_outcome": Kind(TIMELY, is_security=True, flags_address=False),
-    "recipient_reset": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),
     "list_exported": Kind(URGENT, is_security=True),
     "connection_added": Kind(URGENT, is_security=True),

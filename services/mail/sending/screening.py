@@ -265,9 +265,7 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
             person_ids=[*ids],
             purpose=purpose,
             despite_bounce=KINDS[message.kind].is_security,
-            despite_departure=message.kind in (*CANCELLATIONS, "recipient_reset"),
-            # Otherwise a chair could suppress the notice by recording a death during the reset.
-            despite_death=message.kind == "recipient_reset",
+            despite_departure=message.kind in CANCELLATIONS,
             sending_unit=find_sending_unit(lookups, message),
         )
         return lookups.recipients(request)

@@ -19,7 +19,6 @@ class Phrases:
     language: Language
     weekdays: str
     months: str
-    harassment_recipient: str
     time: str
     at: str
     until: str
@@ -45,8 +44,7 @@ class Phrases:
     @property
     def roles(self) -> Mapping[str, str]:
         """The names of the roles, by key."""
-        names = {key: role.name.get(self.language, key) for key, role in PROGRAMME.roles.items()}
-        return names | {"harassment_recipient": self.harassment_recipient}
+        return {key: role.name.get(self.language, key) for key, role in PROGRAMME.roles.items()}
 
     def format_unit(self, party: str, unit: Node | None) -> str:
         """Return a unit's sender name, with the party's name first for a district or a branch."""

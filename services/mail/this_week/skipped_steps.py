@@ -12,7 +12,7 @@ from infra.validation.fields import UnitCode, Word
 
 STEPS = (
     *("report_activities", "end_lapses", "freeze_report", "set_targets", "hold_meeting"),
-    *("enter_board", "name", "register", "fee", "contact", "privacy", "recipients", "chairs"),
+    *("enter_board", "name", "register", "fee", "contact", "privacy", "chairs"),
     *("branch_chairs", "invitations", "targets", "members", "officers", "activity", "course"),
     *("mentor", "task"),
 )

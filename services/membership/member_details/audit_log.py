@@ -29,7 +29,6 @@ AUDIT_KINDS = (
     "role_voided",
     "role_resumed",
     "role_renewed",
-    "recipient_named",
     "invitation_issued",
     "passkeys_reset",
     "setup_link_issued",
@@ -71,8 +70,6 @@ Effect = Literal[
     "member_renamed",
     "unit_moved_out",
 ]
-
-APPOINTMENT_KINDS = ("role_started", "recipient_named")
 
 KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 

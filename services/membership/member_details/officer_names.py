@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, upsert_all
 from infra.domain.retention import RETENTION
-from services.membership.member_details.audit_log import APPOINTMENT_KINDS, AuditEntry
+from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 
@@ -28,7 +28,7 @@ class OfficerName(Base):
 def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
     """Save an officer's name before it changes. If a name is already saved, extend its expiry."""
     was_appointed = exists().where(
-        AuditEntry.member_id == member.id, AuditEntry.kind.in_(APPOINTMENT_KINDS)
+        AuditEntry.member_id == member.id, AuditEntry.kind == "role_started"
     )
     if member.personal and session.scalar(select(was_appointed)):
         name = vault.encrypt(PersonalData(name=vault.decrypt(member.personal)["name"]))

@@ -24,6 +24,7 @@ from services.membership.dependencies import EntrypointsBase
 from services.membership.joining import public_pages
 from services.membership.joining.public_pages import PageSettingsRequest, PublicPage, picture_owner
 from services.membership.member_details.privacy_notice import publish_notice
+from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation import activity_counts, commitments, support, units
 from services.membership.organisation.activity_counts import (
@@ -43,6 +44,12 @@ from services.membership.organisation.contact_addresses import (
     ContactAddressResponse,
     find_contact_address,
     set_contact_address,
+)
+from services.membership.organisation.harassment_contacts import (
+    HarassmentContacts,
+    HarassmentTextBody,
+    find_harassment_contacts,
+    set_harassment_text,
 )
 from services.membership.organisation.merges import UnitMergeRequest, merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
@@ -159,6 +166,20 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Set or remove a unit's public e-mail address. Replies to the unit's mail go there."""
         set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
         return find_contact_address(session, tree, vault, code)
+
+    @route("GET", "/me/harassment-contacts", "me")
+    def get_my_harassment_contacts(
+        self, session: Session, tree: Tree, vault: Vault
+    ) -> HarassmentContacts:
+        """Read whom the member who has signed in can contact about harassment."""
+        return find_harassment_contacts(session, tree, vault, get_own_member(session).unit)
+
+    @route("PUT", "/harassment-text", "membership:appoint")
+    def set_harassment_text(self, session: Session, body: HarassmentTextBody) -> HarassmentTextBody:
+        """Replace the text about whom to contact about harassment. Needs a party-wide token."""
+        self.authorise_unit(session, ROOT)
+        set_harassment_text(session, body.text)
+        return body
 
     @route("GET", "/units/<code>/public-page", None)
     def get_public_page(self, session: Session, tree: Tree, code: str) -> PublicPage:

@@ -1,1 +1,1 @@
-"""The access log, the audit log, export, erasure, key rotation and harassment reports."""
+"""The access log, the audit log, export, erasure and key rotation."""

@@ -1,7 +1,7 @@
 """Finds the people whose data an officer or a connection has read, to notify after a breach."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 from uuid import UUID
@@ -21,7 +21,6 @@ from services.membership.member_details.formats import typed_words
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.roles.report_recipients import HarassmentReport
 
 DESCRIPTIONS = {
     "read": "opened the record",
@@ -156,11 +155,6 @@ def describe_people(
                     "; ".join(sorted(read.purposes)),
                 ]
     return rows
-
-
-def count_reports(session: Session, ids: Collection[UUID]) -> int:
-    """Count the harassment reports among `ids`. Their senders are not stored."""
-    return sum(each in ids for each in session.scalars(select(HarassmentReport.id)))
 
 
 def _find_people(session: Session, ids: list[UUID]) -> Iterator[tuple[UUID, str, bytes | None]]:

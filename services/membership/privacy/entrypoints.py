@@ -6,7 +6,6 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import (
     ChangeLogQuery,
@@ -22,16 +21,14 @@ from infra.domain.privacy.schemas import (
     HistoryEntry,
     PersonRequest,
 )
-from infra.domain.texts import TEXTS
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, Unavailable, invalid
+from infra.domain.tree import Tree
+from infra.errors import Conflict, Unavailable
 from infra.events.event import Event
-from infra.http import Created, route
+from infra.http import route
 from infra.service import subscribe
 from infra.service.base import LIST_CHANGES
 from infra.service.job import job
 from infra.validation.partial_dates import first_day
-from infra.validation.query_strings import Paging
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
@@ -65,9 +62,8 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import Names
 from services.membership.organisation.support import delete_expired_notes
-from services.membership.privacy import expiry, harassment, history
+from services.membership.privacy import expiry, history
 from services.membership.privacy.audit import (
     AuditResponse,
     GatheredAuditPage,
@@ -91,22 +87,15 @@ from services.membership.privacy.export import (
     export_prospect,
     unit_names,
 )
-from services.membership.privacy.harassment import DailyHarassmentReports
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.references import anonymise_expired_calls
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.merges import has_voidable_merge
-from services.membership.roles import report_recipients
-from services.membership.roles.holders import find_sharing
-from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that is logged when members export their own data."""
-
-
-READING_PURPOSE = TEXTS["purposes"]["harassment_reports"]
 
 
 def _own_ids(session: Session) -> list[UUID]:
@@ -116,8 +105,6 @@ def _own_ids(session: Session) -> list[UUID]:
 
 
 class PrivacyEntrypoints(EntrypointsBase):
-    daily_harassment_reports = DailyHarassmentReports()
-
     @route("GET", "/me/access-log", "me")
     def list_my_access_log(
         self, session: Session, tree: Tree, vault: Vault, query: AccessQuery
@@ -291,11 +278,6 @@ class PrivacyEntrypoints(EntrypointsBase):
         return False
 
     @job(3600)
-    def erase_expired_reports(self) -> bool:
-        harassment.erase_expired_reports(self.database, self.vaults)
-        return False
-
-    @job(3600)
     def delete_officer_names(self) -> bool:
         """Delete officers' earlier names, which are kept for the logs, after a year."""
         with self.database.transaction() as session:
@@ -369,123 +351,10 @@ class PrivacyEntrypoints(EntrypointsBase):
         is_own = ChangeEntry.record.in_([str(each) for each in _own_ids(session)])
         return describe_changes(session, vault, tree, list_changes(session, is_own, query))
 
-    @route(
-        "PUT",
-        "/units/<code>/harassment-contacts",
-        "membership:appoint",
-        response=harassment.ContactsResponse,
-        guard="none",
-    )
-    def set_harassment_contacts(
-        self, session: Session, tree: Tree, code: str, body: harassment.ContactsRequest
-    ) -> HarassmentContacts:
-        """Appoint the two members who receive a unit's harassment reports.
-
-        The caller needs a party-wide token and a recent use of their passkey. The two members then
-        count as national officers in the checks of who may change an officer's record.
-        """
-        self.authorise_unit(session, ROOT)
-        self.caller.require_confirmation()
-        contacts = harassment.name_contacts(session, tree, code, body.members)
-        if find_sharing(session, contacts.members, ROOT):
-            text = "A recipient cannot share an e-mail address. Give each member their own first."
-            raise Conflict("email_address_shared", text, {"members": [text]})
-        return contacts
-
-    @route("GET", "/harassment-contacts", "membership:read", response=harassment.ContactsResponse)
-    def list_harassment_contacts(self, session: Session, query: Paging) -> Page[HarassmentContacts]:
-        """List the units that accept harassment reports, with their two contacts."""
-        return harassment.list_contacts(session, query)
-
-    @route("GET", "/me/harassment-contacts", "me", anonymous=True)
-    def get_own_harassment_contacts(
-        self, session: Session, vault: Vault, headers: OptionalPurpose
-    ) -> harassment.OwnContactsResponse:
-        """Show to whom the caller can report harassment. Names need an `X-Purpose` header.
-
-        Nothing is logged, so that nobody can tell when the form was opened. An unconfirmed member
-        gets no names.
-        """
-        member, tree = self._get_reporter(session), self.unit_tree(session)
-        contacts = harassment.contacts_above(session, tree, member.unit)
-        ids = [one for each in contacts for one in each.members]
-        names = Names(session, vault, ids if headers.purpose and member.confirmed_at else ())
-        units = [
-            harassment.OwnContacts(
-                unit=each.unit,
-                unit_name=tree.check_known(each.unit).name,
-                names=[name for name in map(names.of, each.members) if name],
-            )
-            for each in contacts
-        ]
-        is_recipient = report_recipients.is_recipient(session, member.id)
-        return harassment.OwnContactsResponse(is_recipient=is_recipient, units=units)
-
-    @route(
-        "POST",
-        "/me/harassment-reports",
-        "me",
-        response=harassment.ReceiptResponse,
-        anonymous=True,
-        checks_itself=("unit",),
-    )
-    def report_harassment(
-        self, session: Session, vault: Vault, body: harassment.HarassmentReportRequest
-    ) -> Created[HarassmentReport]:
-        """Report harassment to a unit's two contacts. Nothing stores who sent the report.
-
-        A member can send ten reports a day; more get status 429.
-        """
-        person = self.caller.require_person()
-        if not self.unit_tree(session).within(self._get_reporter(session).unit, body.unit):
-            raise invalid("unit", "Use a unit from GET /me/harassment-contacts.")
-        report, is_new = harassment.report_harassment(session, vault, body)
-        if is_new:
-            self.daily_harassment_reports.count(person.member_id)
-        return Created(report, is_new)
-
-    @route("GET", "/me/harassment-reports", "me", writes=True)
-    def list_harassment_reports(
-        self, session: Session, vault: Vault, query: Paging
-    ) -> Page[harassment.HarassmentReportResponse]:
-        """Read the harassment reports addressed to the caller. The reading is logged.
-
-        The caller must have just used a passkey that is valid for the whole party. A passkey for a
-        local unit is not enough, because that unit's chair could reset it and take over the
-        account.
-        """
-        reader, tree = self._check_recipient(session), self.unit_tree(session)
-        page = harassment.list_reports(session, reader, query)
-        items = [harassment.describe_report(session, vault, tree, r, reader) for r in page.items]
-        ids, who = [each.id for each in items if each.content], self.caller.subject
-        log_access(session, who=who, members=ids, purpose=READING_PURPOSE, what="read")
-        return Page(items, page.next)
-
-    @route("POST", "/me/harassment-reports/reopen", "me")
-    def reopen_harassment_reports(
-        self, session: Session, body: harassment.ReopeningRequest
-    ) -> harassment.ReopeningRequest:
-        """Let the other recipient of the caller's harassment reports read those reports again.
-
-        A recipient's access is suspended when their passkeys are reset or their e-mail address
-        changes, because somebody else may then control the account.
-        """
-        reader = self._check_recipient(session)
-        report_recipients.reopen_reports(session, body.member_id, agreed_by=reader)
-        return body
-
-    @job(60)
-    def alert_recipients(self) -> bool:
-        with self.database.transaction() as session:
-            harassment.alert_recipients(session, clock.now())
-        return False
-
     @subscribe("access.invitation_issued.v1")
     def follow_invitations(self, session: Session, events: list[Event[InvitationData]]) -> None:
         for event in events:
             record_invitation(session, event)
-            if event.data.cause != "appointment":
-                report_recipients.close_reports(session, event.data.member_id, "reset")
 
     @subscribe("access.passkey_registered.v1")
     def follow_passkeys(self, session: Session, events: list[Event[PasskeyData]]) -> None:
@@ -536,20 +405,3 @@ class PrivacyEntrypoints(EntrypointsBase):
             entries=sorted(shown, key=lambda entry: first_day(entry.on))[::-1],
             missing=[name for name in GET_HISTORY if name not in replies],
         )
-
-    def _get_reporter(self, session: Session) -> Member:
-        member = session.get(Member, self.caller.require_person().member_id)
-        if member is None or member.status != "member":
-            raise Forbidden(
-                "You are no longer a member. Contact the party's office.", code="membership_ended"
-            )
-        return member
-
-    def _check_recipient(self, session: Session) -> UUID:
-        """Return the caller's id. Harassment report readers need a fresh party-wide sign-in."""
-        person = self.caller.require_person()
-        if report_recipients.is_recipient(session, person.member_id):
-            person.require_confirmation()
-            if person.reach != ROOT:
-                raise Forbidden("Use the passkey from your invitation as a recipient.")
-        return person.member_id

@@ -45,7 +45,6 @@ from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import erase_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.nominees import erase_nominations, erase_unmatched_nominations
-from services.membership.roles.report_recipients import remove_recipient
 from services.membership.roles.willingness import erase_consents
 from services.membership.welcome.calls import erase_calls
 from services.membership.welcome.contacts import erase_visibility
@@ -78,7 +77,6 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_consents,
     erase_union_consent,
     erase_visibility,
-    remove_recipient,
     erase_calls,
     erase_journey,
     erase_panel,

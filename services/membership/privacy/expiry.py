@@ -15,7 +15,7 @@ from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from services.membership.importing.erasure import is_in_running_import
 from services.membership.member_details.access_log import Access
-from services.membership.member_details.audit_log import APPOINTMENT_KINDS, AuditEntry, record
+from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.identities import is_trusted_in, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
@@ -110,7 +110,7 @@ class LogExpiry(Base):
 def delete_expired_log_entries(session: Session) -> bool:
     """Delete a batch of each log's expired entries. Returns whether more may remain."""
     # An officer's name is saved for the logs only if the audit log shows their appointment.
-    is_needed = AuditEntry.kind.in_(APPOINTMENT_KINDS) & exists().where(
+    is_needed = (AuditEntry.kind == "role_started") & exists().where(
         Member.id == AuditEntry.member_id, Member.status.in_(("member", "left"))
     )
     deleted = (

@@ -43,7 +43,6 @@ from services.membership.register.fee_system.changes import (
     UnsentChange,
 )
 from services.membership.roles.nominees import Nomination
-from services.membership.roles.report_recipients import HarassmentReport
 
 INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
     Member: ("digest", *IDENTIFYING_INDEXES, *LIKELY_INDEXES),
@@ -61,7 +60,6 @@ INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
     FormAttempt: ("blind_index",),
     ContactAddress: ("email_index",),
     SupportAgreement: ("digest",),
-    HarassmentReport: ("digest",),
     Nomination: ("digest", "first_name_index", "last_name_index"),
     ImportRow: ROW_INDEXES,
 }

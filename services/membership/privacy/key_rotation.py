@@ -25,7 +25,6 @@ from services.membership.register.addresses import AddressChange, AddressRequest
 from services.membership.register.fee_system.changes import RetiredNumber
 from services.membership.register.merges import MergeDetails
 from services.membership.roles.nominees import Nomination
-from services.membership.roles.report_recipients import HarassmentReport
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Member.personal,
@@ -34,7 +33,6 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Signature.personal,
     SupportAgreement.text,
     ContactAddress.content,
-    HarassmentReport.content,
     Nomination.content,
     MergeDetails.details,
     RetiredNumber.content,

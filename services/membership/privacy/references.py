@@ -17,7 +17,6 @@ from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.register.addresses import AddressChange, MembershipNotice
 from services.membership.register.scheduled_departures import DepartureOrder
-from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
 ERASED_CALLER = "forgotten"
@@ -51,11 +50,8 @@ SECTIONS = {
     "departure_orders": Section(
         select(DepartureOrder.leaves_on), DepartureOrder.member_id, DepartureOrder.who
     ),
-    # Omit readings of harassment reports, which would reveal that such reports exist.
     "readings": Section(
-        select(Access.what, Access.purpose, _COUNT)
-        .where(Access.member_id.not_in(select(HarassmentReport.id)))
-        .group_by(Access.what, Access.purpose),
+        select(Access.what, Access.purpose, _COUNT).group_by(Access.what, Access.purpose),
         Access.who,
         is_secret=True,
     ),
@@ -64,16 +60,6 @@ SECTIONS = {
             ContactAddress, Member, Member.email_index == ContactAddress.email_index
         ),
         Member.id,
-    ),
-    "harassment_contacts": Section(
-        select(HarassmentContacts.unit), HarassmentContacts.first, HarassmentContacts.second
-    ),
-    # Only the recipients may know that there are reports.
-    "harassment_reports": Section(
-        select(_COUNT).select_from(HarassmentReport).having(_COUNT > 0),
-        HarassmentReport.first,
-        HarassmentReport.second,
-        is_secret=True,
     ),
 }
 

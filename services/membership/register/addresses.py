@@ -33,7 +33,6 @@ from services.membership.member_details.vault import EmailData, PersonalData, Va
 from services.membership.member_details.views import Names
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.roles.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
-from services.membership.roles.report_recipients import close_reports
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
@@ -200,7 +199,6 @@ def record_change(
         if about.person is not None:
             about.person.require_confirmation()
         record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
-        close_reports(session, member.id, "address")
     change.former = _keep_address(session, vault, member, notified)
     session.add(change)
     # Cancel pending requests, which could give the account back to the former address's owner.

@@ -28,7 +28,6 @@ from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import Period
-from services.membership.roles.report_recipients import remove_recipient
 from services.membership.roles.willingness import erase_consents
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.contacts import erase_visibility
@@ -169,12 +168,10 @@ def rejoin_member(
     ):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         session.add(past)
-    # Consents and the harassment contact role ended when the member left. They were kept only in
-    # case the departure was voided.
+    # Consents ended when the member left. They were kept only in case the departure was voided.
     erase_consents(session, member.id)
     erase_union_consent(session, member.id)
     erase_visibility(session, member.id)
-    remove_recipient(session, member.id)
     event = from_attributes(
         MemberJoined,
         member,

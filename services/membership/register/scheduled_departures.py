@@ -11,7 +11,7 @@ from functools import cache, partial
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, Text, delete, exists, select
+from sqlalchemy import ColumnElement, String, Text, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
@@ -22,7 +22,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.vocabulary import TASK_ROLES
-from infra.domain.tree import ROOT, Tree
+from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.validation.fields import HEX_ID, Word
@@ -38,24 +38,13 @@ from services.membership.register.notices import with_notice
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import HeldRole
 from services.membership.roles.oversight import ChairsAlerted, has_authority, nearest_chairs
-from services.membership.roles.report_recipients import HarassmentContacts, receives_reports
 
 MAX_MONTHS_AHEAD = 24
 BATCH_SIZE = 100
 
 IS_OPEN_ROLE = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TASK_ROLES)
 HOLDS_ROLE = Member.id.in_(select(HeldRole.member_id).where(IS_OPEN_ROLE))
-HOLDS_OFFICE = HOLDS_ROLE | exists().where(
-    (HarassmentContacts.first == Member.id) | (HarassmentContacts.second == Member.id)
-)
-"""SQL condition: the member has a role other than a task, or receives new harassment reports."""
-
-NEEDS_CHAIR_TO_END = HOLDS_ROLE | receives_reports(Member.id)
-"""SQL condition: the membership is left out when lapsed memberships are ended in bulk.
-
-This includes replaced recipients of harassment reports. They still read their earlier reports, and
-a branch's officer, whom a report may concern, must not be able to take that access away.
-"""
+HOLDS_OFFICE = NEEDS_CHAIR_TO_END = HOLDS_ROLE
 
 
 class DepartureOrder(Base):
@@ -235,7 +224,5 @@ def departures_to_confirm(session: Session, tree: Tree) -> dict[str, list[Member
 
 def _deciding_unit(session: Session, tree: Tree, member: Member) -> str:
     """Return the unit of the member's highest role, because a lower chair may not decide."""
-    if session.scalar(select(receives_reports(member.id))):
-        return ROOT
     held = select(HeldRole.unit).where(HeldRole.member_id == member.id, IS_OPEN_ROLE)
     return min(session.scalars(held), key=lambda unit: len(tree.path(unit)), default=member.unit)

@@ -10,7 +10,7 @@ from collections.abc import Collection
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import exists, literal, or_, select, union
+from sqlalchemy import exists, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from infra import context
@@ -22,14 +22,13 @@ from infra.errors import Conflict, Forbidden
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.roles.models import HeldRole
-from services.membership.roles.report_recipients import receives_reports
 
 APPOINT_SCOPE = "membership:appoint"
 
 IS_HELD = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
 
-IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id) | receives_reports(Member.id)
-"""SQL condition: the member is an officer, or is appointed to handle harassment reports."""
+IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id)
+"""SQL condition: the member is an officer."""
 
 
 def check_may_change(
@@ -91,7 +90,7 @@ def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None
 
 
 def has_roles(session: Session, member: Member) -> bool:
-    """Return whether the member is an officer, was one on leaving, or gets harassment reports."""
+    """Return whether the member is an officer, or was one on leaving."""
     return bool(_role_units(session, member, None))
 
 
@@ -103,9 +102,7 @@ def _role_units(session: Session, member: Member, left_on: date | None) -> set[s
         ~HeldRole.voided,
         or_(HeldRole.ended_on.is_(None), HeldRole.ended_by_departure.in_(days)),
     )
-    # Recipients of harassment reports count as party officers, because the party appoints them.
-    named = select(literal(ROOT)).where(receives_reports(member.id))
-    return set(session.scalars(union(roles, named)))
+    return set(session.scalars(roles))
 
 
 def _covers(session: Session, top: str | None, units: Collection[str]) -> bool:

@@ -33,7 +33,7 @@ def test_stock_client_calls_public_operations_until_revoked(system: System, meth
         client.fetch_token()
         statuses = [
             client.get(f"{system.url('membership')}{path}").status_code
-            for path in ("/members", "/members?unit=1281", "/harassment-contacts")
+            for path in ("/members", "/members?unit=1281", "/joining/rule")
         ]
         assert statuses == [200, 403, 403]
         ok(system.call("DELETE", "access", f"/connections/{connection['name']}"))

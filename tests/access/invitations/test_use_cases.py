@@ -16,7 +16,6 @@ from infra.events.event import Event
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, is_open
-from services.access.members.changes import RecipientData, sync_recipients
 from services.access.roles.holders import KnownRole, sync_roles
 from services.access.sign_in.passkeys import Passkey, remove_unused_passkeys
 
@@ -49,22 +48,6 @@ def test_old_roles_corrections_and_tasks_cause_no_invitation(session: Session) -
     appoint(session, revision=1)
     appoint(session, uninvited=True)
     appoint(session, role="mentor")
-    assert open_invitations(session) == 0
-
-
-def test_recipient_is_invited_until_released(session: Session, travel: Travel) -> None:
-    def change(*, is_recipient: bool) -> Event[RecipientData]:
-        travel(minutes=1)
-        data = RecipientData(member_id=member_id, is_recipient=is_recipient)
-        about: dict[str, Any] = {"type": "", "source": "membership", "position": 1, "epoch": ""}
-        return Event(id=uuid4(), time=clock.rfc3339(clock.now()), data=data, **about)
-
-    member_id = uuid4()
-    named = change(is_recipient=True)
-    sync_recipients(session, TREE, [named])
-    assert open_invitations(session) == 1
-
-    sync_recipients(session, TREE, [change(is_recipient=False), named])
     assert open_invitations(session) == 0
 
 

@@ -42,13 +42,13 @@ def path(embedded: System) -> Iterator[str]:
     embedded.call("DELETE", "access", f"/connections/{body['name']}")
 
 
-def test_service_name_excludes_leaving_reasons_and_harassment() -> None:
+def test_service_name_excludes_leaving_reasons() -> None:
     webhook = Webhook(events=["membership"])
     schemas = {
         file.stem: json.dumps(json.loads(file.read_text("utf-8")))
         for file in (PROJECT / "docs/events").glob("membership.*.json")
     }
-    sensitive = {name for name, text in schemas.items() if "exclusion" in text or "harass" in text}
+    sensitive = {name for name, text in schemas.items() if "exclusion" in text}
     assert LEFT in sensitive
     assert not any(map(webhook.subscribes_to, sensitive))
     assert webhook.subscribes_to("membership.member_joined.v1")
@@ -56,7 +56,7 @@ def test_service_name_excludes_leaving_reasons_and_harassment() -> None:
 
 
 def test_internal_events_are_neither_granted_nor_sent(embedded: System, path: str) -> None:
-    internal = "membership.report_recipient_alerted.v1"
+    internal = "membership.mentor_alerted.v1"
     assert not Webhook(events=["membership", internal]).subscribes_to(internal)
     for name in (internal, "mail", "campaign.misspelt.v1"):
         assert embedded.call("POST", "access", path, {**HOOK, "events": [name]}).status_code == 422

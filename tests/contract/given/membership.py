@@ -63,8 +63,6 @@ class MembershipFactory(Factory):
         agreed = {"agreed": True}
         self.write("PUT", f"/members/{self.mentor_id}/union-contact", agreed)
         self.held_role()
-        contacts = {"members": [self.given.member_id, self.mentor_id]}
-        self.write("PUT", f"/units/{self.given.district}/harassment-contacts", contacts)
         self.mentorship()
         self.nomination()
         self.nomination(unit="SE")
@@ -703,17 +701,6 @@ EXAMPLES = {
     "membership GET /members/{member_id}/movers": Example(query={"to": "SE"}),
     "membership POST /me/address": Example(_new_address, replay="differs"),
     "membership POST /me/address/confirm": Example(_address_code, replay="differs"),
-    "membership POST /me/harassment-reports": Example(
-        lambda given: {
-            "id": str(uuid4()),
-            "unit": given.district,
-            "text": "Det som hände.",
-        },
-        conflict={"text": "Något annat."},
-    ),
-    "membership POST /me/harassment-reports/reopen": Example(
-        lambda given: {"member_id": given.membership.mentor_id}, replay="harmless"
-    ),
     "membership POST /me/leave": Example(_own_leave, replay="differs"),
     "membership GET /me/led-activities/{activity_id}/sheet": Example(
         path={"activity_id": lambda given: given.campaign.led_activity()}
@@ -923,10 +910,6 @@ EXAMPLES = {
         path={"code": lambda given: given.membership.new_branch()},
         replay="harmless",
     ),
-    "membership PUT /units/{code}/harassment-contacts": Example(
-        lambda given: {"members": [given.member_id, given.membership.mentor_id]},
-        path={"code": lambda given: given.district},
-        replay="harmless",
-    ),
+    "membership PUT /harassment-text": Example(lambda _: {"text": "Ring Bo."}, replay="harmless"),
     "membership POST /vocabulary": Example(_word, conflict={"label": "Ett annat ord"}),
 }

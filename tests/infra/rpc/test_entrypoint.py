@@ -126,20 +126,6 @@ def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
     assert (line["error"], line["code"]) == ("Unauthorized", "unauthorized")
 
 
-def test_anonymous_method_leaves_no_log_line(callee: Callee, membership: Any) -> None:
-    contacts = {"members": [membership.join(body=joining())["id"] for _ in range(2)]}
-    callee.membership.call("PUT", "membership", "/units/skane/harassment-contacts", contacts)
-    before = callee.logged("call_answered")
-    reporter = contacts["members"][0]
-    token = callee.membership.token(
-        "me", "", subject=reporter, person=Person(UUID(reporter), uuid4())
-    )
-    with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
-        assert rpc.membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
-        assert refusal(rpc.membership.report_harassment, body={}).exc_type == "Invalid"
-    assert callee.logged("call_answered") == before
-
-
 def test_change_needs_a_passkey_and_is_recorded(callee: Callee, membership: Any) -> None:
     member_id = membership.join(body=joining())["id"]
     person = Person(UUID(member_id), uuid4())

@@ -6,6 +6,7 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
+from infra.domain.organisation.units import load_tree
 from infra.errors import Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -13,6 +14,7 @@ from services.membership.organisation.contact_addresses import (
     ContactAddress,
     ContactAddressRequest,
 )
+from services.membership.organisation.harassment_contacts import find_harassment_contacts
 from services.membership.organisation.units import close_unit, get_unit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
@@ -35,6 +37,14 @@ def test_unit_inherits_the_nearest_address(database: Database, vault: Vault) -> 
         assert not any(
             b"example" in each for each in session.scalars(select(ContactAddress.content))
         )
+
+
+def test_harassment_contacts_list_each_address_above_once(database: Database, vault: Vault) -> None:
+    for unit, expected in (("0180", []), ("SE", ["SE"]), ("1280", ["1280", "SE"])):
+        store(database, vault, unit, f"{unit}@example.se")
+        with database.read_only() as session:
+            found = find_harassment_contacts(session, load_tree(session), vault, "1280")
+        assert [each.unit for each in found.addresses] == expected
 
 
 def test_closed_unit_loses_its_address(database: Database, vault: Vault) -> None:

@@ -26,7 +26,6 @@ from services.membership.member_details.views import OfficerResponse
 from services.membership.privacy.audit import AuditResponse, list_audit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.privacy.harassment import name_contacts
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.roles.held_roles import (
     end_role,
@@ -153,16 +152,6 @@ def test_role_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -
         ("role_ended", other),
         ("role_started", holder),
     ]
-
-
-def test_naming_harassment_recipients_is_recorded_once(database: Database, vault: Vault) -> None:
-    ids = [create_member(database, vault).id for _ in range(2)]
-    for _ in range(2):
-        with database.transaction() as session:
-            name_contacts(session, load_tree(session), "skane", ids)
-
-    entries = [(each.kind, each.member_id) for each in audit(database, vault, "skane")]
-    assert entries == [("recipient_named", each) for each in ids]
 
 
 def test_invitations_and_passkeys_are_recorded_once(database: Database, vault: Vault) -> None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from datetime import UTC, date, datetime, time, timedelta
-from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
@@ -19,14 +18,12 @@ from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault, WrongDataKey
 from services.membership.privacy import expiry
-from services.membership.privacy.harassment import erase_expired_reports
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
 from services.membership.register.lapses import endings
 from services.membership.welcome.calls import MemberCall
 from tests.membership.factories import contact_addresses as contacts
 from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.changes import LATER, LEFT, Changes
-from tests.membership.factories.harassment import name, readable, report, report_request
 from tests.membership.factories.members import (
     clear_published,
     leave,
@@ -255,17 +252,6 @@ def test_old_calls_lose_their_caller_and_what_the_member_said(do: Changes, set_d
         assert (tuple(call) == (ERASED_CALLER, "reached")) is is_expired
         assert (asker == ERASED_CALLER) is is_expired
         assert ("leaving" not in lists(do.database)) is is_expired
-
-
-def test_harassment_report_is_erased_after_its_period(do: Changes, set_day: SetDay) -> None:
-    today, one, request = clock.today(), do.join(), report_request()
-    name(do.database, "SE", one, do.join())
-    report(do.database, do.vault, request)
-
-    for days, expected in ((0, [request.id]), (1, []), (2, [])):
-        set_day(today + RETENTION.harassment_reports + days * DAY)
-        erase_expired_reports(do.database, Mock(open=lambda _: do.vault))
-        assert readable(do.database, one) == expected
 
 
 def test_undecryptable_member_does_not_stop_other_erasures(

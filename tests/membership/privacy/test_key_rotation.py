@@ -115,7 +115,6 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "signature.personal": 0,
             "support_agreement.text": 0,
             "contact_address.content": 0,
-            "harassment_report.content": 0,
             "nomination.content": 0,
             "merge_details.details": 0,
             "retired_number.content": 0,

@@ -15,7 +15,6 @@ from infra.domain.organisation.units import load_tree
 from infra.errors import Forbidden, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.harassment import name_contacts
 from services.membership.register.correspondence.weeks import count_people
 from services.membership.register.scheduled_departures import (
     cancel_departure,
@@ -90,18 +89,6 @@ def test_cancelled_or_overtaken_departure_does_nothing(
 
     travel(0)
     assert run_job(database) == 0
-
-
-def test_departure_of_a_report_recipient_waits_only_until_they_are_replaced(
-    database: Database, vault: Vault, travel: Travel
-) -> None:
-    leaving, partner, successor = (seed_member(database, vault) for _ in range(3))
-    schedule(database, leaving)
-    travel(0)
-    for recipient, ended in ((leaving, 0), (successor, 1)):
-        with database.transaction() as session:
-            name_contacts(session, load_tree(session), "SE", [partner, recipient])
-        assert run_job(database) == ended
 
 
 def test_merge_keeps_the_scheduled_departure(database: Database, vault: Vault) -> None:

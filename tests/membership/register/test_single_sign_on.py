@@ -11,11 +11,9 @@ from sqlalchemy import select
 
 from infra import clock, context
 from infra.database import Database
-from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Forbidden
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.harassment import name_contacts
 from services.membership.register.single_sign_on import (
     describe_matching,
     find_single_sign_on_member,
@@ -112,19 +110,17 @@ def test_registrar_cannot_give_chair_a_number(do: Changes, way: str) -> None:
     assert owner(do, "666") != chair
 
 
-def test_treasurers_file_gives_no_holder_or_recipient_a_number(do: Changes) -> None:
+def test_treasurers_file_gives_no_holder_a_number(do: Changes) -> None:
     treasurer, _ = appoint(do.database, do.vault, "treasurer")
     chair = officer(do.database, do.vault, "chair", "1280")
     numbered = officer(do.database, do.vault, "secretary", "1280", member_number="1")
-    recipient, partner, member_id = do.join(), do.join(), do.join(email=OWN)
-    with do.database.transaction() as session:
-        name_contacts(session, load_tree(session), "SE", [recipient, partner])
-    people = {"661": chair, "662": numbered, "663": recipient, "664": member_id}
+    member_id = do.join(email=OWN)
+    people = {"661": chair, "662": numbered, "664": member_id}
     rows = [{"id": each, "member_number": number} for number, each in people.items()]
 
     preview_rows(do, rows, treasurer).apply()
 
-    assert [owner(do, each) for each in (*people, "1")] == [None, None, None, member_id, numbered]
+    assert [owner(do, each) for each in (*people, "1")] == [None, None, member_id, numbered]
     assert (audited(do), former_address(do, reported(do)[-1])) == ([member_id], OWN)
     assert "number_added" in [each.cause for each in address(do, member_id).warnings]
 

@@ -89,13 +89,6 @@ def test_appointing_merging_erasing_and_bulk_reading_need_the_passkey(membership
         assert body_with_status(membership, fresh, *request)["status"] in (200, 201)
 
 
-def test_naming_recipients_needs_the_passkey_again(membership: Client) -> None:
-    _, stale = sign_in(membership, "chair", "SE", minutes_ago=6)
-    body = {"members": [membership.post_member()["id"] for _ in range(2)]}
-    refusal = body_with_status(membership, stale, "PUT", "/units/SE/harassment-contacts", body)
-    assert refusal["type"] == "confirmation_needed"
-
-
 def test_handing_over_a_role_needs_the_passkey_again(membership: Client) -> None:
     (_, fresh), (own, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
     path, friend = f"/members/{own['member_id']}", membership.post_member()
@@ -108,9 +101,7 @@ def test_handing_over_a_role_needs_the_passkey_again(membership: Client) -> None
         assert "detail" not in body_with_status(membership, fresh, *request)
 
 
-def test_registrar_neither_shapes_the_organisation_nor_names_recipients(
-    membership: Client,
-) -> None:
+def test_registrar_cannot_shape_the_organisation(membership: Client) -> None:
     _, token = sign_in(membership, "registrar", "SE")
     changing = [
         route
@@ -120,7 +111,7 @@ def test_registrar_neither_shapes_the_organisation_nor_names_recipients(
     paths = {(route.method, PATH_VARIABLE.sub("1280", route.url)) for route in changing}
     shaping = [each for each in paths if "/commitments" not in each[1]]
 
-    assert len(shaping) == 8
+    assert len(shaping) == 7
     for method, path in shaping:
         assert (
             "membership:appoint" in body_with_status(membership, token, method, path, {})["detail"]
@@ -135,17 +126,6 @@ def test_import_leaves_out_only_the_holders_address(membership: Client) -> None:
     statuses = membership.import_rows(*items, token=token)
 
     assert statuses == ["exists", "changed"]
-
-
-def test_member_who_shares_an_address_receives_no_reports(membership: Client) -> None:
-    couple = [membership.post_member(name=name, email="par@example.se") for name in ("Bo", "Li")]
-    body = {"members": [couple[0]["id"], membership.post_member()["id"]]}
-
-    answer = body_with_status(
-        membership, membership.token(), "PUT", "/units/SE/harassment-contacts", body
-    )
-
-    assert (answer["status"], list(answer["errors"])) == (409, ["members"])
 
 
 def test_ending_a_role_needs_the_passkey_again(membership: Client) -> None:

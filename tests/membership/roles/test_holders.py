@@ -9,14 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Forbidden
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.harassment import (
-    HarassmentReportRequest,
-    name_contacts,
-    report_harassment,
-)
 from services.membership.roles.held_roles import (
     end_role,
     export_roles,
@@ -163,24 +157,6 @@ def test_departure_before_a_return_reopens_roles_only_for_chairs(do: Changes) ->
 
     with acting(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
         do.void_departure(holder)
-
-
-@pytest.mark.parametrize("has_report", [True, False])
-def test_recipients_of_reports_hold_a_role_in_the_party(do: Changes, has_report: bool) -> None:
-    earlier, named = [do.join(), do.join()], [do.join(), do.join()]
-    with do.database.transaction() as session:
-        name_contacts(session, load_tree(session), "skane", earlier)
-        report = HarassmentReportRequest(id=uuid4(), unit="skane", text="Det som hände.")
-        if has_report:
-            report_harassment(session, do.vault, report)
-        name_contacts(session, load_tree(session), "skane", named)
-    district, party = (officer(do.database, do.vault, "chair", unit) for unit in ("skane", "SE"))
-
-    for member_id in (*earlier, *named):
-        with acting(district, "skane", "chair"), pytest.raises(Forbidden):
-            do.leave(member_id)
-        with acting(party, "SE", "chair"):
-            do.leave(member_id)
 
 
 REMOVALS: dict[str, Change] = {

@@ -9,7 +9,7 @@ FIRST_STEPS = "a[href*=first_day]"
 """The overview's link to all steps of the first day."""
 
 
-def expect_steps_done(page: Page, system: System, count: int, *, total: int = 8) -> None:
+def expect_steps_done(page: Page, system: System, count: int, *, total: int = 7) -> None:
     system.settle()
     page.goto("/")
     page.locator(FIRST_STEPS).click()

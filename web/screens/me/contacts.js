@@ -44,7 +44,7 @@ function personRow(contact) {
 }
 
 /** @param {Membership["ContactAddressResponse"]} address */
-const addressRow = ({ email, unit_name }) => ({
+export const addressRow = ({ email, unit_name }) => ({
   lead: icon("mail"),
   title: unit_name,
   about: html`<span class="way">${mailLink(email ?? "")}</span>`,

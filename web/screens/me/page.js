@@ -15,7 +15,6 @@ import { columns } from "./cards.js";
 import { closestContactCard } from "./contacts.js";
 import { paymentCard } from "./fee.js";
 import { askFriendRow } from "./friends.js";
-import { recipientCard } from "./harassment.js";
 import { hostRows, loadHosting } from "./hosting.js";
 import { newAnswerRows, pastWeek } from "./impact.js";
 import { leadingCard } from "./leading.js";
@@ -68,7 +67,7 @@ export default function home({ session }) {
   /** @type {Card[]} */
   const first = [() => paymentCard(own.value, fee.value), leadingCard(), nextStepCard(() => !hasPayButton())];
   /** @type {Card[]} */
-  const second = [comingCard(), closestContactCard(), recipientCard()];
+  const second = [comingCard(), closestContactCard()];
   return () => {
     const me = own.value;
     const name = me?.name?.split(" ")[0];

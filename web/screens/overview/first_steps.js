@@ -13,7 +13,7 @@ import { roleInSentence } from "../../texts/roles.js";
 
 /**
  * @typedef {object} Step
- * @property {"name" | "register" | "fee" | "contact" | "privacy" | "recipients" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
+ * @property {"name" | "register" | "fee" | "contact" | "privacy" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
  * @property {string} address Where the step is done.
  * @property {Record<string, string>} [words] For its description.
@@ -96,11 +96,6 @@ const READERS = {
     return { isDone, address: addressOf("/roles", { first: "contact" }) };
   },
   privacy: async () => ({ isDone: (await readNotice()).is_reviewed, address: "/settings?tab=privacy" }),
-  async recipients(unit) {
-    const recipients = await getAll("/membership/harassment-contacts", {});
-    const isDone = recipients.some((each) => each.unit === unit && each.members.length > 0);
-    return { isDone, address: "/settings?tab=recipients" };
-  },
   chairs: readChairsStep,
   branch_chairs: readChairsStep,
   async targets(unit) {
@@ -136,7 +131,7 @@ const READERS = {
 
 /** The steps of each kind of unit. @type {Record<string, Step["key"][] | undefined>} */
 const KEYS = {
-  party: ["name", "register", "fee", "contact", "privacy", "recipients", "chairs", "targets"],
+  party: ["name", "register", "fee", "contact", "privacy", "chairs", "targets"],
   district: ["branch_chairs", "contact"],
   branch: ["members", "officers", "invitations", "contact", "activity", "course", "mentor", "task"],
 };

@@ -36,7 +36,7 @@ function editor(stored) {
 
 export function introductionCard() {
   const form = load(async () => editor(await get("/training/introduction", {})));
-  const actions = html`<a href="/me/introduction">${t("settings.introduction_open")}</a>`;
+  const actions = html`<a href="/me/introduction">${t("settings.see_as_member")}</a>`;
   return () =>
     card(
       { title: t("me.introduction"), actions },

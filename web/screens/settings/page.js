@@ -15,10 +15,10 @@ import { listMenu } from "../../parts/menus.js";
 import { applyOrganisation, logoImage, nameIn } from "../../parts/organisation.js";
 import { addresses, programme } from "../../texts/programme.js";
 import { connectionCards } from "./connections.js";
+import { harassmentCard } from "./harassment.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { privacyCard } from "./privacy.js";
-import { recipientsCard } from "./recipients.js";
 import { statusCard } from "./status.js";
 import { templatesCard } from "./templates.js";
 import { t } from "./texts/index.js";
@@ -149,7 +149,7 @@ const TABS = {
   mail: templatesCard,
   introduction: introductionCard,
   words: wordCards,
-  recipients: recipientsCard,
+  harassment: harassmentCard,
   connections: connectionCards,
   status: statusCard,
 };

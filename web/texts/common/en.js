@@ -185,8 +185,6 @@ export default {
   "help.names": "Your organisation may use other names and time limits than this guide.",
   "guides.title": "Guides",
 
-  "harassment.title": "Reports",
-
   "import.title": "Import members",
 
   "privacy.link": "How we use your personal data",

@@ -185,8 +185,6 @@ export default {
   "help.names": "Er organisation kan ha andra namn och tidsgränser än guiden.",
   "guides.title": "Guider",
 
-  "harassment.title": "Anmälningar",
-
   "import.title": "Läs in medlemmar",
 
   "privacy.link": "Så använder vi dina personuppgifter",

@@ -32,7 +32,6 @@ export default {
   "purpose.petition": "List of names for a petition",
   "purpose.roles": "Roles",
   "purpose.prospects": "Calls to prospects",
-  "purpose.report_recipients": "Recipients of reports",
   "purpose.request": "Export on the person's request",
   "purpose.search": "Search in the register",
   "purpose.spam": "Removing spam",

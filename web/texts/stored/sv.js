@@ -32,7 +32,6 @@ export default {
   "purpose.petition": "Namnlista till ett upprop",
   "purpose.roles": "Uppdrag",
   "purpose.prospects": "Ringa intresserade",
-  "purpose.report_recipients": "Mottagare av anmälningar",
   "purpose.request": "Registerutdrag på begäran",
   "purpose.search": "Sökning i medlemsregistret",
   "purpose.spam": "Rensning av skräp",

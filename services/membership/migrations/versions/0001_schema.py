@@ -403,22 +403,9 @@ def upgrade() -> None:
     )
     op.create_index("support_agreement_by_unit", "support_agreement", ["unit", "ended_on"])
     op.create_table(
-        "harassment_contacts",
-        sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("first", sa.Uuid, nullable=False),
-        sa.Column("second", sa.Uuid, nullable=False),
-    )
-    op.create_table("report_recipient", sa.Column("member_id", sa.Uuid, primary_key=True))
-    op.create_table(
-        "harassment_report",
-        sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("first", sa.Uuid),
-        sa.Column("second", sa.Uuid),
-        sa.Column("first_closure", sa.String(10)),
-        sa.Column("second_closure", sa.String(10)),
-        sa.Column("notice_due_at", INSTANT),
-        sa.Column("content", sa.LargeBinary, nullable=False),
-        sa.Column("digest", sa.LargeBinary, nullable=False),
+        "harassment_text",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("text", sa.Text),
     )
     op.create_table(
         "interest_token",

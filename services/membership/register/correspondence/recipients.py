@@ -133,12 +133,7 @@ def get_recipients(
     session: Session, vault: Vault, request: RecipientsRequest, who: str
 ) -> RecipientsResponse:
     """Return people's e-mail addresses. If `request.is_logged`, write to members' access logs."""
-    people = find_people(
-        session,
-        request.person_ids,
-        despite_departure=request.despite_departure,
-        despite_death=request.despite_death,
-    )
+    people = find_people(session, request.person_ids, despite_departure=request.despite_departure)
     households = _find_households(session, people.values())
     texts = {each: arm.mail_text for each, arm in arms_of(session, people).items()}
     opt_outs = mail_opt_out_times(session, [each.id for each in people.values()])
@@ -182,7 +177,7 @@ def _find_households(
 
 
 def find_people(
-    session: Session, ids: Collection[UUID], *, despite_departure: bool, despite_death: bool = False
+    session: Session, ids: Collection[UUID], *, despite_departure: bool
 ) -> dict[UUID, Person]:
     """Look up current members and prospects by id. A prospect who has joined maps to the member.
 
@@ -195,7 +190,7 @@ def find_people(
         Member.email_index,
         has_bounced(Member.id, Member.email_index),
     ).where(Member.status.in_(("member", "left")) if despite_departure else Member.is_current())
-    if despite_departure and not despite_death:
+    if despite_departure:
         members = members.where(Member.departure_reason.is_distinct_from("death"))
     rows = session.execute(members.where(Member.id.in_(ids)))
     people = {row[0]: Person(True, *row) for row in rows}

@@ -22,8 +22,8 @@ from services.membership.register.lapses import endings
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndedLapse, EndingRequest, LapseEnding
 from services.membership.register.memberships import end_membership
-from services.membership.roles.report_recipients import ReportRecipient
 from tests.membership.factories.changes import LATER, Changes
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import clear_outbox, leave, published_events
 from tests.support.job_runs import run_job
 
@@ -104,8 +104,8 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
     do.transfer(moved)
     leave(any_database, returned, LATER)
     do.rejoin(returned)
+    create_role(any_database, role_request(officer, role="secretary", unit="1280"))
     with any_database.transaction() as session:
-        session.add(ReportRecipient(member_id=officer))
         week = count_people(session, load_tree(session), WeekRequest(unit="SE")).items[0]
 
     preview = do.preview()

@@ -69,7 +69,6 @@ export default {
   "log.kind.prospect_erased": "The data about a prospect in {unit} was erased.",
   "log.kind.prospect_exported": "The data about a prospect in {unit} was exported.",
   "log.kind.reading_limit_passed": "{name} read the details of more than 500 people in one day, in {unit}.",
-  "log.kind.recipient_named": "{name} was named to receive reports of harassment in {unit}.",
   "log.kind.setup_link_issued": "{name} got a sign-in link for {unit} from the operator of Samtal.",
   "log.kind.signature_removed": "A signature was removed from a petition in {unit}.",
   "log.look_into": "Ask why",

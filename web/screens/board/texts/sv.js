@@ -69,7 +69,6 @@ export default {
   "log.kind.prospect_erased": "Uppgifterna om en intresserad i {unit} raderades.",
   "log.kind.prospect_exported": "Uppgifterna om en intresserad i {unit} exporterades.",
   "log.kind.reading_limit_passed": "{name} läste uppgifter om fler än 500 personer på en dag, i {unit}.",
-  "log.kind.recipient_named": "{name} utsågs att ta emot anmälningar om trakasserier i {unit}.",
   "log.kind.setup_link_issued": "{name} fick en inloggningslänk till {unit} av den som driver Samtal.",
   "log.kind.signature_removed": "En underskrift togs bort från ett upprop i {unit}.",
   "log.look_into": "Fråga varför",

@@ -55,37 +55,12 @@ export default {
   "friends.title": "Ask a friend",
   "friends.about":
     "The link is your own, but does not show who you are. Somebody who joins by it counts as your recruit. You do not see who joins, since membership is private.",
-  "harassment.about":
-    "Have you or somebody else been badly treated in {party.the}? Only two named people can read your report.",
   "harassment.card": "Harassment",
-  "harassment.closed":
-    "Earlier reports are closed to you, since you were given a new invitation or e-mail address. Ask the other recipient to restore your access.",
   "harassment.danger": "Call 112 in an emergency.",
-  "harassment.gone": "These two no longer receive reports. Choose others.",
-  "harassment.is_final": "The report cannot be changed or taken back, and you cannot read it here afterwards.",
-  "harassment.locked":
-    "To read reports, sign in with the passkey that you created when you were invited as a recipient. If you do not have it, ask {party.the}'s {role.leadership} for a new invitation.",
-  "harassment.nobody":
-    "{Party.the} has not named any recipients of reports yet. Turn to somebody in {party.the} whom you trust.",
-  "harassment.none": "You have received no reports. Recipients get an e-mail at 09:00 if there are new ones.",
-  "harassment.read": "Read reports",
-  "harassment.recipient": "You receive reports of harassment",
-  "harassment.reopen": "Open the reports",
-  "harassment.reopen_about": "Whoever has the account can then read your earlier reports. This cannot be undone.",
-  "harassment.reopened": "The reports are open again.",
-  "harassment.report": "Report harassment",
-  "harassment.send": "Send the report",
-  "harassment.sent": "The report has been sent. The two recipients get an e-mail about it within a day.",
-  "harassment.subtitle": "Only the two recipients can read them. Every reading is logged.",
-  "harassment.text": "What has happened?",
-  "harassment.text_hint":
-    "Your name is not stored. If you want to be contacted, write who you are and how to reach you.",
-  "harassment.to": "Who is to read the report?",
-  "harassment.to_hint": "Choose people who are not involved in what happened.",
-  "harassment.two": "{first} and {second}",
-  "harassment.waiting": "{name} needs your agreement",
-  "harassment.waiting_about":
-    "The account was given a new invitation or e-mail address, so earlier reports are closed to it. Call or meet the person first, and check that they can sign in themselves.",
+  "harassment.default":
+    "If you or somebody else has been harassed or threatened in {party.the}, write to a board's contact address below. Several people may read it, so choose a board that is not involved, and ask somebody to call you.",
+  "harassment.no_address":
+    "If you or somebody else has been harassed or threatened in {party.the}, talk to a board member whom you trust. No board has a contact address yet, but you can meet the board at an activity.",
 
   "leading.accept": "Yes, I will lead",
   "leading.accept_about":

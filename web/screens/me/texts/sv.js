@@ -55,36 +55,12 @@ export default {
   "friends.title": "Fråga en vän",
   "friends.about":
     "Länken är din egen, men visar inte vem du är. Den som går med genom den räknas som värvad av dig. Du ser inte vilka som går med, eftersom medlemskapet är privat.",
-  "harassment.about":
-    "Har du eller någon annan blivit illa behandlad i {party.the}? Bara två utsedda personer kan läsa din anmälan.",
   "harassment.card": "Trakasserier",
-  "harassment.closed":
-    "Tidigare anmälningar är stängda för dig, eftersom du har fått en ny inbjudan eller e-postadress. Be den andra mottagaren att ge dig åtkomst igen.",
   "harassment.danger": "Ring 112 vid akut fara.",
-  "harassment.gone": "De två tar inte längre emot anmälningar. Välj andra.",
-  "harassment.is_final": "Anmälan kan inte ändras eller tas tillbaka, och du kan inte läsa den här efteråt.",
-  "harassment.locked":
-    "För att läsa anmälningarna loggar du in med nyckeln som du skapade när du bjöds in som mottagare. Saknar du den, be {party.the}s {role.leadership} om en ny inbjudan.",
-  "harassment.nobody":
-    "{Party.the} har inte utsett några mottagare av anmälningar än. Vänd dig till någon i {party.the} som du litar på.",
-  "harassment.none": "Du har inte fått några anmälningar. Mottagare får ett mejl klockan 9 om det finns nya.",
-  "harassment.read": "Läs anmälningar",
-  "harassment.recipient": "Du tar emot anmälningar om trakasserier",
-  "harassment.reopen": "Öppna anmälningarna",
-  "harassment.reopen_about": "Den som har kontot kan då läsa era tidigare anmälningar. Det går inte att ångra.",
-  "harassment.reopened": "Anmälningarna är öppna igen.",
-  "harassment.report": "Anmäl trakasserier",
-  "harassment.send": "Skicka anmälan",
-  "harassment.sent": "Anmälan är skickad. De två mottagarna får ett mejl om den inom ett dygn.",
-  "harassment.subtitle": "Bara de två mottagarna kan läsa dem. Varje läsning loggas.",
-  "harassment.text": "Vad har hänt?",
-  "harassment.text_hint": "Ditt namn sparas inte. Vill du bli kontaktad, skriv vem du är och hur du nås.",
-  "harassment.to": "Vem ska läsa anmälan?",
-  "harassment.to_hint": "Välj personer som saken inte gäller.",
-  "harassment.two": "{first} och {second}",
-  "harassment.waiting": "{name} behöver ditt godkännande",
-  "harassment.waiting_about":
-    "Kontot har fått en ny inbjudan eller e-postadress, så tidigare anmälningar är stängda för det. Ring eller träffa personen först, och kontrollera att hen själv kan logga in.",
+  "harassment.default":
+    "Har du eller någon annan blivit trakasserad eller hotad i {party.the}? Skriv till en styrelses kontaktadress här nedanför. Flera personer kan läsa mejlet, så välj en styrelse som saken inte gäller och be någon ringa dig.",
+  "harassment.no_address":
+    "Har du eller någon annan blivit trakasserad eller hotad i {party.the}? Prata med en styrelseledamot som du litar på. Ingen styrelse har någon kontaktadress än, men du kan träffa styrelsen på ett möte.",
 
   "leading.accept": "Ja, jag leder",
   "leading.accept_about":

@@ -29,29 +29,16 @@ export default {
   "mail.kind.waiting_list": "On the waiting list",
   "mail.kind.welcome": "Welcome to a new member",
 
-  "recipients.shared":
-    "A recipient cannot share an e-mail address with another member. Enter an address of their own on their page first.",
-  "recipients.title": "Recipients of harassment reports",
-  "recipients.about": "{Party.the} and each {district.one} can have two recipients. Only those two can read a report.",
-  "recipients.change": "Change",
-  "recipients.choose": "Choose",
-  "recipients.consequence":
-    "These two can read all new reports to the unit. They can be replaced, but keep the reports that they have received.",
-  "recipients.invite": "New invitation",
-  "recipients.invite_about":
-    "The recipient's passkeys and sessions are revoked, and a new invitation is mailed. Earlier reports are closed to them until the other recipient agrees.",
-  "recipients.passkey": "A recipient without a passkey gets an invitation by mail.",
-  "recipients.nobody": "Nobody chosen",
-  "recipients.none": "None. The unit accepts no reports.",
-  "recipients.number": "Recipient {number}",
-  "recipients.of": "Recipients: {unit}",
-  "recipients.saved": "The recipients are saved.",
-  "recipients.two": "Choose two different people who are members.",
-  "recipients.who": "Recipients",
+  "settings.harassment_about":
+    "Members read this text under “My details”, above the boards' contact addresses. Without a text, they are asked to write to one of those addresses.",
+  "settings.harassment_hint":
+    "Name two people, who have agreed to it, and say how to reach them. All members see the same text, whatever their language.",
+  "settings.harassment_invalid": "Write at most 2,000 characters of plain text, or leave the field empty.",
+  "settings.harassment_text": "Whom to contact",
 
   "settings.introduction_about":
     "New members get a link to this in the welcome mail. Start a line with # and a space for a heading, or with - for an item.",
-  "settings.introduction_open": "See it as a member",
+  "settings.see_as_member": "See it as a member",
   "settings.introduction_reset": "Use the default text",
   "settings.introduction_saved": "The introduction is saved.",
   "settings.tab.introduction": "Introduction",
@@ -261,7 +248,7 @@ export default {
     "Version {version} was published on {day}. Earlier versions are kept, because each consent refers to one.",
   "settings.tab.mail": "Mail",
   "settings.tab.words": "Topics and interests",
-  "settings.tab.recipients": "Harassment",
+  "settings.tab.harassment": "Harassment",
   "settings.saved": "The settings are saved.",
 
   "templates.title": "Texts of messages",

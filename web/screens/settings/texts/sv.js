@@ -29,29 +29,16 @@ export default {
   "mail.kind.waiting_list": "I kö till en plats",
   "mail.kind.welcome": "Välkommen som medlem",
 
-  "recipients.shared":
-    "En mottagare kan inte dela e-postadress med en annan medlem. Lägg först in en egen adress på hens sida.",
-  "recipients.title": "Mottagare av anmälningar om trakasserier",
-  "recipients.about": "{Party.the} och varje {district.one} kan ha två mottagare. Bara de två kan läsa en anmälan.",
-  "recipients.change": "Byt",
-  "recipients.choose": "Välj",
-  "recipients.consequence":
-    "De två kan läsa alla nya anmälningar till enheten. De kan bytas ut, men behåller de anmälningar som de redan har fått.",
-  "recipients.invite": "Ny inbjudan",
-  "recipients.invite_about":
-    "Mottagarens nycklar och inloggningar slutar gälla, och en ny inbjudan mejlas. Tidigare anmälningar stängs för mottagaren tills den andra godkänner.",
-  "recipients.passkey": "Den som saknar en nyckel får en inbjudan med mejl.",
-  "recipients.nobody": "Ingen vald",
-  "recipients.none": "Inga. Enheten tar inte emot anmälningar.",
-  "recipients.number": "Mottagare {number}",
-  "recipients.of": "Mottagare: {unit}",
-  "recipients.saved": "Mottagarna är sparade.",
-  "recipients.two": "Välj två olika personer som är medlemmar.",
-  "recipients.who": "Mottagare",
+  "settings.harassment_about":
+    "Medlemmarna läser texten under ”Mina uppgifter”, ovanför styrelsernas kontaktadresser. Finns ingen text uppmanas de att skriva till någon av adresserna.",
+  "settings.harassment_hint":
+    "Ange två personer som har sagt ja, och hur man når dem. Alla medlemmar ser samma text, oavsett språk.",
+  "settings.harassment_invalid": "Skriv högst 2 000 tecken vanlig text, eller lämna fältet tomt.",
+  "settings.harassment_text": "Vem man kan kontakta",
 
   "settings.introduction_about":
     "Nya medlemmar får en länk hit i välkomstmejlet. Börja en rad med # och ett mellanslag för en rubrik, eller med - för en punkt.",
-  "settings.introduction_open": "Se den som medlem",
+  "settings.see_as_member": "Se den som medlem",
   "settings.introduction_reset": "Använd standardtexten",
   "settings.introduction_saved": "Introduktionen är sparad.",
   "settings.tab.introduction": "Introduktion",
@@ -266,7 +253,7 @@ export default {
     "Version {version} publicerades {day}. Tidigare versioner sparas, eftersom varje samtycke hänvisar till en version.",
   "settings.tab.mail": "Mejl",
   "settings.tab.words": "Ämnen och intressen",
-  "settings.tab.recipients": "Trakasserier",
+  "settings.tab.harassment": "Trakasserier",
   "settings.saved": "Inställningarna är sparade.",
 
   "templates.title": "Mejlens texter",

@@ -44,14 +44,12 @@ export async function showInvitation(token) {
   const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(token)]);
   if (!invitation) return;
   const [responsibility] = responsibilitiesOf(invitation.role);
-  const title = responsibility
-    ? t("invitation.role", { role: roleTitle(invitation.role), unit: placeOf(invitation) })
-    : t("role.harassment_recipient");
+  const title = t("invitation.role", { role: roleTitle(invitation.role), unit: placeOf(invitation) });
   const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(token)))}${ownDeviceBox()}`;
   show({
     view: () => html`<section class="card">
       <h1>${t("invitation.title", { name: invitation.name })}</h1>
-      <p class="role"><strong>${title}</strong><small>${t(`task.${responsibility ?? "harassment_recipient"}`)}</small></p>
+      <p class="role"><strong>${title}</strong><small>${responsibility && t(`task.${responsibility}`)}</small></p>
       <p>${t("invitation.about")}</p>
       ${notice()}${wayToSite(address) ?? create()}
     </section>`,

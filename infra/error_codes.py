@@ -98,7 +98,6 @@ ConflictCode = Literal[
     "unit_not_mergeable",
     # Membership: welcoming and the panel
     "mentee_has_mentor",
-    "other_trial_enrolling",
     "panel_token_unusable",
     "seed_in_use",
     "wave_over",

@@ -56,15 +56,6 @@ const GOALS = {
       screen: () => import("./screens/goals/targets/page.js"),
     },
     {
-      path: "/goals/lessons",
-      title: "tab.lessons",
-      help: "officers/goals#see-how-you-are-doing",
-      scope: "membership:read",
-      tab: "tab.lessons",
-      levels: MEASURED,
-      screen: () => import("./screens/goals/lessons.js"),
-    },
-    {
       path: "/annual-report",
       title: "annual_report.title",
       help: "officers/goals#print-a-report",
@@ -72,13 +63,6 @@ const GOALS = {
       tab: "tab.annual_report",
       levels: MEASURED,
       screen: () => import("./screens/goals/annual_report/page.js"),
-    },
-    {
-      path: "/annual-report/{id}",
-      title: "annual_report.title",
-      help: "officers/goals#print-a-report",
-      scope: "metrics:read",
-      screen: () => import("./screens/goals/annual_report/frozen.js"),
     },
   ],
 };

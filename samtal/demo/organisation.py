@@ -1,4 +1,4 @@
-"""Demo data about the organisation: units, targets, duties fulfilled by units, annual reports."""
+"""Demo data about the organisation: units, targets, and duties fulfilled by units."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -193,12 +193,3 @@ def agreements(plan: Plan) -> Iterator[Fact]:
             steps.append(Request("membership", path, {"ended_on": until}))
         count = Count("organise.weak_areas", agreed_on, plan.demo.path[1:])
         yield Fact(plan.started_on, steps, [count])
-
-
-def reports(plan: Plan) -> Iterator[Fact]:
-    """Yield the demo events that finalise past annual reports, for the demo branch and above."""
-    for year in plan.years:
-        for unit in plan.demo.path:
-            body = {"id": plan.id("report", unit, year), "unit": unit, "year": year}
-            # In January, the overview asks the visitor to freeze the report.
-            yield Fact(date(year + 1, 2, 1), [Request("metrics", "/frozen-reports", body)])

@@ -15,10 +15,8 @@ from samtal.demo import (
     organisation,
     proposals,
     replies,
-    retention,
     roles,
     statements,
-    trials,
     voice,
 )
 from samtal.demo.facts import Fact, Stage
@@ -62,7 +60,6 @@ def stages(plan: Plan) -> list[Stage]:
             organisation.targets(plan),
             annual_plan.templates(plan),
             education.catalogue(plan),
-            trials.trials(plan, everybody),
             members.prospects(plan, everybody),
             after=SERVICES,
         ),
@@ -72,7 +69,7 @@ def stages(plan: Plan) -> list[Stage]:
             annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),
-        stage("Members", map(members.join, everybody[demo_size:]), retention.former_members(plan)),
+        stage("Members", map(members.join, everybody[demo_size:])),
         stage("Conversations", reports),
         stage(
             "Roles and calls",
@@ -113,7 +110,5 @@ def stages(plan: Plan) -> list[Stage]:
             voice.visibility(plan, held),
         ),
         stage("Departures", members.departures(everybody)),
-        stage("Departures", retention.follow_members(plan)),
         stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
-        stage("Counting", organisation.reports(plan), after=("training", "membership", "metrics")),
     ]

@@ -20,7 +20,6 @@ from services.membership.register.own_pages.entrypoints import LeaderEntrypoints
 from services.membership.register.segments.entrypoints import SegmentEntrypoints
 from services.membership.roles.entrypoints import RoleEntrypoints
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
-from services.membership.welcome.trials.entrypoints import TrialEntrypoints
 
 
 class MembershipService(
@@ -30,7 +29,6 @@ class MembershipService(
     PetitionEntrypoints,
     PanelEntrypoints,
     WelcomeEntrypoints,
-    TrialEntrypoints,
     OrganisationEntrypoints,
     RegisterEntrypoints,
     ListEntrypoints,

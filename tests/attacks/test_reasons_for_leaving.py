@@ -9,7 +9,7 @@ from contextlib import ExitStack
 from itertools import product
 from typing import Any
 from urllib.parse import urlencode
-from uuid import NAMESPACE_OID, uuid4, uuid5
+from uuid import uuid4
 
 import pytest
 
@@ -26,7 +26,7 @@ MORE_BRANCHES = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
 """These get one member each, so that the annual report's counts are too large to be suppressed."""
 
 CHAIR = scopes_of(["chair"])
-CHANGING_FIELDS = ("frozen_at", "current", "behind_seconds")
+CHANGING_FIELDS = ("current", "behind_seconds")
 
 
 @pytest.fixture(scope="module")
@@ -40,12 +40,7 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
             populate(systems[-1], reason)
         for system in systems:
             wait_for_segments(system)
-            freeze_reports(system)
         yield systems
-
-
-def frozen_report_id(unit: str) -> str:
-    return str(uuid5(NAMESPACE_OID, unit))
 
 
 def populate(system: System, reason: str) -> None:
@@ -70,12 +65,6 @@ def wait_for_segments(system: System) -> None:
     system.settle()
 
 
-def freeze_reports(system: System) -> None:
-    for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
-        frozen_report = {"id": frozen_report_id(unit), "year": YEAR, "unit": unit}
-        assert system.call("POST", "metrics", "/frozen-reports", frozen_report).ok
-
-
 def list_paths() -> list[str]:
     """Return request paths for every documented GET route that accepts `metrics:read`."""
     routes = full_document("metrics")["paths"]
@@ -85,7 +74,6 @@ def list_paths() -> list[str]:
         operation = routes[route].get("get", {})
         if "metrics:read" in json.dumps(operation):
             values = {"key": key, "unit": unit, "year": YEAR}
-            values["frozen_report_id"] = frozen_report_id(unit)
             values |= {"as_of": DAY, "from": f"{YEAR}-04-01", "to": DAY}
             names = [each["name"] for each in operation["parameters"] if each["in"] == "query"]
             query = urlencode({name: values[name] for name in names if name in values})
@@ -133,6 +121,5 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
         *("/goals", "/goals.csv", "/annual-report"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
-        *(f"/frozen-reports/{frozen_report_id(unit)}" for unit in ("SE", DISTRICT, BRANCH)),
         *("/goals.xlsx", "/goals/members_left/series.csv"),
     }

@@ -72,7 +72,6 @@ class HostileBranch(RuleBasedStateMachine):
             ok(cast[role].use_passkey())
         self.rights = {role: cast[role].session()["roles"] for role in ROLES}
         self.role, self.has_imported = ROLES[0], False
-        self.enrolled = self.as_operator("GET /trials?limit=1")["items"][0]["enrolled"]
 
     def make_proposal(self, author: Member) -> Any:
         """Return a new proposal as officers see it."""
@@ -102,7 +101,6 @@ class HostileBranch(RuleBasedStateMachine):
         assert self.attempt(role, "POST /members", body)
         assert self.attempt(role, "POST /members", body)
         self.ids.insert(0, body["id"])
-        self.enrolled += 1
 
     @rule(role=OFFICERS, record=RECORDS, has_address=st.booleans())
     def change(self, role: str, record: int, has_address: bool) -> None:
@@ -234,13 +232,6 @@ class HostileBranch(RuleBasedStateMachine):
         """A proposal that changes with a merge or a move would show who wrote it."""
         assert self.proposal in self.read_proposals()
 
-    @invariant()
-    def trial_enrols_once_and_shows_no_outcome(self) -> None:
-        token = self.cast["chair"].session()["token"]
-        [trial] = ok(send(self.system, token, "membership GET /trials?limit=1"))["items"]
-        assert (trial["enrolled"], trial["difference"]) == (self.enrolled, None)
-        assert [group["with_outcome"] for group in trial["groups"]] == [None, None]
-
     def wait_for_notice(self, email: str) -> None:
         self.owed[email] += 1
         eventually(lambda: len(notices_sent_to(self.system, email)) >= self.owed[email], "a notice")
@@ -282,18 +273,6 @@ class HostileBranch(RuleBasedStateMachine):
     def read_audit(self) -> dict[str, tuple[str, str]]:
         entries = self.as_operator(f"GET /audit?unit={BRANCH}&limit=10")["items"]
         return {each["id"]: (each["who"], each["member_id"]) for each in entries}
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _trial(embedded: System) -> Iterator[None]:
-    arms = [{"name": "Mentor", "instruction": "Erbjud en mentor."}, {"name": "Som vanligt"}]
-    body = {"name": "Mentor", "arms": arms, "outcome": "stayed", "days": 90, "size": 20_000}
-    for each in ok(embedded.call("GET", "membership", "/trials"))["items"]:
-        if each["status"] == "enrolling":
-            ok(embedded.call("POST", "membership", f"/trials/{each['id']}/stop", {}))
-    trial = ok(embedded.call("POST", "membership", "/trials", body))
-    yield
-    ok(embedded.call("POST", "membership", f"/trials/{trial['id']}/stop", {}))
 
 
 @pytest.fixture(scope="module")
@@ -348,7 +327,6 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         step()
         branch.no_right_is_gained()
         branch.author_stays_secret()
-        branch.trial_enrols_once_and_shows_no_outcome()
         branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()
     assert (len(branch.accounts), branch.owed.total()) == (6, 8)

@@ -73,7 +73,6 @@ OF_THE_PAST = {
     "membership POST /member-list/search",
     "membership POST /names/search",
     "membership POST /call-list/search",
-    "metrics POST /frozen-reports",
 }
 """Routes that accept the code of a unit that has been closed down."""
 

@@ -25,12 +25,12 @@ EXCEPTIONS = {
         # Ordinary work that is published, is hard to undo, or decides who may vote.
         "break_target_down change_petition change_targets close_consultation close_petition "
         "close_wave create_petition decline_application delete_petition_picture "
-        "delete_petition_update delete_proposals delete_unit_picture freeze_report invite_to_wave "
+        "delete_petition_update delete_proposals delete_unit_picture invite_to_wave "
         "join_batch open_consultation plan_consultation plan_wave publish_annual_plan "
         "publish_board_answer record_member_opt_out register_unit rejoin send_mailing "
         "extend_consultation send_fee_reminder "
-        "set_petition_picture set_target set_target_parts set_unit_picture start_trial "
-        "stop_message stop_trial unpublish_annual_plan void_device_reports withdraw_consultation "
+        "set_petition_picture set_target set_target_parts set_unit_picture "
+        "stop_message unpublish_annual_plan void_device_reports withdraw_consultation "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
     "routine": (

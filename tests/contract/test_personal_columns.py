@@ -64,7 +64,7 @@ THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course"
     r"|device|delivery|door|door_report|draw|ending|enrolment|entry|event|import|link|original"
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|role|series"
-    r"|session|signup|first_signup|statement|task|template|trial|wave|plan|about)_id"
+    r"|session|signup|first_signup|statement|task|template|wave|plan|about)_id"
     r"|id|corrects|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""
@@ -80,7 +80,6 @@ NO_PERSON = {
     **dict.fromkeys(
         (
             "metrics baseline.set_by",
-            "metrics frozen_report.frozen_by",
             "metrics target.set_by",
             "metrics target_change.changed_by",
         ),
@@ -180,7 +179,6 @@ FILLERS: Mapping[type, object] = {
     str: "member_education",
 }
 IMPORTED_ROW = VAULT.encrypt({"texts": [], "values": {}, "fields": [], "problem": None})
-TRIAL = {"outcome": "attended", "arms": [{"name": "Mentor"}, {"name": "Fika"}]}
 
 
 def names_somebody(column: Column[Any]) -> bool:
@@ -201,8 +199,6 @@ def row_of(table: Table, **values: object) -> dict[str, object]:
             row[column.name] = "day"
         elif table.name == "import_row" and isinstance(column.type, LargeBinary):
             row[column.name] = IMPORTED_ROW
-        elif table.name == "trial" and column.name in TRIAL:
-            row[column.name] = TRIAL[column.name]
         elif column.computed is None and (not column.nullable or isinstance(column.type, Date)):
             is_json = isinstance(column.type, JSON)
             row[column.name] = [] if is_json else FILLERS[column.type.python_type]

@@ -261,7 +261,7 @@ class Party:
         is_divided = not children or ("recruited", children[0], year) in self.targets
         expired = {each.unit for each in self.held_terms() if each.last < today}
         is_due = {
-            "freeze_report": today.month == 1,
+            "print_report": today.month == 1,
             "set_targets": today.month in (11, 12, 1) and has_turn and not is_divided,
             "confirm_board": unit in expired,
             "confirm_boards_below": expired.intersection(children),

@@ -72,7 +72,7 @@ years_without_target = [{EXEMPT_YEAR}]
 """
 TARGETS_OF_A_BRANCH = {"recruited": 3, "chats": 20, "members": 9, "left": 2}
 YEARLY_TASKS = {
-    *("freeze_report", "set_targets", "end_lapses"),
+    *("print_report", "set_targets", "end_lapses"),
     *("confirm_board", "confirm_boards_below", "confirm_departure"),
 }
 
@@ -303,12 +303,14 @@ class Life:
                 for goal in ("recruited",) if year == EXEMPT_YEAR else ("recruited", "chats"):
                     for each in [PARTY] * (unit == PARTY) + party.children(unit):
                         self.set_target(goal, each, year)
-            case "freeze_report":
+            case "print_report":
                 self.settle("metrics")
-                frozen = self.call("POST", "metrics", "/frozen-reports", unit=unit, year=year)
+                report = self.call("GET", "metrics", f"/annual-report?unit={unit}")
                 expected = party.board(unit, date(year, 12, 31), is_over=True)["left"]
-                [left] = [each for each in frozen["content"]["goals"] if each["key"] == "left"]
-                self.compare(f"frozen report of {unit}", {n: left[n] for n in expected}, expected)
+                [left] = [each for each in report["goals"] if each["key"] == "left"]
+                self.compare(f"annual report of {unit}", {n: left[n] for n in expected}, expected)
+                step = {"unit": unit, "step": "print_report", "is_skipped": True}
+                self.call("PUT", "mail", "/week/steps", **step)
             case "end_lapses":
                 self.end_lapses(unit)
 

@@ -324,6 +324,8 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     field(page, "4 – Bra").check()
     save(page, "Omdömet är sparat")
     expect(page.get_by_role("listitem").get_by_text("4 av 5")).to_be_visible()
+    usage = page.locator(".card", has_text="Så har det gått")
+    expect(usage.locator("dd")).to_contain_text(["0", "4 av 5"])
     choose_more(page, "Dela med hela partiet")
     expect(page.locator(".notice")).to_contain_text("delad")
     assert call(embedded, path)["shared_at"]

@@ -76,8 +76,6 @@ def addresses(embedded: System) -> list[str]:
     petition = ok(embedded.call("POST", "membership", "/petitions", {"unit": BRANCH, **petition}))
     values["link"] = BRANCH
     values["petitions"] = values["upprop"] = values["signature"] = petition["id"]
-    report = {"unit": BRANCH, "year": today().year}
-    values["annual-report"] = ok(embedded.call("POST", "metrics", "/frozen-reports", report))["id"]
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}

@@ -19,7 +19,7 @@ from tests.web.head_office import (
     set_scene,
 )
 from tests.web.menus import choose_list
-from tests.web.steps.annual_reports import freeze, print_on_a4
+from tests.web.steps.annual_reports import print_on_a4
 
 FIKA = "Fika för nya medlemmar"
 
@@ -122,7 +122,7 @@ def test_head_office_publishes_asks_answers_and_reports(browser: Browser, system
             run_panel_wave(page, phone, system, addresses)
         answer_proposal(page)
         system.settle()
-        freeze(page)
+        page.goto("/annual-report")
         print_on_a4(page)
         expect_on_board(
             page, system, voice_matters="70 %", proposals_answered=1, conference_attendance=3

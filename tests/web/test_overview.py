@@ -25,30 +25,17 @@ def join(system: System, joined_on: str, source: str = "digital", unit: str = BR
     return str(system.call("POST", "membership", "/members", body).json()["id"])
 
 
-def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> None:
-    for source in ("digital", "digital", "digital", "import"):
-        join(embedded, "2020-03-01", source)
-    items = [{"topic": "skola", "month": f"2020-0{n}-01", "conversations": n} for n in (3, 4)]
-    page.route("**/conversations/topics?*from=2020*", lambda to: to.fulfill(json={"items": items}))
-    sign_in(page, embedded, "chair", BRANCH)
-    page.goto("/goals/lessons")
+def test_district_sees_the_path_from_prospect_to_active(page: Page, embedded: System) -> None:
+    for source in ("digital", "import"):
+        join(embedded, str(today()), source, BORAS)
+    sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
+    page.goto("/")
     path = page.locator(".card", has_text="Från intresserad till aktiv")
-    expect(path).to_contain_text("Året är inte slut")
-
-    page.get_by_label("År", exact=True).select_option("2020")
-
-    expect(path.get_by_role("listitem").nth(1)).to_have_text("Blev medlemmar 3")
-    expect(path).to_contain_text("1 importerad medlem")
-    expect(path).not_to_contain_text("Året är inte slut")
-    topics = page.locator(".card", has_text="Det här tar folk upp")
-    expect(topics.get_by_role("listitem")).to_have_text(["Skola 7"])
-    page.set_viewport_size({"width": 320, "height": 700})
-    page.reload()
-    expect(page.get_by_label("År", exact=True)).to_have_value("2020")
+    expect(path.get_by_role("listitem")).to_have_count(6)
+    expect(path).to_contain_text("importerad")
     page.route("**/membership/path?*", lambda to: to.abort())
-    page.get_by_label("År", exact=True).select_option(str(today().year))
+    page.reload()
     expect(path.get_by_role("alert")).to_be_visible()
-    expect(path.get_by_role("listitem")).to_have_count(0)
 
 
 def test_role_with_only_names_finds_member(page: Page, embedded: System) -> None:

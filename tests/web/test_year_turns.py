@@ -91,14 +91,18 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(page.locator(".all-steps")).to_contain_text("2 av 5 steg klara")
     check(page)
 
-    page.get_by_role("link", name=f"Frys rapporten för {OLD_YEAR}").click()
-    click(page, "Frys rapporten")
-    click(page.get_by_role("dialog"), "Frys rapporten")
-    expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
+    expect(page.get_by_role("button", name="Markera som klart")).to_be_visible()
+    page.get_by_role("link", name=f"Skriv ut rapporten för {OLD_YEAR}").click()
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
     expect(page.locator(".report")).to_contain_text("Preliminärt")
+    expect(page.locator(".report header")).to_contain_text(f"Framtagen 2 jan. {NEW_YEAR}.")
+    with page.expect_response("**/week/steps"):
+        click(page, "Skriv ut")
     open_place(page, "Översikt")
     expect(page.locator(".week li", has_text="Årsskiftet")).to_contain_text("Håll årsmötet")
+    open_place(page, "Mål")
+    open_tab(page, "Rapport")
+    expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
 
 
 def print_voting_roll(page: Page, branch: Branch) -> None:

@@ -174,7 +174,6 @@ class Recipient:
     language: Language = DEFAULT_LANGUAGE
     housemate_ids: list[UUID] = field(default_factory=list)
     reply_to: Annotated[str | None, Text(high=320)] = None
-    welcome_text: Annotated[str | None, Text(high=2000)] = None
     invitation_token: str | None = None
     subscription_token: str | None = None
     opted_out_at: datetime | None = None

@@ -173,23 +173,16 @@ class GoalPace:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LastReport:
-    """Last year's annual report. `frozen_on` is None until it is frozen after New Year."""
-
-    frozen_on: date | None
-
-
-@dataclass(frozen=True, kw_only=True)
 class GoalPaces:
     """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS.
 
-    `targets_year` is the year for which the unit should now set targets. `last_report` and
+    `targets_year` is the year for which the unit should now set targets. `has_last_report` and
     `has_divided_targets` are set only at the turn of the year, and only if the unit has that step.
     """
 
     items: list[GoalPace]
     targets_year: int | None = None
-    last_report: LastReport | None = None
+    has_last_report: bool = False
     has_divided_targets: bool | None = None
 
 

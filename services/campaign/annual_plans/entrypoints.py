@@ -303,8 +303,7 @@ class AnnualPlanEntrypoints(Service):
     ) -> Page[TemplateListed]:
         """List the templates visible to a unit, newest first."""
         page = templates.list_templates(session, tree, query)
-        items = with_results(session, tree, page.items, query)
-        return Page(items, page.next)
+        return Page(with_results(session, page.items), page.next)
 
     @route("GET", "/templates/<uuid:template_id>", "campaign:calendar", public=True)
     def get_template(

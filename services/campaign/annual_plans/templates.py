@@ -10,7 +10,6 @@ from uuid import UUID
 from marshmallow.validate import Length
 from sqlalchemy import (
     JSON,
-    ColumnElement,
     ForeignKey,
     Row,
     Select,
@@ -27,7 +26,7 @@ from infra import clock
 from infra.database import Base, Instant, insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import agrees, is_related, is_within, matches
+from infra.database.queries import agrees, is_related, matches
 from infra.domain.date_checks import check_not_future
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.takedowns import REMOVED
@@ -42,7 +41,7 @@ from infra.validation.fields import (
     QueryFlag,
     UnitCode,
 )
-from infra.validation.query_strings import DaysQuery, Paging, UnitPageQuery
+from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.events import MAX_KIND_LENGTH
 from services.campaign.activities.kinds import check_kind
@@ -231,15 +230,11 @@ class TemplateListed(Usage):
 
 
 @dataclass(frozen=True, kw_only=True)
-class TemplatesQuery(UnitPageQuery, DaysQuery):
-    """Filters for templates. The dates and `own_activities` affect only the usage counts."""
-
+class TemplatesQuery(UnitPageQuery):
     kind: KindWord | None = None
     """Only templates for this kind of activity."""
     shared: QueryFlag | None = None
     """Whether the template is shared with all units."""
-    own_activities: QueryFlag = False
-    """Whether a template's usage counts only the activities of `unit` and the units below it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -440,13 +435,11 @@ def _grades_by(
     return {key: Grade(grade=round(sum_ / n, 2), reviews=n) for key, sum_, n in rows}
 
 
-def _usage(
-    session: Session, template_ids: Collection[UUID], *conditions: ColumnElement[bool]
-) -> dict[UUID | None, Usage]:
+def _usage(session: Session, template_ids: Collection[UUID]) -> dict[UUID | None, Usage]:
     """Count held activities and attendance per template, except confidential board meetings."""
     sums = (func.count(), func.sum(Activity.members + Activity.guests), func.sum(Activity.guests))
     query = select(Activity.template_id, *sums).group_by(Activity.template_id)
-    query = query.where(Activity.template_id.in_(template_ids), *conditions)
+    query = query.where(Activity.template_id.in_(template_ids))
     rows = session.execute(query.where(Activity.status == "held", ~Activity.board_only))
     return {
         key: Usage(activities=activities, participants=participants, guests=guests)
@@ -454,17 +447,10 @@ def _usage(
     }
 
 
-def with_results(
-    session: Session, tree: Tree, rows: Sequence[Row[Any]], query: TemplatesQuery
-) -> list[TemplateListed]:
+def with_results(session: Session, rows: Sequence[Row[Any]]) -> list[TemplateListed]:
     ids = [row.id for row in rows]
     grades = grades_of_templates(session, ids)
-    usage = _usage(
-        session,
-        ids,
-        is_within(Activity.unit, tree, query.unit if query.own_activities else ROOT),
-        Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
-    )
+    usage = _usage(session, ids)
     return [
         from_attributes(
             TemplateListed, row, **grades.get(row.id, NO_GRADE), **vars(usage.get(row.id, UNUSED))

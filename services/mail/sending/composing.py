@@ -103,10 +103,6 @@ class Composer:
         sender, address = self.settings.mail.sender, _with_ascii_domain(address)
         words = format_text(content.values.get("text", ""))
         subject, text = render(self.template, {**content.values, "text": words.plain and OWN_WORDS})
-        if self.kind == "welcome" and words.plain:
-            # A trial's paragraph follows the greeting, so that no template can leave it out.
-            greeting, _, rest = text.partition("\n\n")
-            text = f"{greeting}\n\n{OWN_WORDS}\n\n{rest}".strip()
         if self.kind in ("welcome", "fee_reminder"):
             text = with_payment_link(text, content.values.get("payment_link", ""), self.language)
         if OWN_WORDS in subject:

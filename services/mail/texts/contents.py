@@ -146,11 +146,8 @@ class ContentReader:
         nearby = self.lookups.welcome_occasion("campaign", unit)
         activity = None if recipient.person_id in nearby.participant_ids else nearby.occasion
         introduction = self.lookups.welcome_occasion("training", unit).occasion
-        values = (self._invitation_values(activity) if activity else {}) | {
-            "unit": self._unit_name(unit),
-            # The paragraph of the recipient's trial arm.
-            "text": recipient.welcome_text or "",
-        }
+        values = self._invitation_values(activity) if activity else {}
+        values["unit"] = self._unit_name(unit)
         if introduction is None or introduction.link is None:
             return Content(values)
         values["introduction_link"] = self._with_site(introduction).link or ""

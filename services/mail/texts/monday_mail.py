@@ -18,7 +18,7 @@ TEXTS = {each: tomllib.loads((FOLDER / f"{each}.toml").read_text("utf-8")) for e
 
 PAGES = {
     "check_expelled": "/members/duplicates?list=expelled&",
-    "freeze_report": "/annual-report?year={year}&",
+    "print_report": "/annual-report?year={year}&",
     "set_targets": "/goals/targets?year={year}&",
     "call_newcomers": "/calls?list=newcomers&",
     "call_prospects": "/calls?list=prospects&",

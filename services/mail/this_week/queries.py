@@ -24,7 +24,7 @@ from services.mail.this_week.rules import (
     may_do,
     things_to_do,
 )
-from services.mail.this_week.year_turn import list_steps
+from services.mail.this_week.year_turn import apply_skips, list_steps
 
 WEEK_CALLS: Mapping[Source, WeekCall] = {
     "membership": weeks.GET_MEMBERSHIP_WEEK,
@@ -68,10 +68,7 @@ def list_for_reader(
     week: WeekResponse, skipped: list[str], is_listed: Callable[[Thing], bool]
 ) -> WeekResponse:
     """Return one reader's list, on which their next open step stands for the turn of the year."""
-    steps = [
-        replace(each, state="skipped") if each.kind in skipped and each.state != "done" else each
-        for each in filter(is_listed, week.year_turn)
-    ]
+    steps = [apply_skips(each, skipped) for each in week.year_turn if is_listed(each)]
     unfinished = {each.kind for each in steps if each.state != "done"}
     things = [each for each in week.things if is_listed(each) and each.kind not in unfinished]
     things += [each for each in steps if each.state == "open"][:1]

@@ -33,7 +33,7 @@ Kind = Literal[
     "record_fees",
     "remind_of_fee",
     "end_lapses",
-    "freeze_report",
+    "print_report",
     "set_targets",
     "hold_meeting",
     "enter_board",
@@ -137,7 +137,7 @@ SCOPES_OF_ACTIONS: Mapping[Kind | Remedy, str] = {
     "record_fees": "membership:fees",
     "remind_of_fee": "membership:fees",
     "end_lapses": "membership:write",
-    "freeze_report": "metrics:targets",
+    "print_report": "metrics:targets",
     "set_targets": "metrics:targets",
     "hold_meeting": "membership:appoint",
     "enter_board": "membership:appoint",
@@ -164,7 +164,7 @@ SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": 
 """The things that would be repeated by the advice on how to catch up on a goal."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
-    *("freeze_report", "set_targets", "answer_consultation", "handle_proposals"),
+    *("print_report", "set_targets", "answer_consultation", "handle_proposals"),
     *("confirm_board", "confirm_boards_below", "confirm_departure"),
 )
 """The only actions that Monday's mail tells the leaders of the party and the districts about."""

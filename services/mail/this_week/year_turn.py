@@ -1,5 +1,6 @@
 """Lists a unit's steps at the turn of the year, and says which of them are done."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -18,23 +19,22 @@ def list_steps(
 
     The targets and the board are left out while they are urgent enough to have a line of their own.
     """
-    today, report = facts.today, goals.last_report
+    today = facts.today
     if today > year_turn_ends_on(today):
         return []
     steps = []
     if (ended := report_activities(facts)) and ended.day and ended.day.year < today.year:
         steps.append(replace(ended, state="open"))
-    elif report:
+    elif goals.has_last_report:
         steps.append(Thing(kind="report_activities", state="done"))
     if lapses := end_lapses(facts):
         steps.append(replace(lapses, state="open"))
     elif people.records_fees:
         steps.append(Thing(kind="end_lapses", state="done"))
-    if report:
-        state: State = "done" if report.frozen_on else "open"
-        steps.append(Thing(kind="freeze_report", year=today.year - 1, state=state))
+    if goals.has_last_report:
+        steps.append(Thing(kind="print_report", year=today.year - 1, state="open"))
     if goals.has_divided_targets is not None and not goals.targets_year:
-        state = "done" if goals.has_divided_targets else "open"
+        state: State = "done" if goals.has_divided_targets else "open"
         steps.append(Thing(kind="set_targets", year=today.year, state=state))
     if calendars.annual_meeting or _expects_election(today, people.first_term_ends_on, goals):
         meeting, board = _election(today, people.first_term_ends_on, calendars)
@@ -42,12 +42,22 @@ def list_steps(
     return steps
 
 
+def apply_skips(step: Thing, skipped: Collection[str]) -> Thing:
+    """Return the step with the state that it has after the unit's chair has skipped some steps.
+
+    No record shows that a report was printed, so skipping that step is how it gets done.
+    """
+    if step.kind not in skipped or step.state == "done":
+        return step
+    return replace(step, state="done" if step.kind == "print_report" else "skipped")
+
+
 def _expects_election(today: date, term_ends_on: date | None, goals: GoalPaces) -> bool:
     """Whether a term ends this spring. Without terms, a unit that is not new is also asked."""
     if term_ends_on:
         return term_ends_on <= year_turn_ends_on(today)
     kinds = PROGRAMME.activity_kinds.values()
-    return goals.last_report is not None and any(kind.elects for kind in kinds)
+    return goals.has_last_report and any(kind.elects for kind in kinds)
 
 
 def _election(today: date, term_ends_on: date | None, calendars: Calendars) -> tuple[Thing, Thing]:

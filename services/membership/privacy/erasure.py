@@ -51,7 +51,6 @@ from services.membership.welcome.contacts import erase_visibility
 from services.membership.welcome.mentorships import erase_mentorships
 from services.membership.welcome.onboarding import erase_journey
 from services.membership.welcome.prospect_to_active import keep_step_counts
-from services.membership.welcome.trials.counting import erase_random_assignments
 
 
 def _erase_indexes(session: Session, member_id: UUID) -> None:
@@ -67,7 +66,6 @@ def _erase_indexes(session: Session, member_id: UUID) -> None:
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     keep_step_counts,  # First, because it reads what the others erase.
-    erase_random_assignments,
     erase_prospects,
     _erase_indexes,
     erase_nominations,

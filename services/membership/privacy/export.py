@@ -53,7 +53,6 @@ from services.membership.welcome.calls import export_calls
 from services.membership.welcome.contacts import export_visibility
 from services.membership.welcome.mentorships import export_mentorships
 from services.membership.welcome.onboarding import export_journey
-from services.membership.welcome.trials.random_assignments import export_trials
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
 
@@ -128,7 +127,6 @@ EXPORTS: Mapping[str, ExportRows] = {
     "calls": export_calls,
     "journey": export_journey,
     "panel": export_panel,
-    "trials": export_trials,
     "contact_flags": export_flags,
     "merges": export_details,
     "access_log": export_accesses,

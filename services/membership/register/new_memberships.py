@@ -57,7 +57,6 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
 from services.membership.register.addresses import record_change_without_notice
-from services.membership.welcome.trials.random_assignments import enrol_in_trial
 
 RECENT_DAYS = 30
 """How many days back a new member's join date may be, if the caller lacks `membership:write`."""
@@ -217,7 +216,6 @@ def store_new_memberships(
     insert_ignore(session, Member, members)
     index_names(session, vault, {member.id: request.name for request, member in memberships})
     record_change_without_notice(session, [member.id for member in members], "registration")
-    enrol_in_trial(session, members)
     if former_prospects:
         mark_joined(session, [member.id for member in former_prospects])
     # Former members imported from another register are never counted, so they get no event.

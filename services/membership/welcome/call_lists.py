@@ -32,7 +32,7 @@ from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.domain.tree import Tree
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -66,7 +66,6 @@ from services.membership.welcome.onboarding import (
     is_new_member,
     journey_steps,
 )
-from services.membership.welcome.trials.random_assignments import arms_of
 
 ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
 
@@ -154,14 +153,13 @@ class MemberToCall:
     """What an officer needs to know when calling a member.
 
     `fee_due_on` is the last day that an overdue fee covered. `welcome_due_on` is the deadline of a
-    pending welcome call. If the member is in a randomised trial, `instruction` guides the call.
+    pending welcome call.
     """
 
     joined_on: PartialDate | None
     left: bool
     fee_due_on: date | None
     welcome_due_on: date | None
-    instruction: Annotated[str | None, Text(high=500)]
     interests: list[str]
     introduction: Step | None
     education: Step | None
@@ -433,7 +431,7 @@ def _describe_members(
     session = view.session
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
-    callers, arms = _callers(view, calls), arms_of(session, ids)
+    callers = _callers(view, calls)
     due_on = case((is_overdue(), last_paid_day()))
     query = select(Member, awaits_welcome(), due_on, *_flags(Member)).where(Member.id.in_(ids))
     for member, is_waiting, fee_due_on, email_bounced, do_not_call in session.execute(query).all():
@@ -447,7 +445,6 @@ def _describe_members(
             left=member.status != "member",
             fee_due_on=fee_due_on,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
-            instruction=arms[member.id].instruction if member.id in arms else None,
             interests=member.interests,
             introduction=steps[member.id].introduction,
             education=steps[member.id].education,

@@ -55,11 +55,6 @@ from services.membership.welcome.onboarding import (
     describe_journey,
 )
 from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path
-from services.membership.welcome.retention import (
-    RetentionQuery,
-    RetentionResponse,
-    describe_retention,
-)
 
 
 class WelcomeEntrypoints(EntrypointsBase):
@@ -161,16 +156,6 @@ class WelcomeEntrypoints(EntrypointsBase):
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
         """Count people who took each step from prospect to active member, in a unit and year."""
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
-
-    @route("GET", "/retention", "membership:read")
-    def get_retention(
-        self, session: Session, tree: Tree, query: RetentionQuery
-    ) -> RetentionResponse:
-        """Estimate the retention of the members who joined a unit, as Kaplan-Meier curves.
-
-        A difference between two groups does not show what caused it.
-        """
-        return describe_retention(session, tree, query.unit, query.by)
 
     @route(
         "POST",

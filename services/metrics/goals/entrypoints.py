@@ -61,7 +61,7 @@ from services.metrics.goals.targets.schemas import (
     TargetsStatus,
     WithdrawalQuery,
 )
-from services.metrics.reports.annual_report import find_last_report
+from services.metrics.reports.annual_report import has_last_report
 
 EXPORTED_GOAL = (
     *("key", "value", "target", "local_target", "status", "expected", "baseline"),
@@ -254,9 +254,9 @@ class GoalEntrypoints(WithLag):
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
             is_year_turn = today <= year_turn_ends_on(today)
-            report = find_last_report(session, tree, body.unit, today) if is_year_turn else None
+            has_report = is_year_turn and has_last_report(session, tree, body.unit, today)
             if not queries.is_set_up(reader):
-                return GoalPaces(items=[], last_report=report)
+                return GoalPaces(items=[], has_last_report=has_report)
             divided = None
             if is_year_turn:
                 divided = queries.has_divided_targets(reader, body.unit, today.year)
@@ -269,7 +269,7 @@ class GoalEntrypoints(WithLag):
         return GoalPaces(
             items=[_pace_of(each) for each in goals if each.target and each.status != "too_early"],
             targets_year=targets_year,
-            last_report=report,
+            has_last_report=has_report,
             has_divided_targets=divided,
         )
 

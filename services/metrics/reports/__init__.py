@@ -1,1 +1,1 @@
-"""The annual report of a unit, as a draft and as frozen copies."""
+"""The annual report of a unit."""

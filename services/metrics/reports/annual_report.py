@@ -2,13 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.weeks import LastReport
 from infra.domain.programme.counters import COUNTERS, Kind
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import WELCOME_CALL
@@ -24,7 +23,6 @@ from services.metrics.goals.programme import GOALS, Goal, goals_of
 from services.metrics.goals.schemas import FIRST_YEAR, GoalResponse
 from services.metrics.goals.targets.models import Target
 from services.metrics.reports import schemas, subtree
-from services.metrics.reports.frozen_reports import FrozenReport
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import StepReader, cut_into_steps
 
@@ -54,6 +52,7 @@ def write_annual_report(
         year=period.year,
         first_year=since,
         as_of=period.as_of,
+        made_on=period.day,
         has_data=has_data,
         has_panel=any(goal.kind is Kind.PANEL for goal in goals_of("party", period.year)),
         lagging=lagging,
@@ -89,24 +88,15 @@ def _year_of_installation(session: Session) -> int:
     return clock.day_of(session.scalars(select(FeedHead.created_at)).one()).year
 
 
-def year_to_freeze(session: Session, tree: Tree, unit: str, today: date) -> int | None:
-    """Return the year that has ended, if it is January and the unit should freeze its report."""
-    report = find_last_report(session, tree, unit, today) if today.month == 1 else None
-    return today.year - 1 if report and not report.frozen_on else None
+def default_year(session: Session, tree: Tree, unit: str, today: date) -> int:
+    """Return last year if it is January and the unit has a report for it, and else this year."""
+    shows_last_year = today.month == 1 and has_last_report(session, tree, unit, today)
+    return today.year - 1 if shows_last_year else today.year
 
 
-def find_last_report(session: Session, tree: Tree, unit: str, today: date) -> LastReport | None:
-    """Return when last year's report was first frozen, or None if the unit has nothing to report.
-
-    A report that was frozen before New Year does not count, because its figures were incomplete.
-    """
-    year = today.year - 1
-    if not _has_data(GoalReader(session, tree, Period(year, today)), unit):
-        return None
-    is_final = FrozenReport.frozen_at >= datetime(today.year, 1, 1, tzinfo=clock.TIME_ZONE)
-    of_unit = (FrozenReport.unit == unit) & (FrozenReport.year == year)
-    frozen_at = session.scalar(select(func.min(FrozenReport.frozen_at)).where(of_unit, is_final))
-    return LastReport(frozen_on=clock.day_of(frozen_at) if frozen_at else None)
+def has_last_report(session: Session, tree: Tree, unit: str, today: date) -> bool:
+    """Return whether the unit has anything to report for last year."""
+    return _has_data(GoalReader(session, tree, Period(today.year - 1, today)), unit)
 
 
 def _has_data(reader: GoalReader, unit: str) -> bool:

@@ -1,20 +1,12 @@
-"""Requests and responses about annual reports, both drafts and frozen reports."""
+"""Requests and responses about annual reports."""
 
-from dataclasses import dataclass, field
-from datetime import date, datetime
-from typing import Annotated, Any
-from uuid import UUID
-
-import orjson
-from marshmallow import fields
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
 
 from infra.domain.programme.counters import Chapter, Kind
 from infra.domain.programme.texts import Texts
-from infra.domain.tree import ROOT
-from infra.ids import new_id
-from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
-from infra.validation.query_strings import Paging
-from infra.validation.schema import schema_of
+from infra.validation.fields import QueryCount, UnitCode, Word
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.schemas import (
     FIRST_YEAR,
@@ -24,21 +16,9 @@ from services.metrics.goals.schemas import (
     Number,
     UnitResponse,
 )
-from services.metrics.reports.lessons import Lessons
 from services.metrics.trends.schemas import WaveResponse
 
 NOT_REPORTED = "not_reported"
-
-
-@dataclass(frozen=True, kw_only=True)
-class FrozenReportRequest:
-    id: NewId = field(default_factory=new_id)
-    unit: UnitCode = ROOT
-    year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
-    first_year: Annotated[int | None, Count(FIRST_YEAR, LAST_YEAR)] = None
-    """The first year of a report that covers several years. It defaults to `year`."""
-    lessons: Lessons | None = None
-    """Statistics that the caller supplies for the report, such as how many new members stay."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,13 +28,8 @@ class AnnualReportQuery(GoalsQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class FrozenReportsQuery(Paging):
-    unit: UnitCode = ROOT
-
-
-@dataclass(frozen=True, kw_only=True)
 class AnnualReportGoal:
-    """A goal's result in an annual report, with a copy of its definition, which may change later.
+    """A goal's result in an annual report, with its name and definition.
 
     `part_names` has the display names of the categories in `split`. For a survey goal, `wave` is
     the latest survey's result. `parts_exceed_target` is true if the child units' targets add up to
@@ -142,18 +117,6 @@ class AnnualReportMove(UnitResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class FrozenBy:
-    """The roles of the person who saved a final annual report, and the name of their unit.
-
-    `roles` is empty if an external system saved the report. The person is not named, because a
-    saved report never changes, so the name could not be erased later.
-    """
-
-    roles: list[str]
-    unit_name: str
-
-
-@dataclass(frozen=True, kw_only=True)
 class AnnualReport(UnitResponse):
     """The annual report of a unit. A figure that nobody reported is null, not zero.
 
@@ -164,12 +127,13 @@ class AnnualReport(UnitResponse):
     `key_figures` lists the goals that the report shows by year, by month and by unit.
 
     If the report covers several years, `earlier_goals` has the goals of the years before `year`.
-    Only a saved ("frozen") report can have `lessons` and `frozen_by`.
     """
 
     year: int
     first_year: int
     as_of: date
+    made_on: date
+    """The day on which the figures were read. Later corrections can change them."""
     has_data: bool
     has_panel: bool
     lagging: bool
@@ -183,36 +147,6 @@ class AnnualReport(UnitResponse):
     months: list[AnnualReportPeriod]
     units: list[AnnualReportUnit]
     commitments: list[AnnualReportCommitment]
-    lessons: Lessons | None = None
-    frozen_by: FrozenBy | None = None
-
-
-class StoredContent(fields.Nested):
-    """Outputs the stored JSON byte for byte, so that it still matches the checksum."""
-
-    def __init__(self) -> None:
-        super().__init__(schema_of(AnnualReport))
-
-    def serialize(self, attr: str, obj: Any, accessor: Any = None, **kwargs: Any) -> Any:
-        return orjson.Fragment(getattr(obj, attr))
-
-
-@dataclass(frozen=True, kw_only=True)
-class FrozenReportSummary:
-    id: UUID
-    unit: UnitCode
-    year: int
-    first_year: int
-    as_of: date
-    frozen_at: datetime
-
-
-@dataclass(frozen=True, kw_only=True)
-class FrozenReportResponse(FrozenReportSummary):
-    """A frozen report. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
-
-    checksum: str
-    content: Annotated[str, StoredContent()]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -36,14 +36,8 @@ def test_usage_counts_held_activities_of_chosen_unit_and_days(session: Session) 
             setattr(activity, name, value)
     session.flush()
 
-    def usage(**options: Any) -> list[tuple[int, int, int]]:
-        tree, query = unit_tree_of(session), TemplatesQuery(unit="1280", **options)
-        rows = with_results(session, tree, list_templates(session, tree, query).items, query)
-        by_id = {row.id: (row.activities, row.participants, row.guests) for row in rows}
-        return [by_id[template.id], by_id[unused.id]]
-
-    assert usage() == [(3, 24, 4), (0, 0, 0)]
-    assert usage(own_activities=True)[0] == (2, 14, 4)
-    assert usage(first_day=date(2026, 1, 1))[0] == (2, 17, 2)
-    assert usage(last_day=date(2025, 12, 31))[0] == (1, 7, 2)
+    listed = list_templates(session, unit_tree_of(session), TemplatesQuery(unit="1280"))
+    rows = with_results(session, listed.items)
+    usage = {row.id: (row.activities, row.participants, row.guests) for row in rows}
+    assert (usage[template.id], usage[unused.id]) == ((3, 24, 4), (0, 0, 0))
     assert describe_template(session, template).participants == 24

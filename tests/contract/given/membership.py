@@ -67,7 +67,6 @@ class MembershipFactory(Factory):
         self.nomination()
         self.nomination(unit="SE")
         self.wave()
-        self.trial()
 
     def unit(self) -> str:
         """Create an association and return its code."""
@@ -260,15 +259,6 @@ class MembershipFactory(Factory):
     def ending(self) -> str:
         return str(self.write("POST", "/lapses/endings", _ending(self.given))["id"])
 
-    def trial(self) -> str:
-        return str(self.write("POST", "/trials", _trial(self.given))["id"])
-
-    def own_trial(self) -> None:
-        """Let a member who was just enrolled read their own trials."""
-        self.trial()
-        person = Person(UUID(self.member(joined_on=str(TODAY))), uuid4())
-        self.api.stand_ins["membership GET /me/trials"] = person
-
     def own_contact(self) -> None:
         """Let a member who has a mentor read their own contacts."""
         body = _mentorship(self.given)
@@ -413,16 +403,6 @@ def _ending(given: Given) -> Body:
     return {"id": str(uuid4()), "unit": given.membership.unit(), "count": 1}
 
 
-def _trial(given: Given) -> Body:
-    """Only one trial enrols at a time, so this stops the one before."""
-    for each in given.api.system.call("GET", "membership", "/trials").json()["items"]:
-        if each["status"] == "enrolling":
-            given.membership.write("POST", f"/trials/{each['id']}/stop", {})
-    arms = [{"name": "Som vanligt"}, {"name": "Fika", "instruction": "Bjud.", "mail_text": "Kom!"}]
-    plan = {"arms": arms, "outcome": "attended", "days": 90, "size": 100}
-    return {"id": str(uuid4()), "name": "Mentor direkt", **plan}
-
-
 def _wave(_: Given) -> Body:
     return {
         "id": str(uuid4()),
@@ -545,7 +525,6 @@ IN_PATHS: PathValues = {
     "prospect_id": lambda given: given.membership.prospect(),
     "task_id": lambda given: given.membership.task(),
     "ending_id": lambda given: given.membership.ending(),
-    "trial_id": lambda given: given.membership.trial(),
     "wave_id": lambda given: given.membership.wave(),
 }
 
@@ -861,9 +840,6 @@ EXAMPLES = {
         },
         replay="differs",
     ),
-    "membership POST /trials": Example(_trial, conflict={"days": 60}),
-    "membership POST /trials/{trial_id}/stop": Example(empty, replay="harmless"),
-    "membership POST /me/trials/opt-out": Example(empty, replay="harmless"),
     "membership POST /panel/answers": Example(_panel_answer, replay="differs"),
     "membership POST /panel/waves": Example(_wave, conflict={"name": "Hösten"}),
     "membership POST /panel/waves/{wave_id}/close": Example(empty, replay="harmless"),

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from tests.contract.given.base import Example, Factory, PathValues
-from tests.contract.given.values import LONG_AGO, TODAY, Body
+from tests.contract.given.values import TODAY, Body
 
 if TYPE_CHECKING:
     from tests.contract.given import Given
@@ -28,16 +28,6 @@ class MetricsFactory(Factory):
         self.write("PUT", path, {"target": 1, "local": True})
         assert self.api.system.call("DELETE", "metrics", f"{path}?local=true").ok
 
-    def frozen_report(self, **changes: object) -> str:
-        """Freeze a report and return its id."""
-        return str(
-            self.write("POST", "/frozen-reports", _frozen_report(self.given) | changes)["id"]
-        )
-
-
-def _frozen_report(given: Given) -> Body:
-    return {"id": str(uuid4()), "unit": given.home, "year": LONG_AGO.year}
-
 
 def _break_down(given: Given) -> Body:
     given.metrics.aim()
@@ -46,7 +36,6 @@ def _break_down(given: Given) -> Body:
 
 IN_PATHS: PathValues = {
     "key": lambda _: "conversations",
-    "frozen_report_id": lambda given: given.metrics.frozen_report(),
 }
 
 EXAMPLES = {
@@ -69,10 +58,6 @@ EXAMPLES = {
     ),
     "metrics GET /panel-results": Example(query={"unit": "SE"}),
     "metrics POST /rebuild": Example(lambda _: {"id": str(uuid4())}, replay="exclusive"),
-    "metrics POST /frozen-reports": Example(_frozen_report, conflict={"year": 2021}),
-    "metrics GET /frozen-reports/{frozen_report_id}": Example(
-        path={"frozen_report_id": lambda given: given.metrics.frozen_report()}
-    ),
     "metrics DELETE /targets/{key}/{year}/{unit}": Example(replay="harmless"),
     "metrics PUT /targets/{key}/{year}/{unit}": Example(
         lambda _: {

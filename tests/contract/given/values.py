@@ -26,30 +26,6 @@ PERSONAL = {
     "union": {"organisation": "Kommunal", "official": True, "consent_at": f"{RECENT}T10:00:00Z"},
     "affiliations": ["s-kvinnor"],
 }
-LESSONS = {
-    "curves_as_of": str(RECENT),
-    "fees_recorded_on": str(RECENT),
-    "curves": [
-        {"by": "all", "name": "Malmö", "members": 40, "points": [{"months": 3, "percent": 85}]}
-    ],
-    "trials": [
-        {
-            "name": "Mentor",
-            "arms": [
-                {"name": "Samtal och mentor", "counted": 70, "opted_out": 1, "with_outcome": 56},
-                {"name": "Bara samtal", "counted": 80, "opted_out": 0, "with_outcome": 48},
-            ],
-            "outcome": "attended",
-            "days": 90,
-            "status": "finished",
-            "ends_on": str(RECENT),
-            "difference": {"value": 0.2, "low": 0.0524, "high": 0.3339, "verdict": "first"},
-        }
-    ],
-    "templates": [
-        {"title": "Fika", "activities": 2, "participants": 15, "guests": 3, "grade": 4.5}
-    ],
-}
 INSTEAD: dict[str, Any] = {
     "doors_by_floor": [1, 3, 2],
     "events": ["campaign.conversation_logged.v1"],
@@ -105,14 +81,11 @@ INSTEAD: dict[str, Any] = {
     "wants_mail": True,
     "notice_version": 1,
     "role": "chair",
-    "first_year": LONG_AGO.year - 1,
-    "lessons": LESSONS,
     "files": [{"name": "dagordning.txt", "content": "SGVq"}],
     "send_at": f"{TOMORROW}T12:00:00Z",
     "proof": "A" * 32,
     "form_id": str(uuid4()),
     "rejoins": True,
-    "hoped_points": 10,
     "statements": ["Fler bussar.", "Fler tåg.", "Fler cykelvägar."],
     "ballot": [{"statement_id": str(uuid4()), "answer": "agree"}],
     "units": ["1280"],

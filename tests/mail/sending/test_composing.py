@@ -25,13 +25,6 @@ def test_name_in_subject_cannot_add_a_header(office: Office, name: str) -> None:
     assert len(message.subject.splitlines()) == 1
 
 
-def test_trial_paragraph_follows_greeting_in_any_template(office: Office) -> None:
-    content, template = Content({"text": "Fika {{ unit }}"}), Wording("Hej", "Hej!\n\nVälkommen.")
-    text = compose(office, "welcome", content, template).text
-    assert text.startswith("Hej!\n\nFika {{ unit }}\n\nVälkommen.")
-    assert "så tar vi bort medlemskapet" in text
-
-
 def test_message_uses_language_of_each_recipient(office: Office, smtp: SmtpServer) -> None:
     people = [office.person(), office.person(language="en")]
     office.write("confirmation")

@@ -102,14 +102,14 @@ def test_party_chair_is_mailed_only_about_the_years_chores(
         unit="SE", newcomers=weeks.Group(count=3, first_on=DAY), vacancies=[]
     )
     travel(days=(date(2027, 1, 4) - clock.today()).days)
-    report = weeks.LastReport(frozen_on=None)
-    for goals in (sources.goals, weeks.GoalPaces(items=[], targets_year=2027, last_report=report)):
+    new_year = weeks.GoalPaces(items=[], targets_year=2027, has_last_report=True)
+    for goals in (sources.goals, new_year):
         sources.goals = goals
         travel(days=7)
         write(office, sources)
         office.send()
     [mail] = smtp.received(chair.email)
-    assert "1. Freeze the annual report for 2026\n" in mail.text
+    assert "1. Print the annual report for 2026\n" in mail.text
     assert "/annual-report?year=2026&unit=SE" in mail.text
     assert "/goals/targets?year=2027&unit=SE" in mail.text
     assert "3. " not in mail.text

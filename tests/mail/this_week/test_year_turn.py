@@ -46,11 +46,11 @@ def test_new_unit_has_no_steps() -> None:
 
 
 def test_steps_are_listed_from_january_to_april() -> None:
-    goals = {"last_report": weeks.LastReport(frozen_on=None), "has_divided_targets": True}
+    goals = {"has_last_report": True, "has_divided_targets": True}
     for today in (date(2027, 1, 1), date(2027, 4, 30)):
         assert steps(today, goals=goals, first_term_ends_on=date(2028, 3, 31)) == {
             "report_activities": True,
-            "freeze_report": False,
+            "print_report": False,
             "set_targets": True,
         }
     assert steps(date(2027, 5, 1), goals=goals) == steps(date(2027, 12, 31), goals=goals) == {}
@@ -89,8 +89,8 @@ def test_board_is_entered_once_its_terms_run_past_the_meeting(
 
 def test_activities_and_lapses_come_before_the_report() -> None:
     old = weeks.Group(count=2, first_on=date(2026, 12, 21))
-    goals = {"last_report": weeks.LastReport(frozen_on=None)}
-    order = ["report_activities", "end_lapses", "freeze_report", "hold_meeting", "enter_board"]
+    goals = {"has_last_report": True}
+    order = ["report_activities", "end_lapses", "print_report", "hold_meeting", "enter_board"]
     listed = steps(lapsed=old, unreported=old, goals=goals)
     assert list(listed.items()) == [(kind, False) for kind in order]
 
@@ -144,10 +144,18 @@ def test_reader_gets_their_next_open_step_once(
 ) -> None:
     things = [Thing(kind="report_activities"), Thing(kind="end_lapses")]
     turn = [Thing(kind=each.kind, state="open") for each in things]
-    turn += [Thing(kind="freeze_report", state="done"), Thing(kind="enter_board", state="later")]
+    turn += [Thing(kind="print_report", state="done"), Thing(kind="enter_board", state="later")]
     week = WeekResponse(things=things, year_turn=turn, not_started=False, missing=[])
     own = list_for_reader(week, skipped, partial(is_listed, "branch", [role]))
     assert [each.kind for each in own.things] == listed
+
+
+def test_skipping_completes_only_the_step_of_the_report() -> None:
+    kinds = ["print_report", "hold_meeting"]
+    turn = [Thing(kind="print_report", state="open"), Thing(kind="hold_meeting", state="open")]
+    week = WeekResponse(things=[], year_turn=turn, not_started=False, missing=[])
+    own = list_for_reader(week, kinds, lambda _: True)
+    assert ([each.state for each in own.year_turn], own.things) == (["done", "skipped"], [])
 
 
 def test_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:

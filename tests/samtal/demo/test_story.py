@@ -224,15 +224,8 @@ def test_every_text_has_english() -> None:
             for field in fields & request.body.keys() if request.path not in PEOPLE else ():
                 value = request.body[field]
                 yield from value if isinstance(value, tuple) else [value]
-            arms: Any = request.body.get("arms", ())
-            yield from (text for arm in arms for text in arm.values())
 
     english = orjson.loads((PROJECT / "web/demo/en.json").read_bytes())
     assert set(texts()) - {None} == set(english)
     # The page translates back, so two texts cannot share a translation.
     assert len(set(english.values())) == len(english)
-
-
-def test_last_years_report_is_left_for_the_visitor_to_freeze_in_january() -> None:
-    assert not bodies(NEW_YEAR, "/frozen-reports")
-    assert bodies(SUMMER, "/frozen-reports")

@@ -1,18 +1,10 @@
-"""Freezes and prints an annual report."""
+"""Prints an annual report."""
 
 import re
 
 from playwright.sync_api import Page, expect
 
 A4_POINTS = (595, 842)
-
-
-def freeze(page: Page) -> None:
-    """Freeze this year's report of the chair's unit. The page stays on the report."""
-    page.goto("/annual-report")
-    page.get_by_role("button", name="Frys rapporten").click()
-    page.get_by_role("dialog").get_by_role("button", name="Frys rapporten").click()
-    expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
 
 
 def print_on_a4(page: Page) -> None:

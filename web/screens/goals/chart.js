@@ -11,7 +11,7 @@ import { t } from "./texts/index.js";
  * @typedef {object} Plot
  * @property {Line[]} lines The most important first.
  * @property {{min: number, max: number, ticks: number[], formatTick: (x: number) => string, format: (x: number) => string}} x
- * @property {{isShare: boolean, isFromZero: boolean, max?: number, format: (y: number) => string}} y
+ * @property {{isShare: boolean, isFromZero: boolean, format: (y: number) => string}} y
  */
 
 /** The lines differ in more than their colour. */
@@ -19,12 +19,6 @@ const LOOKS = {
   main: { colour: "--good", borderWidth: 3 },
   target: { colour: "--ink", borderWidth: 1.5, borderDash: [7, 4] },
   other: { colour: "--behind", borderWidth: 1.5 },
-  whole: { colour: "--ink", borderWidth: 3 },
-  first: { colour: "--good", borderWidth: 2 },
-  second: { colour: "--behind", borderWidth: 2, borderDash: [8, 3] },
-  third: { colour: "--violet", borderWidth: 2, borderDash: [2, 2] },
-  fourth: { colour: "--blue", borderWidth: 2, borderDash: [8, 3, 2, 3] },
-  fifth: { colour: "--soft", borderWidth: 2, borderDash: [4, 5] },
 };
 
 /** @param {string} name */
@@ -59,7 +53,8 @@ function optionsOf({ x, y }) {
         ticks: { color, maxRotation: 0, autoSkipPadding: 8, callback: (value) => x.formatTick(Number(value)) },
       },
       y: {
-        ...{ ...axis, beginAtZero: y.isFromZero, ...(y.max && { max: y.max }) },
+        ...axis,
+        beginAtZero: y.isFromZero,
         ticks: { color, maxTicksLimit: 6, precision: y.isShare ? 2 : 0, callback: (value) => y.format(Number(value)) },
       },
     },

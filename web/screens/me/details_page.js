@@ -14,7 +14,6 @@ import { membershipCard } from "./membership.js";
 import { changesCard, readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
 import { t } from "./texts/index.js";
-import { trialCard } from "./trial.js";
 import { unionCard } from "./union.js";
 
 /** @param {Session} session */
@@ -37,7 +36,6 @@ export default function ownDetails({ session }) {
     choicesCard(session.roles.length > 0),
   ];
   const second = [
-    trialCard(),
     ...(programme.features.trade_unions ? [unionCard()] : []),
     passkeysCard(session),
     sessionsCard(),

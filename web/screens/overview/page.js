@@ -37,7 +37,7 @@ function arrange({ figures, week, support, coming, path, topics }, isAbove) {
   if (narrow.matches) return [week, figures, support, coming, path, topics];
   return html`${figures}
     <div class="overview-columns">
-      <div class="stack">${isAbove ? support : [week, path]}</div>
+      <div class="stack">${isAbove ? [support, path] : [week, path]}</div>
       <div class="stack">${isAbove ? [week, coming] : [coming, topics]}</div>
     </div>`;
 }
@@ -86,7 +86,7 @@ export default function overview(context) {
   const support = isAbove ? supportCard(context, board, mayRead("membership:read")) : null;
   const things = week && toDoCard(context, week);
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAbove) : null;
-  const path = !isAbove && mayRead("membership:read") ? pathCard(context) : null;
+  const path = mayRead("membership:read") ? pathCard(context) : null;
   const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
     const cards = {

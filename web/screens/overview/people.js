@@ -6,9 +6,9 @@ import { addressOf } from "../../parts/address.js";
 import { html, nothing, svg } from "../../parts/html.js";
 import { card, countBars } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { PATH_STEPS } from "../../subjects/path.js";
 import { readTopicCounts, topicBars } from "../../subjects/topics.js";
 import { addDays, formatDate, formatNumber, thisYear, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { isEarlyInYear } from "./months.js";
 import { t } from "./texts/index.js";
 
@@ -16,6 +16,20 @@ const MAX_DOTS = 200;
 /** Up to this many people get larger dots. */
 const FEW_DOTS = 40;
 const MAX_TOPICS = 4;
+
+/** The steps that the programme has. It may promise neither a welcome call nor a course. */
+const PATH_STEPS = /** @type {const} */ ([
+  "prospects",
+  "joined",
+  "welcomed",
+  "attended",
+  "educated",
+  "took_task",
+]).filter(
+  (step) =>
+    (step !== "welcomed" || programme.obligations.welcome_call) &&
+    (step !== "educated" || programme.obligations.member_education),
+);
 
 /** Early in the year, the new path has hardly begun, so last year's is shown if there is one. @param {string} unit */
 async function readPath(unit) {
@@ -52,9 +66,7 @@ export function pathCard({ unit }) {
   const path = load(() => readPath(unit.code));
   return () => {
     if (path.value && !path.value.steps.prospects) return null;
-    const address = addressOf("/goals/lessons", { year: path.value?.year === thisYear() ? null : path.value?.year });
-    const actions = html`<a href=${address}>${t("tab.lessons")}</a>`;
-    return card({ title: t("path.title"), actions }, part(path, pathView));
+    return card({ title: t("overview.path") }, part(path, pathView));
   };
 }
 
@@ -62,13 +74,13 @@ export function pathCard({ unit }) {
 export function topicsCard({ session, unit }) {
   const from = `${addDays(`${today().slice(0, 7)}-01`, -1).slice(0, 7)}-01`;
   const topics = load(() => readTopicCounts(unit.code, from, today()));
-  const all = html`<a href=${addressOf("/doors/results")}>${t("lessons.all_topics")}</a>`;
+  const all = html`<a href=${addressOf("/doors/results")}>${t("overview.all_topics")}</a>`;
   const about = t("overview.topics_about", { day: formatDate(from, { day: "numeric", month: "long" }) });
   return () =>
     topics.value?.length === 0
       ? null
       : card(
-          { title: t("lessons.topics"), actions: session.scopes.includes("campaign:write") && all },
+          { title: t("overview.topics"), actions: session.scopes.includes("campaign:write") && all },
           part(topics, (list) => html`${topicBars(list.slice(0, MAX_TOPICS))}<p class="soft">${about}</p>`),
         );
 }

@@ -154,7 +154,8 @@ function stepRow({ key, state, lead, title, about, action }, isNext, { session, 
   const save = async () => {
     await put("/mail/week/steps", { body });
   };
-  const label = t(body.is_skipped ? "week.skip" : "week.restore");
+  const dismiss = step === "print_report" ? "week.mark_done" : "week.skip";
+  const label = t(body.is_skipped ? dismiss : "week.restore");
   const maySkip = session.scopes.includes("membership:appoint");
   const skip = maySkip ? button(label, () => act(save), { variant: "tertiary", about: title }) : nothing;
   if (state === "skipped") return { lead: icon("minus"), title, about: t("week.skipped"), end: skip };

@@ -21,12 +21,9 @@ function column(label, sortBy, format = formatNumber) {
   return { label, cell, sortBy, isNumber: true };
 }
 
-/** @param {Usage} usage */
-export const averageAttendance = ({ participants, activities }) => average(participants, activities);
-
 export const USAGE_COLUMNS = [
   column(t("usage.activities"), ({ activities }) => activities),
-  column(t("usage.participants"), averageAttendance),
+  column(t("usage.participants"), ({ participants, activities }) => average(participants, activities)),
   column(t("usage.guests"), ({ guests, activities }) => average(guests, activities)),
   column(
     t("activities.grade"),

@@ -13,7 +13,7 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { addDays, firstDay, formatPhone, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { nearestFirst, sessionChoice } from "../courses/words.js";
-import { instructionOf, missingSteps, nameOf } from "./cells.js";
+import { missingSteps, nameOf } from "./cells.js";
 import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
 import { InterestsField } from "./interests.js";
 import { MentorField } from "./mentors.js";
@@ -85,9 +85,7 @@ export class CallForm {
     };
     const isWelcome = isNew(this.person.member);
     const answers = answersFor(this.person).map((value) => ({ value, label: t(`calls.answer.${value}`) }));
-    const instruction = instructionOf(this.person);
     return html`
-      ${instruction ? html`<p class="ds-alert" data-color="info">${instruction}</p>` : nothing}
       ${fields.choices("answer", t("calls.what_happened"), answers, { onChange, isOptional: isWelcome })}
       ${this.#answer === "joined" ? this.#joinFields(fields) : nothing} ${isWelcome ? this.#welcomeFields(fields) : nothing}`;
   }

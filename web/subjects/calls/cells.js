@@ -106,10 +106,6 @@ function wishes({ prospect }) {
 const stepTag = (step, dueOn, late = t("calls.late", { step })) =>
   dueOn && dueOn < today() ? tag(late, "warning") : tag(step, "info");
 
-/** What a trial asks the caller to do. @param {Person} person */
-export const instructionOf = ({ member }) =>
-  member?.instruction && t("trials.for_caller", { instruction: member.instruction });
-
 /** @param {Person} person */
 function toDo(person) {
   if (person.prospect) return wishes(person);
@@ -117,9 +113,7 @@ function toDo(person) {
   const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
   const welcome = dueOn && stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late"));
   const reminder = person.member?.fee_due_on && tag(t("calls.fee_due"), "warning");
-  const all = tags([welcome, ...offers, reminder].filter(Boolean));
-  const instruction = instructionOf(person);
-  return instruction ? html`${all}<small class="detail">${instruction}</small>` : all;
+  return tags([welcome, ...offers, reminder].filter(Boolean));
 }
 
 /** @param {NonNullable<Person["prospect"]>} prospect */

@@ -29,7 +29,7 @@ const ICONS = {
   hold_meeting: "gavel",
   enter_board: "key-round",
   call_members: "phone",
-  freeze_report: "file-text",
+  print_report: "file-text",
   set_targets: "target",
   call_newcomers: "phone",
   call_prospects: "phone",
@@ -131,7 +131,7 @@ function actionOf({ kind, remedy, role, branches, member_id, activity_id, year }
   if (kind === "answer_consultation") return addressOf("/consultations");
   if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
   if (kind === "confirm_departure") return addressOf(`/members/${member_id}`);
-  if (kind === "freeze_report") return addressOf("/annual-report", { year });
+  if (kind === "print_report") return addressOf("/annual-report", { year });
   if (kind === "set_targets") return addressOf("/goals/targets", { year });
   if (kind === "answer_hosts" || kind === "replace_hosts") return addressOf("/activities");
   if (kind === "record_fees") return addressOf("/fees");

@@ -249,10 +249,7 @@ export default {
   "own_activities.when": "When",
   "own_activities.where": "Where",
 
-  "path.title": "From prospect to active",
   "usage.about": "Activities held in the whole {party.one}, in all years. The grade is the average of the reviews.",
-  "lessons.topics": "What people bring up",
-  "lessons.all_topics": "All topics",
 
   "person.unknown": "Unknown",
   "person.address": "Address",
@@ -364,11 +361,6 @@ export default {
   "tasks.held": { one: "{count} role", other: "{count} roles" },
   "topics.none":
     "No topics in this year. They are chosen when a conversation is reported, and appear here on the next day.",
-  "trials.choice.attended": "Came to an activity",
-  "trials.choice.did_introduction": "Did the introduction",
-  "trials.choice.took_task": "Took a task or another role",
-  "trials.choice.paid": "Paid the fee",
-  "trials.choice.stayed": "Is still a member, without an overdue fee",
   "units.all_well": "No unit needs support right now.",
   "units.members": "Members",
   "units.none": "There are no units below this one.",

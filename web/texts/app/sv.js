@@ -249,10 +249,7 @@ export default {
   "own_activities.when": "När",
   "own_activities.where": "Var",
 
-  "path.title": "Från intresserad till aktiv",
   "usage.about": "Genomförda möten i hela {party.the}, alla år. Betyget är snittet av omdömena.",
-  "lessons.topics": "Det här tar folk upp",
-  "lessons.all_topics": "Alla ämnen",
 
   "person.unknown": "Okänt",
   "person.address": "Adress",
@@ -363,11 +360,6 @@ export default {
   "tasks.empty.willing": "Ingen har sagt ja till en syssla än. Fråga en medlem, och tryck sedan på Lägg till någon.",
   "tasks.held": { one: "{count} uppdrag eller syssla", other: "{count} uppdrag och sysslor" },
   "topics.none": "Inga ämnen det här året. De väljs när ett samtal rapporteras, och visas här dagen efter.",
-  "trials.choice.attended": "Kom på ett möte",
-  "trials.choice.did_introduction": "Gjorde introduktionen",
-  "trials.choice.took_task": "Tog en syssla eller ett uppdrag",
-  "trials.choice.paid": "Betalade avgiften",
-  "trials.choice.stayed": "Är kvar som medlem, utan försenad avgift",
   "units.all_well": "Ingen enhet behöver stöd just nu.",
   "units.members": "Medlemmar",
   "units.none": "Det finns inga enheter under den här.",

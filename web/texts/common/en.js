@@ -376,7 +376,6 @@ export default {
   "refusal.not_former_member": "This can only be done for somebody who has left. Check the person's membership.",
   "refusal.not_found": "This does not exist, or has been removed.",
   "refusal.occasion_over": "It is over or cancelled. Choose another one.",
-  "refusal.other_trial_enrolling": "Another trial is already enrolling members. Wait until it is full, or stop it.",
   "refusal.own_nomination": "You made this nomination, so somebody else must link it to a member.",
   "refusal.panel_token_unusable": "The link has been used, or the survey is not open.",
   "refusal.parts_exceed_target":
@@ -535,7 +534,6 @@ export default {
 
   "tab.goals": "Progress",
   "tab.targets": "Targets",
-  "tab.lessons": "What works",
   "tab.annual_report": "Report",
 
   "tab.calls": "Call list",

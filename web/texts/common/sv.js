@@ -381,7 +381,6 @@ export default {
   "refusal.not_former_member": "Det här går bara för den som har gått ur. Kontrollera personens medlemskap.",
   "refusal.not_found": "Det här finns inte, eller har tagits bort.",
   "refusal.occasion_over": "Det har redan varit, eller är inställt. Välj ett annat.",
-  "refusal.other_trial_enrolling": "Ett annat försök lottar redan. Vänta tills det är fullt, eller stoppa det.",
   "refusal.own_nomination": "Du har själv gjort nomineringen, så någon annan måste koppla den till en medlem.",
   "refusal.panel_token_unusable": "Länken är redan använd, eller så är enkäten inte öppen.",
   "refusal.parts_exceed_target": "Delarna är större än målet. Sänk någon av dem, eller få målet höjt.",
@@ -539,7 +538,6 @@ export default {
 
   "tab.goals": "Läget",
   "tab.targets": "Måltal",
-  "tab.lessons": "Vad fungerar",
   "tab.annual_report": "Rapport",
 
   "tab.calls": "Ringlista",

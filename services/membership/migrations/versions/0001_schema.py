@@ -851,38 +851,6 @@ def upgrade() -> None:
         sa.Column("notice_version", sa.Integer),
     )
     op.create_table(
-        "trial",
-        sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("name", sa.String(200), nullable=False),
-        sa.Column("arms", sa.JSON, nullable=False),
-        sa.Column("outcome", sa.String(20), nullable=False),
-        sa.Column("days", sa.Integer, nullable=False),
-        sa.Column("size", sa.Integer, nullable=False),
-        sa.Column("hoped_points", sa.Integer, nullable=False),
-        sa.Column("started_at", INSTANT, nullable=False),
-        sa.Column("status", sa.String(10), nullable=False),
-        sa.Column("enrolled", sa.Integer, nullable=False),
-        sa.Column("ends_on", sa.Date),
-        sa.Column("groups", sa.JSON, nullable=False),
-        sa.Column("sender", sa.LargeBinary),
-    )
-    op.create_table(
-        "random_assignment",
-        sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("trial_id", sa.Uuid, sa.ForeignKey("trial.id"), nullable=False),
-        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), unique=True),
-        sa.Column("number", sa.Integer),
-        sa.Column("arm", sa.Integer, nullable=False),
-        sa.Column("enrolled_on", sa.Date),
-        sa.Column("last_day", sa.Date),
-        sa.Column("opted_out", sa.Boolean, nullable=False),
-        sa.Column("was_called", sa.Boolean, nullable=False),
-        sa.Column("was_reached", sa.Boolean, nullable=False),
-        sa.Column("has_address", sa.Boolean, nullable=False),
-        sa.Column("has_outcome", sa.Boolean, nullable=False),
-    )
-    op.create_index("ix_random_assignment_trial_id", "random_assignment", ["trial_id"])
-    op.create_table(
         "union_consent",
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
         sa.Column("notice_version", sa.Integer),

@@ -61,7 +61,6 @@ from services.membership.register.addresses import (
     MembershipNotice,
 )
 from services.membership.roles.holders import find_sharing
-from services.membership.welcome.trials.random_assignments import arms_of
 
 REPORTING = "Reporting a change of address"
 NOTIFYING = "Sending mail: membership_changed"
@@ -135,7 +134,6 @@ def get_recipients(
     """Return people's e-mail addresses. If `request.is_logged`, write to members' access logs."""
     people = find_people(session, request.person_ids, despite_departure=request.despite_departure)
     households = _find_households(session, people.values())
-    texts = {each: arm.mail_text for each, arm in arms_of(session, people).items()}
     opt_outs = mail_opt_out_times(session, [each.id for each in people.values()])
     asked = select(Member.id).where(Member.id.in_(people), is_asked_to_pay())
     fees = dict.fromkeys(session.scalars(asked), get_fee(session))
@@ -146,10 +144,9 @@ def get_recipients(
             person = people[person_id]
             household = households.get((person.email_index, person.unit), ())
             others = [each for each in household if each != person.id]
-            text = texts.get(person.id)
             outcome = replace(outcome, opted_out_at=opt_outs.get(person.id))
             outcome = replace(outcome, fee=fees.get(person.id, outcome.fee))
-            recipients.append(replace(outcome, housemate_ids=others, welcome_text=text))
+            recipients.append(replace(outcome, housemate_ids=others))
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
     reached = (people[each.person_id] for each in recipients)

@@ -4,11 +4,7 @@ import sqlalchemy as sa
 from alembic import op
 from sqlalchemy.dialects.postgresql import JSONB
 
-from infra.database.migrations.operations import (
-    BIG_KEY,
-    INSTANT,
-    forbid_changes,
-)
+from infra.database.migrations.operations import BIG_KEY, INSTANT
 
 revision = "initial"
 down_revision = None
@@ -131,19 +127,6 @@ def upgrade() -> None:
         sa.Column("error", sa.Text),
         sa.UniqueConstraint("id"),
     )
-    op.create_table(
-        "frozen_report",
-        sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("unit", sa.String(64), nullable=False, index=True),
-        sa.Column("year", sa.Integer, nullable=False),
-        sa.Column("first_year", sa.Integer, nullable=False),
-        sa.Column("as_of", sa.Date, nullable=False),
-        sa.Column("frozen_by", sa.Text, nullable=False),
-        sa.Column("frozen_at", INSTANT, nullable=False),
-        sa.Column("checksum", sa.String(64), nullable=False),
-        sa.Column("content", sa.Text, nullable=False),
-    )
-    forbid_changes("frozen_report", "a frozen report is never changed")
     op.create_table(
         "target",
         sa.Column("goal", sa.String(60), primary_key=True),

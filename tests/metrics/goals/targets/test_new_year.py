@@ -1,14 +1,12 @@
 """Targets carry over, follow merged units, and are asked for again when the year turns."""
 
-from datetime import date, datetime, timedelta
-from uuid import uuid4
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.weeks import LastReport
 from infra.domain.organisation.units import load_tree
 from infra.events.outbox import OutboxRow
 from services.metrics.goals.board import GoalReader
@@ -22,13 +20,7 @@ from services.metrics.goals.targets.queries import (
 )
 from services.metrics.goals.targets.schemas import PartRequest, PartsRequest
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.annual_report import (
-    find_last_report,
-    write_annual_report,
-    year_to_freeze,
-)
-from services.metrics.reports.frozen_reports import store_frozen_report
-from services.metrics.reports.schemas import FrozenReportRequest
+from services.metrics.reports.annual_report import default_year, has_last_report
 from tests.metrics.factories import (
     added_goals,
     board,
@@ -219,29 +211,19 @@ def test_party_and_then_districts_are_asked_for_targets_from_november(metrics: M
     assert divided == [True, True, None]
 
 
-def test_last_years_report_is_due_in_january_until_frozen_after_new_year(
-    metrics: Metrics, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_report_opens_on_last_year_in_january_if_that_year_has_data(metrics: Metrics) -> None:
     count(metrics, "conversations.door", date(2026, 3, 1), u1001=1)
-    with metrics.database.transaction() as session:
+    with metrics.database.read_only() as session:
         tree = load_tree(session)
-        assert year_to_freeze(session, tree, "1001", date(2027, 2, 1)) is None
-        assert year_to_freeze(session, tree, "1002", NEW_YEAR) is None
-        midnight = datetime(2027, 1, 1, tzinfo=clock.TIME_ZONE)
-        for now, due in ((midnight - timedelta(minutes=1), 2026), (midnight, None)):
-            monkeypatch.setattr(clock, "now", lambda now=now: now)
-            report = write_annual_report(session, tree, "1001", Period(2026, now.date()))
-            request = FrozenReportRequest(id=uuid4(), unit="1001", year=2026)
-            store_frozen_report(session, request, report, "a")
-            assert year_to_freeze(session, tree, "1001", NEW_YEAR) == due
-        in_spring = find_last_report(session, tree, "1001", date(2027, 3, 1))
-        assert in_spring == LastReport(frozen_on=date(2027, 1, 1))
+        assert default_year(session, tree, "1001", NEW_YEAR) == 2026
+        assert default_year(session, tree, "1002", NEW_YEAR) == 2027
+        assert default_year(session, tree, "1001", date(2027, 2, 1)) == 2027
 
 
-def test_year_of_installation_is_frozen_even_if_only_members_joined(metrics: Metrics) -> None:
+def test_year_of_installation_has_a_report_even_if_only_members_joined(metrics: Metrics) -> None:
     count(metrics, "members_recruited", date(2026, 3, 1), u1001=1)
     with metrics.database.read_only() as session:
-        assert year_to_freeze(session, load_tree(session), "1001", NEW_YEAR) == 2026
+        assert has_last_report(session, load_tree(session), "1001", date(2027, 3, 1))
 
 
 def test_unit_has_targets_once_one_is_assigned_to_it_for_any_year(metrics: Metrics) -> None:

@@ -3,13 +3,12 @@
 /** @import { Goal, AnnualReport } from "./tables.js" */
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
-import { bar, tag } from "../../../parts/layout.js";
+import { bar } from "../../../parts/layout.js";
 import { logoImage, organisation } from "../../../parts/organisation.js";
 import { carriedNote, formatValue, targetText } from "../../../subjects/goals/goal_card.js";
-import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
-import { roleInSentence } from "../../../texts/roles.js";
+import { capitalise, compareTexts, formatDate, formatDay } from "../../../texts/formats.js";
+import { translate } from "../../../texts/language.js";
 import { t } from "../texts/index.js";
-import { lessonSections } from "./lessons.js";
 import { wholePeriod, yearsOf } from "./period.js";
 import {
   figureTable,
@@ -25,7 +24,6 @@ import {
   split,
   status,
   table,
-  textOf,
 } from "./tables.js";
 
 await loadStyles(new URL("report.css", import.meta.url));
@@ -51,7 +49,7 @@ const isOver = ({ as_of }) => as_of.endsWith("-12-31");
 
 /** @param {Goal} goal */
 const headline = (goal) => html`<div data-goal=${goal.key}>
-  <b>${textOf(goal.name)}</b>
+  <b>${translate(goal.name)}</b>
   <p><span class="large">${result(goal)}</span>
     ${goal.target ? t(targetText(goal), { target: formatValue(goal, goal.target) }) : nothing}${carriedNote(goal.carried_from)}</p>
   ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${status(goal)}</div>`;
@@ -73,7 +71,7 @@ function notes(report) {
     report.lagging && t("annual_report.lagging"),
     imported && t("annual_report.imported", { count: imported }),
     ...report.goals.map(
-      (goal) => goal.parts_exceed_target && t("annual_report.parts_exceed", { goal: textOf(goal.name) }),
+      (goal) => goal.parts_exceed_target && t("annual_report.parts_exceed", { goal: translate(goal.name) }),
     ),
     ...report.moves.map(({ name, moved_on, old_parent, new_parent }) =>
       t("annual_report.moved", { name, day: formatDay(moved_on), from: old_parent, to: new_parent }),
@@ -149,7 +147,7 @@ function commitments(report) {
   const used = new Set(commitments.flatMap(({ levels }) => levels.map(({ level }) => level)));
   const levels = /** @type {const} */ (["party", "district", "branch"]).filter((level) => used.has(level));
   const rows = commitments.map((each) => [
-    capitalise(textOf(each.undertaking)),
+    capitalise(translate(each.undertaking)),
     ...levels.map((name) => fulfilment(each.levels.find(({ level }) => level === name))),
   ]);
   const labels = [t("annual_report.commitment"), ...levels.map((level) => t(`annual_report.level.${level}`))];
@@ -176,34 +174,18 @@ const body = (report) => html`
   <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
   ${notes(report)}${trends(report)}${chapter(report, "members")}${chapter(report, "activities")}
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
-  ${unitsBelow(report)}${report.lessons ? lessonSections(report.lessons, isBrief(report)) : nothing}`;
+  ${unitsBelow(report)}`;
 
-/** @param {Metrics["FrozenReportResponse"]} frozen */
-function describeFreezing({ frozen_at, content: { frozen_by } }) {
-  const who = frozen_by?.roles.map(roleInSentence).join(", ") || t("annual_report.other_system");
-  return t("annual_report.frozen_at", { time: formatInstant(frozen_at), who, unit: frozen_by?.unit_name ?? "" });
-}
-
-/**
- * Without `frozen`, the document says that it is a draft.
- * @param {AnnualReport} report
- * @param {Metrics["FrozenReportResponse"]} [frozen]
- */
-export function reportDocument(report, frozen) {
+/** @param {AnnualReport} report */
+export function reportDocument(report) {
   const [unit, year] = [report.name, report.year];
-  const state = frozen ? describeFreezing(frozen) : t("annual_report.draft_about");
-  const source =
-    frozen &&
-    html`<footer>${t("annual_report.source")} ${location.origin}/annual-report/${frozen.id}<br>
-    ${t("annual_report.checksum")} ${frozen.checksum}</footer>`;
   return html`<article class="card report">
     <header>
       <p class="brand">${logoImage()}${organisation.name ?? "Samtal"}</p>
       <h2>${t("annual_report.heading", { year: yearsOf(report) })}</h2>
       <p class="unit">${report.has_data ? t("goals.as_of", { unit, day: formatDay(report.as_of) }) : unit}</p>
-      ${report.has_data ? html`<p class="soft">${frozen ? nothing : tag(t("annual_report.draft"), "warning")} ${state}</p>` : nothing}
+      ${report.has_data ? html`<p class="soft">${t("annual_report.made_on", { day: formatDay(report.made_on) })}</p>` : nothing}
     </header>
     ${report.has_data ? body(report) : html`<p>${t("annual_report.no_data", { unit, year })}</p>`}
-    ${source}
   </article>`;
 }

@@ -4,8 +4,9 @@
 import { addressWith } from "../../../parts/address.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
 import { carriedNote, formatValue, lapseNote, targetText } from "../../../subjects/goals/goal_card.js";
+import { translate } from "../../../texts/language.js";
 import { t } from "../texts/index.js";
-import { hasResult, isBrief, result, section, status, table, textOf } from "./tables.js";
+import { hasResult, isBrief, result, section, status, table } from "./tables.js";
 
 /** More do not fit on A4. */
 const YEARS_PER_TABLE = 5;
@@ -64,7 +65,7 @@ export function wholePeriod(report) {
     const shown = years.splice(0, YEARS_PER_TABLE);
     const hasSum = !years.length;
     const cells = rows.map((row) => [
-      textOf(row[0]?.name ?? {}),
+      translate(row[0]?.name ?? {}),
       ...shown.map((each) => resultOfYear(row.find((goal) => goal.year === each))),
       ...(hasSum ? [sumOf(row)] : []),
     ]);

@@ -21,9 +21,6 @@ import { t } from "../texts/index.js";
 /** @typedef {Metrics["AnnualReport"]} AnnualReport */
 /** @typedef {Metrics["AnnualReportGoal"]} Goal */
 
-/** One of the report's own texts. A frozen report may lack a language that the programme got later. @param {Record<string, string>} texts */
-export const textOf = (texts) => translate(texts) || (Object.values(texts)[0] ?? "");
-
 /**
  * @param {string} title
  * @param {Content} content
@@ -106,7 +103,7 @@ export const goalTable = (goals) =>
   table(
     [t("annual_report.measure"), t("goals.value"), t("goals.target"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
-      html`${defined(textOf(goal.name), textOf(goal.meaning))}${lapseNote(goal)}`,
+      html`${defined(translate(goal.name), translate(goal.meaning))}${lapseNote(goal)}`,
       html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${base(goal)}`,
       target(goal),
       formatValue(goal, goal.baseline),
@@ -161,7 +158,7 @@ export function keyFigureTable(report, label, allRows, { hasBars = false } = {})
     return html`<span class="with-bar">${formatValue(goal, value)}${bar(value / highest)}</span>`;
   };
   return table(
-    [label, ...goals.map((goal) => textOf(goal.name))],
+    [label, ...goals.map((goal) => translate(goal.name))],
     rows.map(([name, { values }]) => [name, ...goals.map((goal) => cell(goal, values[goal.key] ?? null))]),
     hasBars ? "key-figures over-time" : "key-figures",
   );
@@ -174,7 +171,8 @@ export function split({ name, counts, kind, split, part_names }) {
   const texts = parts
     .sort(([, a], [, b]) => b - a)
     .map(
-      ([key, value]) => `${(textOf(part_names[key] ?? {}) || labelOf(key)).toLowerCase()}\u00a0${formatNumber(value)}`,
+      ([key, value]) =>
+        `${(translate(part_names[key] ?? {}) || labelOf(key)).toLowerCase()}\u00a0${formatNumber(value)}`,
     );
-  return html`<p class="split-up"><b>${textOf(name)}:</b> ${texts.join(" · ")}</p>`;
+  return html`<p class="split-up"><b>${translate(name)}:</b> ${texts.join(" · ")}</p>`;
 }

@@ -372,16 +372,6 @@ export default {
   "questions.none": "No questions right now. When {party.the} asks its members, you answer here.",
 
   "rights.own": "Download my data",
-  "trials.me.title": "A trial of the welcome",
-  "trials.me.about":
-    "We are trying two ways to welcome new members: “{name}” You were randomly assigned to “{arm}”. You get everything that other new members are promised.",
-  "trials.me.counted": "This is counted until {day}: {outcome}. The answer shows only totals for whole groups.",
-  "trials.me.leave": "Opt out of the trial",
-  "trials.me.question": "Opt out of the trial?",
-  "trials.me.consequence":
-    "You get the ordinary welcome, and what you do is not counted in the trial. You cannot join it again.",
-  "trials.me.saved": "You are no longer in the trial.",
-  "trials.me.has_left": "You have opted out of “{name}”, and are not counted.",
   "union.me.title": "Union work",
   "union.me.about":
     "Do you want to take part in union work? If you agree, your {role.union} sees your name, phone and e-mail. You can change your mind at any time.",

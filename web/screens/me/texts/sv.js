@@ -365,16 +365,6 @@ export default {
   "questions.none": "Inga frågor just nu. När {party.the} frågar medlemmarna svarar du här.",
 
   "rights.own": "Hämta mina uppgifter",
-  "trials.me.title": "Försök med välkomnandet",
-  "trials.me.about":
-    "Vi provar två sätt att välkomna nya medlemmar: ”{name}” Lotten gav dig ”{arm}”. Du får allt som andra nya medlemmar har rätt till.",
-  "trials.me.counted": "Det här räknas till och med {day}: {outcome}. Svaret visar bara summor för hela grupper.",
-  "trials.me.leave": "Avstå från försöket",
-  "trials.me.question": "Avstå från försöket?",
-  "trials.me.consequence":
-    "Du får det vanliga välkomnandet, och det du gör räknas inte i försöket. Du kan inte gå med igen.",
-  "trials.me.saved": "Du är inte längre med i försöket.",
-  "trials.me.has_left": "Du har avstått från ”{name}”, och räknas inte.",
   "union.me.title": "Fackligt arbete",
   "union.me.about":
     "Vill du vara med i det fackliga arbetet? Säger du ja får den som är {role.union} se ditt namn, din telefon och din e-post. Du kan ändra dig när du vill.",

@@ -62,5 +62,4 @@ export default {
   "calls.spam_question": "Discard {count} as spam?",
   "calls.spam_consequence": "The details and the sign-ups to activities are deleted for good.",
   "calls.spam_done": { one: "{count} discarded as spam.", other: "{count} discarded as spam." },
-  "trials.for_caller": "Trial: {instruction}",
 };

@@ -61,5 +61,4 @@ export default {
   "calls.spam_question": "Ta bort {count} som skräp?",
   "calls.spam_consequence": "Uppgifterna och anmälningarna till möten försvinner för gott.",
   "calls.spam_done": { one: "{count} borttagen som skräp.", other: "{count} borttagna som skräp." },
-  "trials.for_caller": "Försök: {instruction}",
 };

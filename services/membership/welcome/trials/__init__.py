@@ -1,1 +1,0 @@
-"""Randomised trials of two ways to welcome new members."""

@@ -42,7 +42,7 @@ class Sources(FakeLookups):
     def officers(self, unit: str) -> list[weeks.Officer]:
         return self.roles
 
-    def week(self, call: Call[Any, Any], request: weeks.WeekRequest) -> object:
+    def ask(self, call: Call[Any, Any], request: weeks.WeekRequest) -> object:
         if call.service == self.down:
             raise Unavailable
         waiting = None if self.is_done else weeks.Group(count=3, first_on=DAY)

@@ -18,7 +18,7 @@
 - `register/notices.py`: MembersAlerted
 - `register/segments/published_numbers.py`: SegmentCounted
 - `roles/events.py`: RoleChanged, RoleEnded, RoleStarted, RoleTermChanged, RoleVoided
-- `roles/oversight.py`: ChairsAlerted, ListExported
+- `roles/oversight.py`: ListExported, PaymentDetailsChanged
 - `welcome/calls.py`: MemberWelcomed, WelcomeVoided
 - `welcome/mentorships.py`: MentorAlerted, MentorshipEnded, MentorshipStarted, MentorshipVoided
 """

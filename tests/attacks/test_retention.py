@@ -92,8 +92,9 @@ def store_details_everywhere(site: Site, people: list[Person], text: str) -> Non
     # The notice of a departure also keeps an address that was replaced just before.
     address = {"email": f"ny.{people[11].email}"}
     assert site.ask("PATCH", "membership", f"/members/{mover}", address, **flows.WHY).ok
-    departure = {"left_on": str(clock.today() + timedelta(days=1)), "reason": "own_request"}
-    send(site, "POST", f"/members/{mover}/leave/schedule", departure)
+    left_on = {"left_on": str(clock.today())}
+    send(site, "POST", f"/members/{mover}/leave", left_on | {"reason": "own_request"})
+    send(site, "POST", f"/members/{mover}/leave/void", left_on)
     own = site.system.token("me", "", subject=mover, person=SignedIn(UUID(mover), uuid4()))
     address = {"email": people[1].email}
     assert site.ask("POST", "membership", "/me/address", address, Authorization=f"Bearer {own}").ok

@@ -207,8 +207,8 @@ def _notices(history: History) -> None:
         training.session_moved training.session_cancelled address_requested application_submitted
         application_declined lapses_counted list_exported mentorship_ended panel_sample_drawn
         panel_answered petition_outcome_written reading_limit_passed
-        segment_counted signature_submitted signatures_counted
-        subscription_requested chairs_alerted members_alerted campaign.host_declined mentor_alerted
+        segment_counted signature_submitted signatures_counted payment_details_changed
+        subscription_requested members_alerted campaign.host_declined mentor_alerted
     """
     for name in names.split():
         history.add(name, member_id=ERASED, chair_ids=[MOVER, ERASED])

@@ -122,7 +122,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.membership.application()
     given.membership.new_import()
     given.membership.own_contact()
-    given.membership.paused_departure()
+    given.membership.own_change()
     petition(given)
     given.campaign.own_proposal()
     heard = {"unit": "SE", "topic": "skola", "text": "Mindre klasser."}

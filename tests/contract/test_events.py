@@ -216,11 +216,7 @@ EVENTS: dict[str, Body] = {
         "cause": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
     },
     "membership.members_alerted.v1": {"batch_id": "id", "notice_ids": list},
-    "membership.chairs_alerted.v1": {
-        "unit": "unit",
-        "about": ("orders_paused", "payment_changed"),
-        "chair_ids": list,
-    },
+    "membership.payment_details_changed.v1": {"unit": "unit", "chair_ids": list},
     "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_changed.v1": {"member_id": "id"},
     "membership.member_erased.v1": {"member_id": "id"},

@@ -40,7 +40,6 @@ class Person:
     email: str
     homes: list[tuple[date, str]]
     paid_until: date | None
-    leaves_on: date | None = None
     left_on: date | None = None
     reason: str | None = None
     recorded_on: date | None = None
@@ -180,13 +179,9 @@ class Party:
 
     def record_departure(self, person: Person, day: date | None, reason: str) -> None:
         person.left_on, person.reason, person.recorded_on = day, reason, self.today
-        person.leaves_on = None
         for term in self.held_terms():
             if term.person is person:
                 term.ended_on = day
-
-    def due_departures(self) -> list[Person]:
-        return [each for each in self.people if each.leaves_on and each.leaves_on <= self.today]
 
     def count_elected(self, unit: str, day: date) -> int:
         return sum(
@@ -265,9 +260,6 @@ class Party:
             "set_targets": today.month in (11, 12, 1) and has_turn and not is_divided,
             "confirm_board": unit in expired,
             "confirm_boards_below": expired.intersection(children),
-            "confirm_departure": any(
-                each.person in self.due_departures() for each in self.held_terms(unit)
-            ),
             "end_lapses": self.lapsed(unit),
         }
         return {task for task, due in is_due.items() if due}

@@ -2,7 +2,6 @@
 
 import csv
 from collections.abc import Callable
-from datetime import timedelta
 from itertools import count
 from pathlib import Path
 from random import Random
@@ -140,10 +139,6 @@ class RegisterChanges:
         member = self._untouched.pop()
         self.code_name_ids.add(self._post(f"/members/{member['id']}/pseudonymise")["id"])
         self.erased_emails.append(member["personal"]["email"])
-
-    def schedule_departure(self) -> None:
-        tomorrow = str(clock.today() + timedelta(days=1))
-        self._post(f"{self._pick()}/leave/schedule", left_on=tomorrow, reason="own_request")
 
     def _pick(self) -> str:
         return f"/members/{self._untouched.pop()['id']}"

@@ -126,11 +126,9 @@ def test_copy_equals_the_register_after_random_changes_and_kills(tmp_path: Path)
             check_copy(tool, changes)
             assert "Copied" not in tool.read_output(), "a full reading would hide a missing event"
 
-        changes.schedule_departure()
-        check_copy(tool, changes)
-        remaining = len(changes.read_members()) - 1
+        remaining = len(changes.read_members())
         stack.enter_context(restarted_a_day_later(system, home))
-        system.run_jobs("membership.end_due_memberships", "membership.erase_former_members")
+        system.run_jobs("membership.erase_former_members")
         check_copy(tool, changes)
         assert "Copied" not in tool.read_output()
         assert len(tool.query("SELECT id FROM member")) == remaining

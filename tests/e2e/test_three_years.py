@@ -73,7 +73,7 @@ years_without_target = [{EXEMPT_YEAR}]
 TARGETS_OF_A_BRANCH = {"recruited": 3, "chats": 20, "members": 9, "left": 2}
 YEARLY_TASKS = {
     *("print_report", "set_targets", "end_lapses"),
-    *("confirm_board", "confirm_boards_below", "confirm_departure"),
+    *("confirm_board", "confirm_boards_below"),
 }
 
 
@@ -175,12 +175,12 @@ class Life:
         )
 
     def pick(self, unit: str = PARTY) -> Person:
-        """Choose a member who has no role and does not plan to leave."""
+        """Choose a member who has no role."""
         party = self.party
         members = [
             p for p in party.people if is_within(p.branch_on(party.today), unit, party.today)
         ]
-        return self.chance.choice([p for p in members if not (p.leaves_on or party.holds_role(p))])
+        return self.chance.choice([p for p in members if not party.holds_role(p)])
 
     def live_a_quarter(self) -> None:
         party, today, chance = self.party, self.party.today, self.chance
@@ -203,8 +203,8 @@ class Life:
                 if person.homes[-1][0] < today:
                     self.change(person, "transfer", unit=branch, on=today)
                     person.homes.append((today, branch))
-        if today.month == 10:
-            self.schedule_departures()
+        if today.month == 1 and today.year > FIRST_YEAR:
+            self.record_resignations()
 
     def leave(self, person: Person, day: date, has_died: bool = False) -> None:
         reason = "death" if has_died else "own_request"
@@ -221,15 +221,12 @@ class Life:
                 path = f"/members/{person.id}/fee"
                 self.call("PUT", "membership", path, paid_until=person.paid_until)
 
-    def schedule_departures(self) -> None:
-        """Let three members give notice for New Year's Eve. One has a role, and one regrets it."""
-        day, regrets = date(self.party.today.year, 12, 31), self.pick()
-        self.change(regrets, "leave/schedule", left_on=day, reason="own_request")
-        self.change(regrets, "leave/cancel")
-        greeter = next(each for each in self.party.held_terms("meath") if each.role == "greeter")
-        for person in (self.pick(), greeter.person):
-            self.change(person, "leave/schedule", left_on=day, reason="own_request")
-            person.leaves_on = day
+    def record_resignations(self) -> None:
+        """Record that a member, and Meath's greeter if it has one, left on New Year's Eve."""
+        day = date(self.party.today.year - 1, 12, 31)
+        greeters = [t.person for t in self.party.held_terms("meath") if t.role == "greeter"]
+        for person in (self.pick(), *greeters):
+            self.leave(person, max(day, person.homes[-1][0]))
 
     def reorganise(self) -> None:
         today = self.party.today
@@ -295,10 +292,6 @@ class Life:
         match thing["kind"]:
             case "confirm_board":
                 self.elect(unit, party.today.replace(year=party.today.year + 1) - ONE_DAY)
-            case "confirm_departure":
-                [person] = [each for each in party.people if each.id == thing["member_id"]]
-                self.leave(person, date.fromisoformat(thing["day"]))
-                self.run_jobs()
             case "set_targets":
                 for goal in ("recruited",) if year == EXEMPT_YEAR else ("recruited", "chats"):
                     for each in [PARTY] * (unit == PARTY) + party.children(unit):
@@ -389,9 +382,6 @@ class Life:
         party = self.party
         party.today = day
         self.run_jobs(day)
-        for person in party.due_departures():
-            if not party.holds_role(person):
-                party.record_departure(person, person.leaves_on, "own_request")
         self.reorganise()
         if day.month != 11:
             self.live_a_quarter()

@@ -22,7 +22,7 @@ from tests.support.process import SHARED
 RESET_TABLES = (
     "member, unit, applied_programme, outbox, prospect, prospect_ask, journey, journey_owed, "
     "panel_drawn, panel_draw, panel_used_token, panel_tally, panel_wave, "
-    "membership_notice, departure_order"
+    "membership_notice"
 )
 
 

@@ -1,4 +1,4 @@
-"""The voting roll before an annual meeting, the new board after it, and a scheduled departure."""
+"""The voting roll before an annual meeting, and the new board after it."""
 
 import re
 from datetime import timedelta
@@ -10,8 +10,8 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
-from tests.web.controls import press, row_of, submit
-from tests.web.steps.members import choose, manage
+from tests.web.controls import press, row_of
+from tests.web.steps.members import choose
 
 
 def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:
@@ -59,19 +59,3 @@ def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) ->
     expect(row_of(page, "Styrelsen", new.name)).to_contain_text("Sekreterare")
     expect(row_of(page, "Styrelsen", chair.name)).to_contain_text("Mandattid till")
     expect(page.get_by_text(old.name)).to_have_count(0)
-
-
-def test_registrar_schedules_and_cancels_a_departure(page: Page, embedded: System) -> None:
-    unit = unused_branch()
-    member = Member(embedded, unit)
-    sign_in(page, embedded, "registrar", unit)
-    page.goto(f"/members/{member.member_id}")
-    manage(page, "Avsluta medlemskapet")
-    page.get_by_role("dialog").get_by_role("radio").first.check()
-    page.get_by_label("Utträdesdag").fill(str(today() + timedelta(days=9)))
-    submit(page, "Avsluta medlemskapet", "Utträdet är planerat")
-    expect(page.locator(".banner")).to_contain_text("Medlemskapet upphör")
-
-    press(page, "Ta bort utträdet")
-
-    expect(page.locator(".banner")).to_have_count(0)

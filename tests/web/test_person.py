@@ -25,6 +25,7 @@ def undo(page: Page) -> None:
 
 
 def end_membership(page: Page, reason: str) -> None:
+    expect(page.get_by_label("Utträdesdag")).to_have_attribute("max", str(today()))
     page.get_by_label(reason).check()
     submit(page, "Avsluta medlemskapet", "Medlemskapet är avslutat.")
 

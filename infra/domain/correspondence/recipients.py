@@ -342,7 +342,7 @@ class NoticesRequest:
     notice_ids: Ids
 
 
-MembershipChange = Literal["ended", "lapsed", "restored", "moved", "scheduled", "unscheduled"]
+MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -372,7 +372,7 @@ class AuthorityRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Authority:
-    """Whether an author may still give an order, and the nearest chairs with their unit."""
+    """Whether an author may still send a message, and the nearest chairs with their unit."""
 
     is_held: bool
     chair_unit: UnitCode

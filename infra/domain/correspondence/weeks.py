@@ -53,8 +53,7 @@ class PeopleFacts:
     list. It is 0 if the request includes child units, because such a pair is never overdue.
 
     `expired_terms` are the unit's own role holders whose terms have expired, and `expired_boards`
-    the units directly below that have any. `leaving` are the role holders whose scheduled departure
-    waits for this unit's chair, and `leaving_id` is the member who has waited longest.
+    the units directly below that have any.
 
     `without_members` lists the units in this subtree that have no members. `just_started` lists the
     units that got their first members in the last week.
@@ -72,8 +71,6 @@ class PeopleFacts:
     vacated_on: date | None = None
     expired_terms: Group | None = None
     expired_boards: list[UnitCode] = field(default_factory=list)
-    leaving: Group | None = None
-    leaving_id: UUID | None = None
     without_members: list[UnitCode] = field(default_factory=list)
     just_started: list[UnitCode] = field(default_factory=list)
 

@@ -221,11 +221,14 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             queue_notice(session, event, "membership_changed", event.data.notice_ids)
 
-    @subscribe("membership.chairs_alerted.v1")
-    def alert_chairs(self, session: Session, events: list[Event[schemas.ChairsData]]) -> None:
+    @subscribe("membership.payment_details_changed.v1")
+    def report_payment_details(
+        self, session: Session, events: list[Event[schemas.ChairsData]]
+    ) -> None:
         for event in new_events(session, events):
-            alert = event.data
-            queue_notice(session, event, alert.about, alert.chair_ids, unit=alert.unit)
+            queue_notice(
+                session, event, "payment_changed", event.data.chair_ids, unit=event.data.unit
+            )
 
     # Not at the start, when the other services may not be listening yet.
     @job(600, at_start=False)

@@ -150,5 +150,4 @@ class NoticesData:
 @dataclass(frozen=True, kw_only=True)
 class ChairsData:
     unit: UnitCode
-    about: str
     chair_ids: list[UUID]

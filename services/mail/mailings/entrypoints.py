@@ -33,7 +33,7 @@ from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, fee_reminders, missed, news, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
-from services.mail.sending import orders
+from services.mail.sending import stopping
 from services.mail.sending.smtp import mailbox_path
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
@@ -160,7 +160,7 @@ class MailingEntrypoints(MailBase):
         self, session: Session, message: OfficersMessage, body: schemas.StopRequest
     ) -> schemas.MessageResponse:
         """Stop a mailing or an invitation. Sent messages cannot be recalled."""
-        orders.stop_message(session, message)
+        stopping.stop_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
     @route("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
@@ -171,7 +171,7 @@ class MailingEntrypoints(MailBase):
 
         Any other message is returned unchanged, so a stopped one still has `stopped_at`.
         """
-        orders.confirm_message(session, message)
+        stopping.confirm_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
     @route("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)
@@ -184,7 +184,7 @@ class MailingEntrypoints(MailBase):
 
     @job(60, at_start=False)
     def pause_messages(self) -> bool:
-        orders.pause_messages(self.database, self.lookups())
+        stopping.pause_messages(self.database, self.lookups())
         return False
 
     @route("GET", "/messages/<uuid:message_id>/missed", "mail:send")

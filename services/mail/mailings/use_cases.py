@@ -39,9 +39,9 @@ from services.mail.messages.deliveries import (
 from services.mail.messages.kinds import QUESTIONS, SENT_BY_OFFICERS
 from services.mail.messages.models import Message, is_automatic_id, new_message
 from services.mail.sending.composing import Composer, encode_files
-from services.mail.sending.orders import stop_message
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import ServerDown, open_transport
+from services.mail.sending.stopping import stop_message
 from services.mail.texts.contents import Content
 from services.mail.texts.templates import Wording
 

@@ -41,7 +41,7 @@ KINDS = {
     "list_exported": Kind(URGENT, is_security=True),
     "connection_added": Kind(URGENT, is_security=True),
     "connection_suspended": Kind(URGENT, is_security=True),
-    "orders_paused": Kind(URGENT, is_security=True),
+    "mailings_paused": Kind(URGENT, is_security=True),
     "payment_changed": Kind(URGENT, is_security=True),
     # A file can end thousands of memberships, which must not delay urgent mail.
     "membership_changed": Kind(TIMELY, is_security=True, flags_address=False),

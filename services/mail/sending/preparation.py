@@ -18,8 +18,8 @@ from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, morning_of
-from services.mail.sending.orders import pause_if_unauthorised
 from services.mail.sending.reminder_limit import lock_reminded
+from services.mail.sending.stopping import pause_if_unauthorised
 
 MAX_MESSAGES = 20
 

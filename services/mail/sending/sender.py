@@ -29,7 +29,6 @@ from services.mail.messages.kinds import CODE, KINDS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending import quota, relay
 from services.mail.sending.composing import Composer
-from services.mail.sending.orders import pause_if_unauthorised
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.reminder_limit import claim_reminder
 from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
@@ -41,6 +40,7 @@ from services.mail.sending.smtp import (
     Transport,
     open_transport,
 )
+from services.mail.sending.stopping import pause_if_unauthorised
 from services.mail.texts.contents import Content, ContentReader
 from services.mail.texts.templates import template_for
 

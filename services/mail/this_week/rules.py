@@ -23,7 +23,6 @@ from infra.validation.fields import UnitCode
 Kind = Literal[
     "check_expelled",
     "confirm_board",
-    "confirm_departure",
     "call_newcomers",
     "decide_applications",
     "replace_hosts",
@@ -74,7 +73,6 @@ class Thing:
     day: date | None = None
     year: int | None = None
     role: str | None = None
-    member_id: UUID | None = None
     activity_id: UUID | None = None
     branches: list[UnitCode] = field(default_factory=list)
     seats: Seats | None = None
@@ -127,7 +125,6 @@ MIN_WEEKS_TO_CATCH_UP = 4
 SCOPES_OF_ACTIONS: Mapping[Kind | Remedy, str] = {
     "check_expelled": "membership:personal",
     "confirm_board": "membership:appoint",
-    "confirm_departure": "membership:appoint",
     "call_newcomers": "membership:welcome",
     "decide_applications": "membership:write",
     "replace_hosts": "campaign:activities",
@@ -165,7 +162,7 @@ SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": 
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
     *("print_report", "set_targets", "answer_consultation", "handle_proposals"),
-    *("confirm_board", "confirm_boards_below", "confirm_departure"),
+    *("confirm_board", "confirm_boards_below"),
 )
 """The only actions that Monday's mail tells the leaders of the party and the districts about."""
 
@@ -281,19 +278,6 @@ def confirm_boards_below(facts: Facts) -> Thing | None:
     return Thing(kind="confirm_boards_below", count=len(units), branches=units)
 
 
-def confirm_departure(facts: Facts) -> Thing | None:
-    """Ask the chair about role holders whose scheduled departure is due."""
-    if not facts.people or not (leaving := facts.people.leaving):
-        return None
-    return Thing(
-        kind="confirm_departure",
-        count=leaving.count,
-        day=leaving.first_on,
-        member_id=facts.people.leaving_id,
-        is_undone=leaving.first_on + WEEK < facts.today,
-    )
-
-
 def end_lapses(facts: Facts) -> Thing | None:
     """Suggest ending the memberships whose fee is still unpaid after the lapse period."""
     if not facts.people or not (lapsed := facts.people.lapsed):
@@ -348,7 +332,6 @@ def catch_up(facts: Facts) -> Thing | None:
 RULES = (
     check_expelled,
     confirm_board,
-    confirm_departure,
     report_activities,
     set_targets,
     call_newcomers,

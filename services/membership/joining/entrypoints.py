@@ -67,7 +67,7 @@ from services.membership.member_details.views import contact_of
 from services.membership.register import admissions
 from services.membership.register.duplicates import log_comparison
 from services.membership.roles.held_roles import VoidRequest
-from services.membership.roles.oversight import ChairsAlerted, nearest_chairs
+from services.membership.roles.oversight import PaymentDetailsChanged, nearest_chairs
 
 REGISTERING = "Registering a prospect"
 
@@ -334,7 +334,7 @@ class JoiningEntrypoints(EntrypointsBase):
         tree, before = self.authorise_unit(session, ROOT), settings.get_rule(session)
         if (before.payment_url, before.fee_text) != (body.payment_url, body.fee_text):
             _, ids = nearest_chairs(session, tree, ROOT)
-            outbox.append(session, ChairsAlerted(unit=ROOT, about="payment_changed", chair_ids=ids))
+            outbox.append(session, PaymentDetailsChanged(unit=ROOT, chair_ids=ids))
         settings.set_rule(session, body)
         return body
 

@@ -61,8 +61,6 @@ Effect = Literal[
     "moved_out",
     "moved_in",
     "departure_redated",
-    "departure_scheduled",
-    "departure_cancelled",
     "fee_lowered",
     "fee_exempted",
     "exemption_ended",
@@ -225,8 +223,6 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
         yield "joining_redated", member.unit
     if before("left_on") != member.left_on:
         yield "departure_redated" if before("left_on") else "membership_ended", member.unit
-    elif before("leaves_on") != member.leaves_on:
-        yield "departure_scheduled" if member.leaves_on else "departure_cancelled", member.unit
     if (member.paid_until or date.min) < (before("paid_until") or date.min):
         yield "fee_lowered", member.unit
     if before("is_fee_exempt") != member.is_fee_exempt:

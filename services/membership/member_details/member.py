@@ -43,6 +43,12 @@ HOME_KINDS = ("branch", "association", "club")
 WELCOME, WRITE = "membership:welcome", "membership:write"
 
 
+def check_departure_not_future(left_on: date | None) -> None:
+    if left_on is not None and left_on > clock.today():
+        text = "The day is in the future. Record the departure on that day or later."
+        raise invalid("left_on", text)
+
+
 class Joining:
     """Mixin for the date on which a membership began, which may be inexact or unknown.
 
@@ -94,8 +100,6 @@ class Member(Joining, Base):
     `filed_on` is the day on which a fee file first listed a member who lacks a member number or a
     payment. `missing_since` is the day since which imported files have lacked the member.
 
-    `leaves_on` and `leaving_reason` describe a departure that is scheduled for a later day.
-
     `fee_recorded_on` is the day on which the member's latest payment was recorded.
     `once_paid_until` is the latest `paid_until` that was afterwards lowered or removed.
     `own_paid_until` is set by a merge: the last day paid for without duplicates, or `date.min`.
@@ -120,8 +124,6 @@ class Member(Joining, Base):
     moved_on: Mapped[date | None]
     left_on: Mapped[date | None]
     departure_reason: Mapped[str | None] = mapped_column(String(20))
-    leaves_on: Mapped[date | None]
-    leaving_reason: Mapped[str | None] = mapped_column(String(20))
     departure_recorded_on: Mapped[date | None]
     unlisted_on: Mapped[date | None]
     previous_left_on: Mapped[date | None]
@@ -235,7 +237,6 @@ class Member(Joining, Base):
         self.check_departure_day(left_on)
         self.status, self.left_on, self.departure_reason = "left", left_on, reason
         self.unlisted_on = clock.today()
-        self.leaves_on = self.leaving_reason = None
         return True
 
     def move(self, tree: Tree, unit: str, on: date) -> None:
@@ -243,7 +244,8 @@ class Member(Joining, Base):
             raise Conflict("not_current_member", "Former members cannot be transferred.")
         if self.unit == unit:
             raise Conflict("already_in_unit", "The member already belongs to this unit.")
-        self._check_day("on", on)
+        check_not_future("on", on)
+        self._check_not_too_early("on", on)
         check_open_unit(tree, unit, HOME_KINDS)
         self.unit, self.moved_on = unit, on
 
@@ -263,7 +265,6 @@ class Member(Joining, Base):
         self.confirmed_at = clock.now()
         self.moved_on = self.left_on = self.departure_reason = None
         self.is_fee_exempt = False
-        self.leaves_on = self.leaving_reason = None
         self.missing_since = None
 
     def check_home(self, tree: Tree) -> None:
@@ -275,12 +276,12 @@ class Member(Joining, Base):
             )
 
     def check_departure_day(self, left_on: date) -> None:
-        self._check_day("left_on", left_on)
+        check_departure_not_future(left_on)
+        self._check_not_too_early("left_on", left_on)
         if left_on == self.previous_left_on:
             raise invalid("left_on", "The previous membership ended on this day. Use a later one.")
 
-    def _check_day(self, field: str, day: date) -> None:
-        check_not_future(field, day)
+    def _check_not_too_early(self, field: str, day: date) -> None:
         check_not_before(field, day, self.joined_on, "the member joined")
         if self.moved_on is not None:
             check_not_before(field, day, self.moved_on, "the member's last transfer")
@@ -386,8 +387,6 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "is_fee_exempt": Column(merge=max, erased=True, empty=bool),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),
-    "leaves_on": Column(merge=combine, erased=True),
-    "leaving_reason": Column(merge=combine, erased=True),
     "prospect_id": Column(merge=combine, erased=True),
     "notice_version": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),

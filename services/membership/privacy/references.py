@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from sqlalchemy import case, delete, func, select, update
+from sqlalchemy import case, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -16,7 +16,6 @@ from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.register.addresses import AddressChange, MembershipNotice
-from services.membership.register.scheduled_departures import DepartureOrder
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
 ERASED_CALLER = "forgotten"
@@ -47,9 +46,6 @@ SECTIONS = {
         select(MembershipNotice.at, MembershipNotice.unit, MembershipNotice.left_on),
         MembershipNotice.member_id,
     ),
-    "departure_orders": Section(
-        select(DepartureOrder.leaves_on), DepartureOrder.member_id, DepartureOrder.who
-    ),
     "readings": Section(
         select(Access.what, Access.purpose, _COUNT).group_by(Access.what, Access.purpose),
         Access.who,
@@ -70,8 +66,6 @@ def erase_references(session: Session, member_id: UUID) -> None:
     The id is kept where it records who registered a member or changed an e-mail address.
     """
     reference = str(member_id)
-    session.execute(delete(DepartureOrder).filter_by(member_id=member_id))
-    session.execute(update(DepartureOrder).filter_by(who=reference).values(who=None))
     for column in (Member.recruited_by, Member.invited_by, Prospect.invited_by):
         session.execute(update(column.class_).where(column == reference).values({column: None}))
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))

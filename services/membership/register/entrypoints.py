@@ -35,21 +35,13 @@ from services.membership.member_details.schemas import (
     ChangedMemberResponse,
     MemberRequest,
     MemberResponse,
-    Revised,
     RevisedMemberPatch,
     changed_fields,
     check_revision,
     describe_member,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.register import (
-    corrections,
-    duplicates,
-    merges,
-    movers,
-    scheduled_departures,
-    union_contacts,
-)
+from services.membership.register import corrections, duplicates, merges, movers, union_contacts
 from services.membership.register.addresses import (
     AddressResponse,
     delete_old_addresses,
@@ -153,52 +145,10 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
     def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
-        """End a membership."""
+        """End a membership. Record a departure on its day or later: a future day is refused."""
         check_revision(member, body.revision)
         end_membership(session, member, body)
         return describe_member(member)
-
-    @route("POST", "/members/<uuid:member_id>/leave/schedule", "membership:write")
-    def schedule_departure(
-        self, session: Session, member: Member, body: scheduled_departures.ScheduleRequest
-    ) -> MemberResponse:
-        """Schedule the end of a membership for a later day, in place of any earlier schedule.
-
-        If the member holds a role on that day, the departure waits until a chair confirms it.
-        """
-        check_revision(member, body.revision)
-        scheduled_departures.schedule_departure(session, member, body.left_on, body.reason)
-        return describe_member(member)
-
-    @route("POST", "/members/<uuid:member_id>/leave/cancel", "membership:write")
-    def cancel_departure(self, session: Session, member: Member, body: Revised) -> MemberResponse:
-        """Cancel a scheduled departure that has not taken effect."""
-        check_revision(member, body.revision)
-        scheduled_departures.cancel_departure(session, member)
-        return describe_member(member)
-
-    @route("GET", "/paused-departures", "membership:appoint")
-    def list_paused_departures(
-        self, session: Session, tree: Tree, query: UnitPageQuery, headers: RequiredPurpose
-    ) -> Page[scheduled_departures.PausedDeparture]:
-        """List the scheduled departures whose author is unknown or has lost the authority."""
-        view = self.member_view(session, headers.purpose)
-        return scheduled_departures.list_paused(view, tree, query)
-
-    @route("POST", "/members/<uuid:member_id>/leave/confirm", "membership:appoint")
-    def confirm_departure(self, session: Session, member: Member, body: Revised) -> MemberResponse:
-        """Take over a paused departure. It keeps its day, even if that day has passed."""
-        check_revision(member, body.revision)
-        scheduled_departures.confirm_departure(session, member)
-        return describe_member(member)
-
-    @job(60)
-    def end_due_memberships(self) -> bool:
-        with self.database.transaction() as session:
-            scheduled_departures.pause_departures(session, self.unit_tree(session))
-        with self.database.transaction() as session:
-            ended = scheduled_departures.end_due_memberships(session)
-        return ended == scheduled_departures.BATCH_SIZE
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_departure(

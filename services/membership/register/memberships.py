@@ -37,7 +37,7 @@ from services.membership.welcome.mentorships import end_mentorships, lock_open_m
 @dataclass(frozen=True, kw_only=True)
 class DepartureRequest(Revised):
     left_on: date
-    """The day on which the member left."""
+    """The day on which the member left, which is today or earlier."""
     reason: Annotated[str, Word(*DEPARTURE_REASONS)]
     """Why the member left."""
 

@@ -47,7 +47,12 @@ from services.membership.member_details.identities import (
     index_names,
     lock_identities,
 )
-from services.membership.member_details.member import HOME_KINDS, UPDATABLE_COLUMNS, Member
+from services.membership.member_details.member import (
+    HOME_KINDS,
+    UPDATABLE_COLUMNS,
+    Member,
+    check_departure_not_future,
+)
 from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.schemas import (
     MemberRequest,
@@ -245,7 +250,7 @@ def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
     )
     check_not_before("paid_until", last_day(request.paid_until), joined_on, "the member joined")
     check_not_distant(first_day(request.paid_until))
-    check_not_future("left_on", request.left_on)
+    check_departure_not_future(request.left_on)
     check_not_before("left_on", request.left_on, joined_on, "the member joined")
     check_open_unit(tree, request.unit, HOME_KINDS)
 

@@ -53,7 +53,6 @@ class Standing(NamedTuple):
     unit: str
     left_on: date | None
     reason: str | None
-    leaves_on: date | None
 
 
 @contextmanager
@@ -72,7 +71,7 @@ def with_notice(session: Session, member: Member, told: set[UUID] | None = None)
 
     Of nested blocks only the outermost counts, so that a change in several steps is one mail.
     """
-    before = Standing(member.unit, member.left_on, member.reason, member.leaves_on)
+    before = Standing(member.unit, member.left_on, member.reason)
     with without_notice(member):
         yield
     if _silenced_id.get() == member.id or context.current().caller == str(member.id):
@@ -86,7 +85,7 @@ def with_notice(session: Session, member: Member, told: set[UUID] | None = None)
             change=change,
             from_unit=before.unit,
             unit=member.unit,
-            left_on=member.left_on or member.leaves_on,
+            left_on=member.left_on,
             address=address,
         )
         session.add(notice)
@@ -106,8 +105,6 @@ def _find_change(session: Session, before: Standing, member: Member) -> Membersh
         return None if is_return or _lapsed_long_ago(session, member.id, before) else "restored"
     if member.unit != before.unit:
         return "moved"
-    if member.leaves_on != before.leaves_on:
-        return "scheduled" if member.leaves_on else "unscheduled"
     return None
 
 

@@ -17,6 +17,7 @@ from infra import context
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import load_tree
+from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.domain.tree import ROOT
 from infra.errors import Conflict, Forbidden
 from infra.security.caller import Person
@@ -29,6 +30,10 @@ IS_HELD = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
 
 IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id)
 """SQL condition: the member is an officer."""
+
+_IS_OPEN_ROLE = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TASK_ROLES)
+HOLDS_ROLE = Member.id.in_(select(HeldRole.member_id).where(_IS_OPEN_ROLE))
+"""SQL condition: the member has a role other than a task. Ending lapses in bulk skips them."""
 
 
 def check_may_change(

@@ -1,9 +1,8 @@
-"""Checks the authority behind waiting orders, and chooses the chairs who are told of a risk."""
+"""Checks who may still send a waiting message, and chooses the chairs who are told of a risk."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import select
@@ -32,21 +31,20 @@ class ListExported(MembershipFact, subject="unit/{unit}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChairsAlerted(MembershipFact, subject="unit/{unit}"):
-    """The chairs of `unit` are to be told that departures are paused, or that payment changed."""
+class PaymentDetailsChanged(MembershipFact, subject="unit/{unit}"):
+    """The payment link or the text about the fee changed. `chair_ids` are the chairs to notify."""
 
     unit: UnitCode
-    about: Literal["orders_paused", "payment_changed"]
     chair_ids: list[UUID]
 
 
 def has_authority(
-    session: Session, tree: Tree, author: str | None, unit: str, *responsibilities: str
+    session: Session, tree: Tree, author: str | None, unit: str, responsibilities: Collection[str]
 ) -> bool:
-    """Return whether an order's author now has one of the responsibilities, in `unit` or above.
+    """Return whether a message's author now has one of the responsibilities, in `unit` or above.
 
     `author` is a token's subject, or None if unknown. A subject that is not a member's id is the
-    operator's, because no route that leaves an order waiting is open to connections.
+    operator's, because no route that sends an officer's message is open to connections.
     """
     if author is None or not HEX_ID.match(author):
         return author is not None

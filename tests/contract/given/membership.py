@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from datetime import timedelta
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from uuid import UUID, uuid4
@@ -88,21 +87,10 @@ class MembershipFactory(Factory):
         self.api.system.settle()
         return member_id
 
-    def leaving_member(self) -> str:
-        member_id = self.member()
-        body = {"left_on": str(TODAY + timedelta(days=30)), "reason": "own_request"}
-        self.write("POST", f"/members/{member_id}/leave/schedule", body)
-        return member_id
-
-    def paused_departure(self) -> None:
-        """Let somebody without a role schedule a departure, and the member read that change."""
-        member_id, system = self.member(), self.api.system
-        op = self.api.operation("membership POST /members/{member_id}/leave/schedule")
-        token = system.token(subject=str(uuid4()))
-        assert self.api.send(op, {"member_id": member_id}, self.given.body(op), token=token).ok
-        system.run_jobs("membership.end_due_memberships")
-        paused = self.api.operation("membership GET /paused-departures")
-        eventually(lambda: self.api.send(paused).json()["items"], "the departure is paused")
+    def own_change(self) -> None:
+        """Undo a member's departure, and let the member read those changes."""
+        member_id = self.former_member()
+        self.write("POST", f"/members/{member_id}/leave/void", {"left_on": str(TODAY)})
         self.api.stand_ins["membership GET /me/changes"] = Person(UUID(member_id), uuid4())
 
     def former_member(self) -> str:
@@ -774,17 +762,6 @@ EXAMPLES = {
             "reason": "unpaid",
         },
         conflict={"reason": "death"},
-    ),
-    "membership POST /members/{member_id}/leave/cancel": Example(empty, replay="harmless"),
-    "membership GET /paused-departures": Example(extra_scope="membership:personal"),
-    "membership POST /members/{member_id}/leave/confirm": Example(
-        empty,
-        path={"member_id": lambda given: given.membership.leaving_member()},
-        replay="harmless",
-    ),
-    "membership POST /members/{member_id}/leave/schedule": Example(
-        lambda _: {"left_on": str(TODAY + timedelta(days=30)), "reason": "own_request"},
-        replay="harmless",
     ),
     "membership POST /members/{member_id}/leave/void": Example(
         lambda _: {"left_on": str(TODAY)},

@@ -208,7 +208,6 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         "2026": Thing(kind="plan_activity", day=DAY),
         "/roles/new-board?unit=1280": Thing(kind="confirm_board", day=DAY),
         "1. 7 ": Thing(kind="confirm_boards_below", count=7),
-        " 8 ": Thing(kind="confirm_departure", count=8, day=DAY),
         PHRASES[language].roles["union_leader"]: Thing(kind="fill_role", role="union_leader"),
     }
     goal = weeks.GoalPace(

@@ -126,11 +126,10 @@ def test_remedy_follows_from_the_goals_counter(counts: str, remedy: str) -> None
     assert [thing.remedy for thing in things_to_do(Facts(today=TODAY, goals=[goal]))] == [remedy]
 
 
-def test_chair_is_asked_about_expired_terms_and_waiting_departures() -> None:
+def test_chair_is_asked_about_expired_terms() -> None:
     assert kinds(people=people(expired_terms=group(-1))) == [("confirm_board", False)]
     assert kinds(people=people(expired_terms=group(-8))) == [("confirm_board", True)]
     assert kinds(people=people(expired_boards=["0581-a"])) == [("confirm_boards_below", False)]
-    assert kinds(people=people(leaving=group(0))) == [("confirm_departure", False)]
 
 
 @pytest.mark.parametrize(

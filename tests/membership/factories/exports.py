@@ -83,8 +83,6 @@ EXAMPLES = (
             "Dagb": {"paid_until": moved("2026-12-19")[:4] + "-12-31"},
         },
     ),
-    Export(
-        "future.csv", "1284", {}, {"Fa": {"status": "member", "leaves_on": moved("2026-12-31")}}
-    ),
+    Export("future.csv", "1284", {}, {"Fa": {"status": "member", "left_on": None}}),
     Export("abroad.csv", "1485", {}, {"Greta": {"country": "DE", "postal_code": "10115"}}),
 )

@@ -1,7 +1,7 @@
 """Imports other systems' exports, and checks who becomes a member, has paid and gets mail."""
 
 from dataclasses import replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -254,6 +254,23 @@ def test_future_member_is_left_for_a_later_file(database: Database, vault: Vault
     assert "left for a later file" in file.findings["future_member"].title
     file.apply()
     assert list(members(database, vault)) == ["Fa"]
+
+
+@pytest.mark.parametrize("status", ["", "Utträdd", "Egen begäran", "Avliden"])
+def test_future_departure_gives_a_warning_and_changes_no_membership(
+    database: Database, vault: Vault, upload, status: str
+) -> None:
+    header, left_on = "Medlemsnr;Namn;Utträdesdatum;Status", date(2024, 12, 1)
+    upload(header, "1;Al Ek;;", f"2;Bo Ek;{left_on};Egen begäran").preview().apply()
+    tomorrow = clock.today() + timedelta(days=1)
+    lines = [f"{person};{tomorrow};{status}" for person in ("1;Al Ek", "2;Bo Ek", "3;Cy Ek")]
+
+    file = upload(header, *lines).preview()
+    assert "are in the future" in file.findings["future_departure:left_on"].title
+    assert file.statuses == file.apply().statuses == ["unchanged", "rejected", "created"]
+
+    days = {name: each.left_on for name, each in members(database, vault).items()}
+    assert days == {"Al": None, "Bo": left_on, "Cy": None}
 
 
 def test_file_neither_turns_mail_on_nor_repeats_itself(

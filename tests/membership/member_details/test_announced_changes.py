@@ -49,7 +49,7 @@ def test_same_values_and_hidden_columns_are_not_announced(database: Database, va
     with announces(database) as session:
         member = session.get_one(Member, member_id)
         update_member(session, member, MemberPatch(city="Lund", paid_until=PAID), vault)
-        member.leaves_on, member.leaving_reason = PAID, "exclusion"
+        member.filed_on = PAID
 
 
 def test_rolled_back_savepoint_drops_only_its_own_changes(database: Database, vault: Vault) -> None:

@@ -1,7 +1,8 @@
-"""Tests that roles and mentorships end when a member leaves or transfers."""
+"""Tests that roles and mentorships end when a member leaves or transfers, and the leaving day."""
 
-from datetime import date
+from datetime import date, timedelta
 
+from infra import clock
 from infra.database import Database
 from services.membership.member_details.vault import Vault
 from services.membership.roles.held_roles import (
@@ -11,6 +12,7 @@ from services.membership.roles.held_roles import (
 )
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import lock_open_mentorships
+from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
@@ -113,3 +115,20 @@ def test_transfer_ends_roles_in_former_units(database: Database, vault: Vault) -
     transfer(database, holder, "0114", LEFT)
     assert set(ended(database)) == ids(branch, district)
     assert [name for name, _ in published_events(database)].count("member_transferred") == 2
+
+
+def test_every_route_refuses_a_future_leaving_day(membership: Client) -> None:
+    current, former = (f"/members/{membership.post_member()['id']}" for _ in range(2))
+    today = {"left_on": str(clock.today()), "reason": "own_request"}
+    assert membership.post(f"{former}/leave", today)[0] == 200
+    future = today | {"left_on": str(clock.today() + timedelta(days=1))}
+    newcomer = {"name": "Al Ek", "unit": "1280", "joined_on": str(LEFT), "source": "import"}
+
+    refusals = [
+        membership.post(f"{current}/leave", future),
+        membership.post(f"{former}/correct", future),
+        membership.post("/members", newcomer | future),
+    ]
+
+    text = "The day is in the future. Record the departure on that day or later."
+    assert [body["errors"] for _, body in refusals] == [{"left_on": [text]}] * 3

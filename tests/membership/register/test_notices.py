@@ -43,9 +43,8 @@ def test_every_change_is_told_even_if_it_is_undone_at_once(do: Changes) -> None:
     do.correct(member, unit="1282")
     do.correct(member, source="activity")
     do.transfer(member)
-    do.apply_row(member, left_on=str(clock.add_months(clock.today(), 1)), reason="own_request")
 
-    assert told(do) == ["ended", "restored", "moved", "moved", "scheduled"]
+    assert told(do) == ["ended", "restored", "moved", "moved"]
 
 
 @pytest.mark.parametrize("email", [OTHER, None])

@@ -21,10 +21,6 @@ from services.membership.register.lapses.endings import reinstate
 from services.membership.register.lists import fees
 from services.membership.register.lists.named_lists import is_on_list
 from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.scheduled_departures import (
-    end_due_memberships,
-    schedule_departure,
-)
 from services.membership.welcome.call_lists import list_statement
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LEFT, Changes
@@ -220,20 +216,15 @@ def test_old_file_changes_nothing_after_a_merge(do: Fees) -> None:
         assert do.apply_row(target, paid_until=str(day)) == "exists"
 
 
-def test_nothing_ends_an_exempt_member_as_unpaid(do: Fees, monkeypatch: pytest.MonkeyPatch) -> None:
-    member, tomorrow = do.join(), clock.today() + timedelta(days=1)
-    with do.database.transaction() as session:
-        schedule_departure(session, locked(session, Member, member), tomorrow, "unpaid")
+def test_nothing_ends_an_exempt_member_as_unpaid(do: Fees) -> None:
+    member = do.join()
     do.exempt(member)
 
     with pytest.raises(Invalid):
         leave(do.database, member, LEFT, "unpaid")
     do.apply_row(member, left_on=str(LEFT), reason="unpaid")
-    monkeypatch.setattr(clock, "today", lambda: tomorrow)
-    with do.database.transaction() as session:
-        end_due_memberships(session)
 
-    assert (do.read(member).status, do.read(member).leaves_on) == ("member", None)
+    assert do.read(member).status == "member"
 
 
 def test_distant_payment_is_refused(do: Fees) -> None:

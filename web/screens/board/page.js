@@ -29,7 +29,7 @@ import { endRole, inviteAgain } from "./changes.js";
 import { commitmentsCard } from "./commitments.js";
 import { contactCard } from "./contact.js";
 import { endMenu } from "./held_roles.js";
-import { pausedOrdersCard } from "./paused_orders.js";
+import { pausedMailingsCard } from "./paused_mailings.js";
 import { publicPageCards } from "./public_page.js";
 import { t } from "./texts/index.js";
 
@@ -55,7 +55,7 @@ export default function officers({ session, unit, query }) {
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
   const contact = contactCard(unit.code);
-  const pausedOrders = pausedOrdersCard(unit.code);
+  const pausedMailings = pausedMailingsCard(unit.code);
   const publicPage = publicPageCards(unit);
   const commitments = commitmentsCard(unit.code);
   const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((each) => query.get("first") === each);
@@ -81,7 +81,7 @@ export default function officers({ session, unit, query }) {
     page(
       { title: t("place.board"), actions, more },
       html`${isContactFirst ? contact() : nothing}
-        ${pausedOrders()}
+        ${pausedMailings()}
         ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
         ${states.error ? part(states, () => nothing) : nothing}
         ${areChairsFirst ? below() : nothing}

@@ -62,7 +62,7 @@ export async function withUnitName(message) {
 
 /** @param {Mailing} mailing */
 export function statusOf(mailing) {
-  if (mailing.paused_at) return tag(t("orders.paused"), "warning");
+  if (mailing.paused_at) return tag(t("mailings.awaits_chair"), "warning");
   if (isScheduled(mailing)) return tag(t("mailings.scheduled"));
   if (Date.parse(mailing.stopped_at ?? "") < Date.parse(mailing.send_at ?? "")) return tag(t("mailings.cancelled"));
   if (mailing.stopped_at) return tag(t("mailings.stopped"), "warning");

@@ -16,15 +16,7 @@ import { roleInSentence } from "../../texts/roles.js";
 /** @typedef {Membership["AuditResponse"]} Entry */
 
 /** The operations whose name would only repeat their effect. */
-const SELF_EVIDENT = [
-  "leave",
-  "transfer_member",
-  "schedule_departure",
-  "cancel_departure",
-  "set_fee",
-  "set_fee_exemption",
-  "reinstate",
-];
+const SELF_EVIDENT = ["leave", "transfer_member", "set_fee", "set_fee_exemption", "reinstate"];
 
 /** @param {Entry} entry */
 export function changeCell({ operation, effect, member_name, unit, unit_name }) {

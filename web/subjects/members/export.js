@@ -17,7 +17,7 @@ const DAY = /^\d{4}-\d\d-\d\d$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
 /** The fields whose values are words from fixed lists. What people wrote is never translated. */
 const WITH_WORDS =
-  /^(answer|arena|as|choice|gender|kind|departure_reason|leaving_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|what|wish)$/;
+  /^(answer|arena|as|choice|gender|kind|departure_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|what|wish)$/;
 /** The fields whose words the programme translates. @type {Record<string, typeof programme.topics>} */
 const NAMED_BY_PROGRAMME = {
   interests: programme.topics,

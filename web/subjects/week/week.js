@@ -39,7 +39,6 @@ const ICONS = {
   fill_role: "key-round",
   confirm_board: "key-round",
   confirm_boards_below: "network",
-  confirm_departure: "key-round",
   record_fees: "pen-line",
   remind_of_fee: "mail",
   end_lapses: "users",
@@ -76,8 +75,8 @@ function courseReason({ kind, day, seats }) {
 }
 
 /** The reason for a thing that the chair is asked to confirm. @param {Thing} thing */
-function confirmationReason({ kind, day, count = 0, branches = [] }) {
-  if (day) return t(kind === "confirm_board" ? "week.why.expired" : "week.why.leaving", { count, day: dayText(day) });
+function confirmationReason({ day, count = 0, branches = [] }) {
+  if (day) return t("week.why.expired", { count, day: dayText(day) });
   const names = branches.slice(0, MAX_NAMED_UNITS).map((code) => unitName(code));
   return t("week.why.expired_below", {
     units: [...names, ...(branches.length > names.length ? ["…"] : [])].join(", "),
@@ -97,8 +96,7 @@ function reasonOf(thing) {
   const { kind, count = 0, day } = thing;
   const words = { count, day: day ? dayText(day) : "" };
   const isPast = day && day < today();
-  if (kind === "confirm_board" || kind === "confirm_boards_below" || kind === "confirm_departure")
-    return confirmationReason(thing);
+  if (kind === "confirm_board" || kind === "confirm_boards_below") return confirmationReason(thing);
   if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(thing);
   if (kind === "catch_up") return paceReason(thing);
   if (kind === "answer_consultation") return t(isPast ? "week.why.answer_late" : "week.why.answer_due", words);
@@ -124,13 +122,12 @@ function listOf({ kind }) {
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, role, branches, member_id, activity_id, year }, unit) {
+function actionOf({ kind, remedy, role, branches, activity_id, year }, unit) {
   if (kind === "report_activities") return addressOf("/activities", { list: "unreported", own: 1 });
   if (activity_id) return addressOf(`/activities/${activity_id}`);
   if (kind === "confirm_board" || kind === "enter_board") return addressOf("/roles/new-board");
   if (kind === "answer_consultation") return addressOf("/consultations");
   if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
-  if (kind === "confirm_departure") return addressOf(`/members/${member_id}`);
   if (kind === "print_report") return addressOf("/annual-report", { year });
   if (kind === "set_targets") return addressOf("/goals/targets", { year });
   if (kind === "answer_hosts" || kind === "replace_hosts") return addressOf("/activities");

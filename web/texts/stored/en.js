@@ -27,7 +27,6 @@ export default {
   "purpose.owners": "Owners of connected systems",
   "purpose.participants": "Participants in a course",
   "purpose.change_log": "Reviewing the log of changes",
-  "purpose.paused_departures": "Deciding on paused departures",
   "purpose.person": "The person's page",
   "purpose.petition": "List of names for a petition",
   "purpose.roles": "Roles",

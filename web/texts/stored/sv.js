@@ -27,7 +27,6 @@ export default {
   "purpose.owners": "Ägare till anslutna system",
   "purpose.participants": "Deltagare i kurs",
   "purpose.change_log": "Granskning av ändringsloggen",
-  "purpose.paused_departures": "Beslut om pausade utträden",
   "purpose.person": "Personens sida",
   "purpose.petition": "Namnlista till ett upprop",
   "purpose.roles": "Uppdrag",

@@ -184,6 +184,7 @@ class Cells:
             self.read("name", " ".join(parts), "")
         if len(parts) == 1 and "name" in values:
             values["is_name_partial"] = True
+        self._drop_future_departure()
         is_plain_departure = "left_on" in values and not values.keys() & {"reason", "has_left"}
         # A departure before the joining date means that the person has since rejoined.
         if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
@@ -202,6 +203,16 @@ class Cells:
                 union["consent_at"] = clock.now()
         if {"organisation", "consent_at"} <= union.keys():
             values["union"] = union
+
+    def _drop_future_departure(self) -> None:
+        """Warn about a leaving day in the future, and ignore all that the row says about leaving.
+
+        A reason or a status that remained without the day would end the membership today.
+        """
+        if (left_on := self.values.get("left_on")) and left_on > clock.today():
+            self.findings.append(Finding("future_departure", "left_on", str(left_on)))
+            for field in DEPARTURE_FIELDS:
+                self.values.pop(field, None)
 
     def _add_house_number(self) -> None:
         """Join the street and its number in the order of their columns, which varies by country."""

@@ -128,8 +128,8 @@ def _check_not_outdated(member: Member, row: RegisterRow) -> None:
         raise Rejected(
             "has_left",
             "left_on",
-            f"The member left on {member.left_on}, but the row has no departure. Add it, or use "
-            "the day of their return as `joined_on`. If the departure was a mistake, void it.",
+            f"The member left on {member.left_on}, but the row has no past departure. Add it, or "
+            "use the day of their return as `joined_on`. If the departure was a mistake, void it.",
         )
     elif ended_on := member.previous_left_on:
         is_earlier_start = last_day(row.joined_on) < ended_on

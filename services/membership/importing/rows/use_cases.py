@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
 from functools import cached_property, partial
 from uuid import UUID
 
@@ -53,7 +52,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete_changes
 from services.membership.register.new_memberships import find_earlier_ids
 from services.membership.register.notices import with_notice
-from services.membership.register.scheduled_departures import check_schedule, schedule_departure
 from services.membership.register.updates import GUARDED_FIELDS
 
 MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
@@ -84,7 +82,7 @@ class RegisterImport:
     changed_fields: dict[UUID, list[str]] = field(default_factory=dict)
     """The fields that the rows have changed, by member id."""
     ended: set[UUID] = field(default_factory=set)
-    """The members whose membership the rows have ended, or scheduled to end."""
+    """The members whose membership the rows have ended."""
     mailed: set[UUID] = field(default_factory=set)
     """The members who are told by mail that the rows have changed their membership."""
     payers: set[Member] = field(default_factory=set)
@@ -99,8 +97,6 @@ class RegisterImport:
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         """Store the rows and return one outcome per row, in order."""
-        later = {n: row for n, row in enumerate(rows) if (row.left_on or date.min) > clock.today()}
-        rows = [row.without(*DEPARTURE_FIELDS) if n in later else row for n, row in enumerate(rows)]
         lock_identities(self.session)
         lookup = Lookup(self.session, self.vault, rows)
         self.row_indexes[:] = lookup.row_indexes
@@ -123,8 +119,6 @@ class RegisterImport:
                     outcomes[n] = self._reconcile(n, member, row)
                 if row.roles and outcomes[n].problem is None and not member.has_code_name:
                     outcomes[n] = self._appoint(n, outcomes[n], row)
-            if n in later and outcomes[n].problem is None:
-                outcomes[n] = self._schedule(n, outcomes[n], later[n])
         ordered = [outcomes[n] for n in range(len(rows))]
         return self._with_wishes(rows, self._finish_fees(rows, ordered))
 
@@ -314,40 +308,6 @@ class RegisterImport:
         if outcome.created or all(each.answer in (None, SKIP) for each in findings):
             return outcome
         self.changed_fields.setdefault(member.id, []).append("roles")
-        return replace(outcome, changed=True)
-
-    def _schedule(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
-        """Schedule row `n`'s future departure. The rest of the row has already been stored."""
-        # A preview may not have stored a new member.
-        member = self.session.get(Member, outcome.id, with_for_update=True)
-        if member and member.leaves_on == row.left_on:
-            row = replace(row, reason=row.reason or member.leaving_reason)
-            if row.reason == member.leaving_reason:
-                return outcome
-        earlier = list(self.findings[n])
-        # Ask about new members too, because the column may be the end of a paid period.
-        if self._ask(n, Finding("departures", "left_on", choices=["end", SKIP])) == SKIP:
-            return outcome
-        row = self._with_departure(n, row, None)
-        if not (row.left_on and row.reason):
-            return outcome
-        try:
-            check_schedule(row.left_on, row.reason)
-            if member:
-                with with_notice(self.session, member, self.mailed):
-                    schedule_departure(self.session, member, row.left_on, row.reason)
-            elif row.email:
-                self.mailed.add(outcome.id)
-        except Problem as problem:
-            cause = "guarded" if isinstance(problem, Forbidden) else "impossible"
-            self.findings[n] = [*earlier, Finding(cause, "left_on")]
-            return outcome
-        self.findings[n].append(Finding("later_departure", "left_on", str(row.left_on)))
-        if outcome.created:
-            return outcome
-        self.changed_fields.setdefault(outcome.id, []).append("left_on")
-        # Count it as ended, so that the limit on how many memberships a file may end applies.
-        self.ended.add(outcome.id)
         return replace(outcome, changed=True)
 
     def _is_own_branch(self, member: Member, row: RegisterRow) -> bool:

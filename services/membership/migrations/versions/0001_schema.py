@@ -110,8 +110,6 @@ def upgrade() -> None:
         sa.Column("moved_on", sa.Date),
         sa.Column("left_on", sa.Date),
         sa.Column("departure_reason", sa.String(20)),
-        sa.Column("leaves_on", sa.Date),
-        sa.Column("leaving_reason", sa.String(20)),
         sa.Column("interests", sa.JSON, nullable=False),
         sa.Column("competences", sa.JSON, nullable=False),
         sa.Column("personal", sa.LargeBinary, nullable=False),
@@ -184,7 +182,6 @@ def upgrade() -> None:
         "member_by_merge", "member", ["merged_into"], **where("merged_into IS NOT NULL")
     )
     op.create_index("member_by_departure", "member", ["left_on"], **where("left_on IS NOT NULL"))
-    op.create_index("member_by_schedule", "member", ["leaves_on"], **where("leaves_on IS NOT NULL"))
     op.create_index(
         "member_by_departure_reason",
         "member",
@@ -333,8 +330,6 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("ending_id", sa.Uuid, nullable=False),
         sa.Column("left_on", sa.Date),
-        sa.Column("leaves_on", sa.Date),
-        sa.Column("leaving_reason", sa.String(20)),
     )
     op.create_index("ended_lapse_by_ending", "ended_lapse", ["ending_id", "left_on"])
     op.create_table(
@@ -875,14 +870,6 @@ def upgrade() -> None:
         sa.Column("offices", sa.Boolean, nullable=False),
         sa.Column("notice_version", sa.Integer),
         sa.Column("consent_at", INSTANT, nullable=False),
-    )
-    op.create_table(
-        "departure_order",
-        sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Column("leaves_on", sa.Date, nullable=False),
-        sa.Column("leaving_reason", sa.String(20)),
-        sa.Column("who", sa.Text),
-        sa.Column("is_paused", sa.Boolean, nullable=False),
     )
     op.create_table(
         "membership_notice",

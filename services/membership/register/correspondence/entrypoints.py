@@ -165,7 +165,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         """Say whether the author of a waiting message may still send it."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
-            is_held = has_authority(session, tree, body.author, body.unit, *body.responsibilities)
+            is_held = has_authority(session, tree, body.author, body.unit, body.responsibilities)
             # Until mail has heard of a merge, it would skip the unit's members as having left.
             successor = select(UnitVersion.merged_into).filter_by(unit=body.unit)
             is_held &= not session.scalar(successor.order_by(UnitVersion.version.desc()).limit(1))

@@ -34,7 +34,6 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.register.duplicates import PairsQuery, count_duplicates
 from services.membership.register.lists.fees import select_to_reinstate
-from services.membership.register.scheduled_departures import departures_to_confirm
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.nominees import Nomination, select_nominations
 from services.membership.roles.vacancies import vacancies_of_units
@@ -65,14 +64,11 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     expelled = PairsQuery(unit=request.unit, expelled=True)
     like_expelled = 0 if request.children else count_duplicates(session, tree, expelled)
     expired = _by_unit(session, _expired_terms(tree, request.unit))
-    departures = departures_to_confirm(session, tree)
     items = []
     for unit in units:
         below, vacant = tree.subtree(unit), vacancies.get(unit, [])
         sums = {name: _sum(map(by_unit.get, below)) for name, by_unit in groups.items()}
         vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
-        leaving = departures.get(unit, [])
-        days = [each.leaves_on for each in leaving if each.leaves_on]
         items.append(
             PeopleFacts(
                 unit=unit,
@@ -81,8 +77,6 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
                 vacated_on=vacated_on,
                 expired_terms=expired.get(unit),
                 expired_boards=[code for code in tree.children(unit) if code in expired],
-                leaving=Group(count=len(days), first_on=days[0]) if days else None,
-                leaving_id=leaving[0].id if leaving else None,
                 without_members=[code for code in below if code not in started],
                 just_started=[code for code in below if code in started and code not in not_new],
                 **sums,

@@ -48,7 +48,7 @@ from services.membership.register.lapses.counts import count_by_month
 from services.membership.register.lists.fees import count_fees
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.notices import HAS_ADDRESS, is_old_lapse
-from services.membership.register.scheduled_departures import NEEDS_CHAIR_TO_END
+from services.membership.roles.holders import HOLDS_ROLE
 
 BATCH_MEMBERS = 25
 UNDO_PERIOD = timedelta(days=30)
@@ -76,18 +76,13 @@ _IS_RUNNING = LapseEnding.status.in_(("ending", "undoing"))
 
 
 class EndedLapse(Base):
-    """A member whom a `LapseEnding` concerns. `left_on` is None until the membership has ended.
-
-    Ending cancels a scheduled departure, so `leaves_on` and `leaving_reason` keep it for an undo.
-    """
+    """A member whom a `LapseEnding` concerns. `left_on` is None until the membership has ended."""
 
     __tablename__ = "ended_lapse"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     ending_id: Mapped[UUID]
     left_on: Mapped[date | None]
-    leaves_on: Mapped[date | None]
-    leaving_reason: Mapped[str | None] = mapped_column(String(20))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -147,7 +142,7 @@ class LapsesPreview:
 
 
 def _may_end(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return is_within(Member.unit, tree, unit) & has_lapsed() & ~NEEDS_CHAIR_TO_END
+    return is_within(Member.unit, tree, unit) & has_lapsed() & ~HOLDS_ROLE
 
 
 def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:
@@ -278,7 +273,6 @@ def _end(
             # Two of a person's memberships cannot end on the same day.
             day += timedelta(days=1)
         row.left_on = day
-        row.leaves_on, row.leaving_reason = member.leaves_on, member.leaving_reason
         end_membership(session, member, DepartureRequest(left_on=day, reason="unpaid"))
         ending.ended += 1
 
@@ -296,7 +290,6 @@ def _restore(
         is_unchanged = (member.status, member.left_on, member.reason) == ("left", left_on, "unpaid")
         if left_on and is_unchanged and tree.check_known(member.unit).open:
             void_departure(session, tree, member, left_on, must_reach=lambda _: None)
-            member.leaves_on, member.leaving_reason = row.leaves_on, row.leaving_reason
             ending.restored += 1
         session.delete(row)
 
@@ -314,8 +307,6 @@ def reinstate(session: Session, tree: Tree, member: Member) -> None:
     void_departure(session, tree, member, left_on, must_reach=lambda _: None)
     if confirm_member(session, member):
         record(session, "member_confirmed", member.unit, [member.id])
-    if (row := session.get(EndedLapse, member.id)) and row.left_on == left_on:
-        member.leaves_on, member.leaving_reason = row.leaves_on, row.leaving_reason
 
 
 def delete_old_endings(session: Session) -> None:
@@ -327,7 +318,7 @@ def delete_old_endings(session: Session) -> None:
 
 
 def export_ended_lapse(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    query = select(EndedLapse.left_on, EndedLapse.leaves_on, EndedLapse.leaving_reason)
+    query = select(EndedLapse.left_on)
     return [row._asdict() for row in session.execute(query.filter_by(member_id=member_id))]
 
 

@@ -36,8 +36,8 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
-from services.membership.register.scheduled_departures import NEEDS_CHAIR_TO_END
 from services.membership.register.updates import update_member
+from services.membership.roles.holders import HOLDS_ROLE
 
 FEES_SCOPE = "membership:fees"
 
@@ -154,7 +154,7 @@ def _lists() -> dict[str, ColumnElement[bool]]:
     return {
         "unpaid": has_payment() & owes_fee(),
         "lapsed": has_lapsed(),
-        "lapsed_officers": has_lapsed() & NEEDS_CHAIR_TO_END,
+        "lapsed_officers": has_lapsed() & HOLDS_ROLE,
         "never_paid": ~has_payment() & owes_fee(),
         "unknown": is_liable & ~has_paid() & ~owes_fee(),
         "paid": is_liable & has_paid(),

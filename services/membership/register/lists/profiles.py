@@ -28,7 +28,6 @@ from services.membership.member_details.permissions import CONTACTS_SCOPE, Reach
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
-from services.membership.register.scheduled_departures import IS_PAUSED
 from services.membership.roles.events import Role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_lists import PersonToCall, describe_people
@@ -85,7 +84,6 @@ class RelatedMember:
 class MemberProfile:
     """A member's profile. Fields for which the caller lacks the scope are null.
 
-    `leaves_on` is the day of a scheduled departure, and `reason` then says why the member leaves.
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
     `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's units.
 
@@ -105,8 +103,6 @@ class MemberProfile:
     source: Source
     moved_on: date | None
     left_on: date | None
-    leaves_on: date | None
-    is_departure_paused: bool
     interests: list[str]
     competences: list[str]
     held_roles: list[ProfileRole]
@@ -140,7 +136,6 @@ def describe_member_profile(
     details = describe_personal(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
     mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
-    paused = select(Member.id).where(Member.id == member.id, IS_PAUSED)
     may_see_opt_out = has_contacts and not member.has_code_name
     opt_out = mail_opt_out_times(view.session, [member.id]).get(member.id)
     held_roles = [
@@ -155,10 +150,9 @@ def describe_member_profile(
         joined_on=member.joined,
         name=details.name,
         held_roles=held_roles,
-        is_departure_paused=bool(member.leaves_on and view.session.scalar(paused)),
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
-        reason=(member.reason or member.leaving_reason) if has_contacts else None,
+        reason=member.reason if has_contacts else None,
         is_fee_exempt=has_contacts and member.is_fee_exempt and member.status == "member",
         paid_until=member.paid_until if has_contacts else None,
         mail_opt_out_on=opt_out.astimezone(TIME_ZONE).date()

@@ -19,7 +19,6 @@ from services.membership.member_details.member import Member, PastMembership, Tr
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
-from services.membership.register.scheduled_departures import IS_PAUSED
 
 MAX_MONTHS_AWAY = 12
 
@@ -101,17 +100,13 @@ def read_roll(
 
 def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
     """Select (member id, unit on `day`, paid until, exempt) for latest memberships on `day`."""
-    # A departure whose day has passed, but which waits for a chair, has not taken effect.
-    ends_on = func.coalesce(
-        Member.left_on, case(((Member.leaves_on > clock.today()) & ~IS_PAUSED, Member.leaves_on))
-    )
     moved_from = case(
         (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))
     )
     unit_on_day = func.coalesce(moved_from, Member.unit).label("home")
     was_backdated = Member.left_on.is_not(None) & (Member.unlisted_on > day)
     return select(Member.id, unit_on_day, Member.paid_until, Member.is_fee_exempt).where(
-        Member.joined_on <= day, or_(ends_on.is_(None), ends_on > day, was_backdated)
+        Member.joined_on <= day, or_(Member.left_on.is_(None), Member.left_on > day, was_backdated)
     )
 
 

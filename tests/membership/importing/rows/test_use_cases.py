@@ -104,19 +104,6 @@ def test_incomplete_or_impossible_cell_is_reported(
     assert (register.status(person(**row)), register.findings) == (status, findings)
 
 
-@pytest.mark.parametrize("is_new", [True, False])
-def test_future_departure_is_scheduled_once(register: Register, is_new: bool) -> None:
-    day = clock.today() + timedelta(days=9)
-    row = person(left_on=str(day), reason="own_request")
-    member = register.add(row if is_new else person())
-    if not is_new:
-        assert register.status(row) == "changed"
-
-    assert register.findings[-1] == "later_departure:left_on"
-    assert register.read(member, "status", "leaves_on") == ("member", day)
-    assert (register.status(row), register.findings) == ("exists", [])
-
-
 def test_replayed_row_is_compared_with_current_member_data(register: Register) -> None:
     row = person(member_number=None, phone="070-174 06 20")
     member = register.add(row)

@@ -197,18 +197,6 @@ def test_undo_restores_only_departures_that_are_unchanged(
     assert (set(do.departures()), do.progress()) == ({corrected}, ("undone", 6, 3))
 
 
-def test_undo_brings_back_a_scheduled_departure(do: Register) -> None:
-    member_id, request = do.add(LAST_PAID), EndingRequest(unit="SE", count=1)
-    do.set(member_id, leaves_on=date(2027, 12, 31), leaving_reason="own_request")
-    do.start(request)
-    do.finish()
-    do.undo(request)
-
-    with do.database.read_only() as session:
-        member = session.get_one(Member, member_id)
-        assert (member.leaves_on, member.leaving_reason) == (date(2027, 12, 31), "own_request")
-
-
 def test_undo_stops_an_ending_that_is_running(do: Register) -> None:
     for _ in range(3):
         do.add(LAST_PAID)

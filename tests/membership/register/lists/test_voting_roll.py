@@ -16,7 +16,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.voting_roll import RollQuery, VotingRoll, read_roll
 from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.scheduled_departures import schedule_departure
 from tests.membership.client import Client, token_of_role
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
@@ -48,24 +47,22 @@ def test_roll_has_the_members_of_its_day(
     member("Joined", joined_on=day(-5))
     transfer(database, member("In", unit="1281"), "1280", day(-5))
     transfer(database, member("Out"), "1281", day(-5))
-    erased, rejoined, leaving = member("Erased"), member("Rejoined"), member("Scheduled")
+    erased, rejoined, stays = member("Erased"), member("Rejoined"), member("Stays")
     left, left_on = member("Left"), day(-5)
     with monkeypatch.context() as patch:
         patch.setattr(clock, "today", lambda: left_on)
         for each in (left, erased, rejoined):
             leave(database, each, left_on)
     Changes(database, vault).erase(erased)
-    Changes(database, vault).merge(member("Duplicate"), leaving)
+    Changes(database, vault).merge(member("Duplicate"), stays)
     with database.transaction() as session:
         again = RejoinRequest(unit="1280", joined_on=day(-2), source="digital")
         rejoin_member(session, load_tree(session), locked(session, Member, rejoined), again)
-        schedule_departure(session, locked(session, Member, leaving), day(5), "own_request")
 
-    assert names(-6) == (["Left", "Out", "Rejoined", "Scheduled"], 1)
-    assert names(-6, reach="1280") == (["Left", "Rejoined", "Scheduled"], 2)
-    assert names(-5) == (["In", "Joined", "Scheduled"], 0)
-    assert names(4) == (["In", "Joined", "Rejoined", "Scheduled"], 0)
-    assert names(5) == (["In", "Joined", "Rejoined"], 0)
+    assert names(-6) == (["Left", "Out", "Rejoined", "Stays"], 1)
+    assert names(-6, reach="1280") == (["Left", "Rejoined", "Stays"], 2)
+    assert names(-5) == (["In", "Joined", "Stays"], 0)
+    assert names(4) == (["In", "Joined", "Rejoined", "Stays"], 0)
 
 
 def test_backdated_departure_changes_no_past_roll(any_database: Database, vault: Vault) -> None:

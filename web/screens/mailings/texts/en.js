@@ -133,6 +133,6 @@ export default {
   "mailings.text_hint": "Everybody gets the same text. Samtal adds a link for turning mailings off.",
   "mailings.unit": "Unit",
   "mailings.when": "Start",
-  "orders.paused": "Waits for the {role.leadership}",
+  "mailings.awaits_chair": "Waits for the {role.leadership}",
   "takedown.mailing": "Sending stops, and the text and attachments are deleted, also from the members’ own pages.",
 };

@@ -138,6 +138,6 @@ export default {
   "mailings.text_hint": "Alla får samma text. Samtal lägger till en länk för att tacka nej till fler utskick.",
   "mailings.unit": "Enhet",
   "mailings.when": "Start",
-  "orders.paused": "Väntar på {role.leadership}",
+  "mailings.awaits_chair": "Väntar på {role.leadership}",
   "takedown.mailing": "Utskicket stoppas, och texten och bilagorna raderas, även från medlemmarnas egna sidor.",
 };

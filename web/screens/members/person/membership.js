@@ -9,7 +9,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
-import { act, askAndAct } from "../../../parts/notice.js";
+import { askAndAct } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { firstDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
@@ -86,59 +86,22 @@ export async function move(member, session) {
 const voidDeparture = (member, left_on, revision) =>
   post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
 
-/** Puts back the scheduled departure that the page showed, or none. @type {(member: Member, revision: string) => Promise<unknown>} */
-function restoreSchedule(member, revision) {
-  const { leaves_on: left_on, reason } = member;
-  const path = pathOf(member);
-  if (!left_on || !reason) return post("/membership/members/{member_id}/leave/cancel", { path, body: { revision } });
-  return post("/membership/members/{member_id}/leave/schedule", { path, body: { left_on, reason, revision } });
-}
-
-/**
- * @param {Member} member
- * @param {Membership["ScheduleRequest"]} body
- */
-async function schedule(member, body) {
-  if (body.reason === "exclusion") throw new Invalid({ left_on: t("orders.no_expulsion") });
-  if (body.reason === "death") throw new Invalid({ left_on: t("form.max_day", { limit: formatDay(today()) }) });
-  const { revision } = await post("/membership/members/{member_id}/leave/schedule", { path: pathOf(member), body });
-  return {
-    done: t("person.scheduled", { day: formatDay(body.left_on) }),
-    undo: () => restoreSchedule(member, revision),
-  };
-}
-
-/** @type {(member: Member, isDue: boolean) => unknown} */
-export function cancelDeparture(member, isDue) {
-  const change = async () => {
-    const request = { path: pathOf(member), body: { revision: member.revision } };
-    const { revision } = await post("/membership/members/{member_id}/leave/cancel", request);
-    const done = t("person.schedule_cancelled");
-    return isDue ? { done } : { done, undo: () => restoreSchedule(member, revision) };
-  };
-  // A day that has passed cannot be scheduled again, so there is no undo.
-  const action = t("person.cancel_departure");
-  const consequence = t("person.cancel_consequence", { name: nameOf(member) });
-  return isDue ? askAndAct({ title: action, consequence, action, isDestructive: false }, change) : act(change);
-}
-
 /** @param {Member} member */
 export const end = (member) =>
   openForm({
     title: t("person.end_of", { name: nameOf(member) }),
     submit: t("person.end"),
-    fields: (fields) => html`${reasonField(fields, member.reason)}
+    fields: (fields) => html`${reasonField(fields)}
       ${fields.input("left_on", t("person.left_on"), {
         type: "date",
-        value: member.leaves_on ?? today(),
+        value: today(),
         min: member.moved_on ?? firstDay(member.joined_on),
-        hint: t("person.schedule_hint"),
-        invalid: t("person.schedule_invalid"),
+        max: today(),
+        hint: t("person.left_on_hint"),
       })}
       <p>${t("person.end_consequence")}</p>${endingBanner(openRoles(member))}`,
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
-      if (body.left_on > today()) return schedule(member, body);
       const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
       return { done: t("person.ended"), undo: () => voidDeparture(member, body.left_on, revision) };
     },

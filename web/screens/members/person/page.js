@@ -9,7 +9,7 @@ import { button, deadEnd, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { Vocabulary } from "../../../subjects/members/vocabulary.js";
-import { formatDay, today } from "../../../texts/formats.js";
+import { formatDay } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { t } from "../texts/index.js";
 import { memberActions, voidMerge } from "./actions.js";
@@ -17,7 +17,7 @@ import { bounceBanner } from "./bounce.js";
 import { coursesCard, heldRolesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
-import { cancelDeparture, confirmMember, end, restore } from "./membership.js";
+import { confirmMember, restore } from "./membership.js";
 import { optOutActions } from "./opt_out.js";
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
@@ -27,21 +27,8 @@ function banners(member, canWrite) {
   if (leftOn) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
-  } else if (member.leaves_on) all.push(scheduleBanner(member, member.leaves_on, canWrite));
-  return all;
-}
-
-/** @type {(member: Member, day: string, canWrite: boolean) => ReturnType<typeof banner>} */
-function scheduleBanner(member, day, canWrite) {
-  const isDue = day <= today();
-  if (member.is_departure_paused) {
-    const cancel = button(t("person.cancel_departure"), () => cancelDeparture(member, true));
-    return banner("warning", t("orders.departure_paused", { day: formatDay(day) }), canWrite ? cancel : nothing);
   }
-  const actions = html`<div class="buttons">${isDue ? button(t("person.confirm_departure"), () => end(member)) : nothing}
-    ${button(t("person.cancel_departure"), () => cancelDeparture(member, isDue))}</div>`;
-  const text = t(isDue ? "person.departure_waits" : "person.leaves", { day: formatDay(day) });
-  return banner(isDue ? "warning" : "info", text, canWrite ? actions : nothing);
+  return all;
 }
 
 /** @type {(member: Member, canConfirm: boolean) => Content} */

@@ -563,23 +563,11 @@ export default {
   "person.end_of": "End the membership of {name}",
   "person.reason": "Reason",
   "person.left_on": "Day of departure",
+  "person.left_on_hint": "If the member wants to leave on a future day, record the departure on that day or later.",
   "notices.mailed": {
     one: "One member will be told by mail that their membership has changed.",
     other: "{count} members will be told by mail that their membership has changed.",
   },
-  "orders.departure_paused": "The departure on {day} is paused until the {role.leadership} confirms it.",
-  "orders.no_expulsion": "An expulsion cannot be scheduled. Choose today or an earlier day.",
-  "person.schedule_hint":
-    "Choose a future day to schedule the departure. The membership then ends when that day begins. If the member holds a role, the {role.leadership} must confirm first.",
-  "person.schedule_invalid": "Choose a day after the member joined or last moved, and at most two years ahead.",
-  "person.scheduled": "The departure is scheduled for {day}.",
-  "person.leaves": "The membership will end on {day}.",
-  "person.departure_waits":
-    "The membership was to end on {day}. While the member holds a role, the {role.leadership} must confirm that first.",
-  "person.confirm_departure": "Confirm the departure",
-  "person.cancel_departure": "Cancel the departure",
-  "person.cancel_consequence": "{name} remains a member, and keeps any roles.",
-  "person.schedule_cancelled": "The departure is cancelled.",
   "person.end_consequence":
     "The person gets no more mailings, cannot sign in, and loses their roles. They are told by mail, except after a death or an old lapse. You can undo the ending.",
   "person.ended": "The membership has ended.",

@@ -569,23 +569,11 @@ export default {
   "person.end_of": "Avsluta medlemskapet för {name}",
   "person.reason": "Orsak",
   "person.left_on": "Utträdesdag",
+  "person.left_on_hint": "Vill medlemmen lämna längre fram registrerar du utträdet den dagen eller senare.",
   "notices.mailed": {
     one: "En medlem får ett mejl om att medlemskapet har ändrats.",
     other: "{count} medlemmar får ett mejl om att medlemskapet har ändrats.",
   },
-  "orders.departure_paused": "Utträdet {day} är pausat tills {role.leadership} bekräftar det.",
-  "orders.no_expulsion": "En uteslutning kan inte planeras. Välj i dag eller en tidigare dag.",
-  "person.schedule_hint":
-    "Välj en dag framåt i tiden för att planera utträdet. Medlemskapet upphör då när den dagen börjar. Om medlemmen har ett uppdrag måste {role.leadership} bekräfta först.",
-  "person.schedule_invalid": "Välj en dag efter inträdet och den senaste flytten, och högst två år fram.",
-  "person.scheduled": "Utträdet är planerat till {day}.",
-  "person.leaves": "Medlemskapet upphör {day}.",
-  "person.departure_waits":
-    "Medlemskapet skulle upphöra {day}. Så länge medlemmen har ett uppdrag måste {role.leadership} bekräfta det först.",
-  "person.confirm_departure": "Bekräfta utträdet",
-  "person.cancel_departure": "Ta bort utträdet",
-  "person.cancel_consequence": "{name} förblir medlem och behåller sina uppdrag.",
-  "person.schedule_cancelled": "Utträdet är borttaget.",
   "person.end_consequence":
     "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag. Hen får besked med mejl, utom vid dödsfall eller en sedan länge obetald avgift. Du kan ångra avslutet.",
   "person.ended": "Medlemskapet är avslutat.",

@@ -15,7 +15,6 @@ export default {
   "week.action.fill_role": "See who",
   "week.action.confirm_board": "Enter the board",
   "week.action.confirm_boards_below": "See the board",
-  "week.action.confirm_departure": "Decide",
   "week.action.remind_of_fee": "See the reminder",
   "week.action.end_lapses": "Go through them",
   "week.action.plan_activity": "Choose a day",
@@ -44,10 +43,6 @@ export default {
   "week.confirm_boards_below": {
     one: "A board below you needs to be confirmed",
     other: "{count} boards below you need to be confirmed",
-  },
-  "week.confirm_departure": {
-    one: "Decide on a role holder’s departure",
-    other: "Decide on the departures of {count} role holders",
   },
   "week.support_branches": {
     one: "One {branch.one} has nothing planned",
@@ -81,7 +76,6 @@ export default {
       "{count} terms have ended, the first on {day}. Their holders still have access, but no longer count as elected.",
   },
   "week.why.expired_below": "Terms have expired in {units}.",
-  "week.why.leaving": "A membership was to end on {day}, but the member holds a role.",
   "week.why.handle_proposals": "Those who make a proposal are waiting to hear what came of it.",
   "week.why.behind": "{goal} is behind: {value} of {target} this year. You need {count} a week to reach the target.",
   "week.do.knock": "Knock on doors",

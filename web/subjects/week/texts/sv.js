@@ -15,7 +15,6 @@ export default {
   "week.action.fill_role": "Se vilka",
   "week.action.confirm_board": "Fyll i styrelsen",
   "week.action.confirm_boards_below": "Se styrelsen",
-  "week.action.confirm_departure": "Ta ställning",
   "week.action.remind_of_fee": "Visa påminnelsen",
   "week.action.end_lapses": "Gå igenom dem",
   "week.action.plan_activity": "Välj en dag",
@@ -44,10 +43,6 @@ export default {
   "week.confirm_boards_below": {
     one: "En styrelse under er behöver bekräftas",
     other: "{count} styrelser under er behöver bekräftas",
-  },
-  "week.confirm_departure": {
-    one: "Ta ställning till ett utträde",
-    other: "Ta ställning till {count} utträden",
   },
   "week.support_branches": {
     one: "{Branch.a} har inget planerat",
@@ -81,7 +76,6 @@ export default {
       "{count} mandattider har gått ut, den första {day}. Personerna har kvar sin behörighet, men räknas inte längre som valda.",
   },
   "week.why.expired_below": "Mandattider har gått ut i {units}.",
-  "week.why.leaving": "Ett medlemskap skulle ha upphört {day}, men medlemmen har ett uppdrag.",
   "week.why.handle_proposals": "De som lämnar förslag väntar på att få höra hur det gick.",
   "week.why.behind": "{goal} ligger efter: {value} av {target} i år. Det behövs {count} i veckan för att nå målet.",
   "week.do.knock": "Knacka dörr",

@@ -9,8 +9,8 @@ from infra.domain.correspondence.recipients import Authority, AuthorityRequest
 from infra.domain.organisation.role_scopes import SCOPES_OF_RESPONSIBILITIES
 from infra.security.scopes import CONNECTION_SCOPES
 from services.mail.messages.models import Message
-from services.mail.sending.orders import MAY_INVITE, MAY_SEND, confirm_message
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.stopping import MAY_INVITE, MAY_SEND, confirm_message
 from tests.mail.office import Office
 from tests.membership.factories.officers import acting
 

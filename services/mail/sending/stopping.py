@@ -71,7 +71,7 @@ def _pause(session: Session, message: Message, authority: Authority) -> None:
         cause = f"paused {authority.chair_unit} {message.ordered_by} {clock.today()}"
         alert = new_message(
             id=automatic_id(chair_id, cause),
-            kind="orders_paused",
+            kind="mailings_paused",
             unit=authority.chair_unit,
             is_prepared=True,
         )

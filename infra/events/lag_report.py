@@ -70,7 +70,8 @@ class LagReport:
 
     def seconds_behind(self, source: str) -> float:
         """Return the age in seconds of the oldest unhandled event, or 0 if there is none."""
-        return self._age_of_next(source, _first_with_gap(self._pages(self._cursor(source))))
+        pages = self._pages(self._cursor(source))
+        return self._age_of_next(source, _first_with_gap(pages))
 
     def handled_until(self, source: str, head: Page, after: int) -> int:
         """Return the position up to which all events of a feed are handled or are dead letters.

@@ -23,8 +23,9 @@ def forward() -> None:
     root = logging.getLogger()
     for handler in root.handlers:
         # `samtal.main` buffers these during imports, before any personal data is read.
-        for record in handler.buffer if isinstance(handler, BufferingHandler) else ():
-            _log_record(record, record.getMessage())
+        if isinstance(handler, BufferingHandler):
+            for record in handler.buffer:
+                _log_record(record, record.getMessage())
     root.handlers = [RecordHandler()]
     root.setLevel(logging.WARNING)
     for name in ERRORS_ONLY:

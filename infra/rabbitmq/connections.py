@@ -20,6 +20,9 @@ SILENCE_TIMEOUT_SECONDS = 3.0
 FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
 """The short connection timeout with which each node of a cluster is tried first."""
 
+TIMEOUT_STEP_SECONDS = 0.17
+"""How much longer to wait for a response after each connection attempt."""
+
 MAX_IDLE = 8
 """The maximum number of idle connections that a pool keeps open."""
 
@@ -77,8 +80,7 @@ class Nodes:
         """
         if len(self._uris) == 1 or self.have_answered:
             return SILENCE_TIMEOUT_SECONDS
-        # Cap the exponent, or it would overflow after days of retries.
-        seconds = FIRST_CONNECT_TIMEOUT_SECONDS * 1.1 ** min(self._tries, 100)
+        seconds = FIRST_CONNECT_TIMEOUT_SECONDS + TIMEOUT_STEP_SECONDS * self._tries
         return min(SILENCE_TIMEOUT_SECONDS, seconds)
 
     @property

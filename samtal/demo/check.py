@@ -19,8 +19,14 @@ from samtal.demo.player import wait_for_events
 from services.metrics.counting.queries import ratio
 
 STOCKS = (
-    *("members_total", "welcome_officers", "programme_officers", "union_leaders", "mentorships"),
-    *("commitments_fulfilled", "leader_education.due", "leader_education.on_time"),
+    "members_total",
+    "welcome_officers",
+    "programme_officers",
+    "union_leaders",
+    "mentorships",
+    "commitments_fulfilled",
+    "leader_education.due",
+    "leader_education.on_time",
 )
 """Counters that carry over to the next year. All other counters restart at 0."""
 
@@ -38,15 +44,15 @@ SHARES = {
     **{f"{kind}_offered": kind for kind in EDUCATIONS},
 }
 GOALS = (
-    *("members_recruited", "members_left", "members_total", "members_welcomed", "conversations"),
-    *("local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers"),
-    *("programme_officers", "union_leaders", *(f"{kind}_offered" for kind in EDUCATIONS)),
+    "members_recruited", "members_left", "members_total", "members_welcomed", "conversations",
+    "local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers",
+    "programme_officers", "union_leaders", *(f"{kind}_offered" for kind in EDUCATIONS),
     "courses_completed",
-)
+)  # fmt: skip
 FIGURES = (
-    *("prospects", "prospects_asked", "prospects_joined", "participants", "guests", "mentorships"),
-    *("signatures", "member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS)),
-)
+    "prospects", "prospects_asked", "prospects_joined", "participants", "guests", "mentorships",
+    "signatures", "member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS),
+)  # fmt: skip
 LEVELS = ("party", "district", "branch", "association")
 """The kinds of unit, indexed by their depth in the organisation's tree."""
 

@@ -16,11 +16,11 @@ from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 from samtal.installation import preflight
 
 SCOPES = (
-    *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
-    *("membership:appoint", "membership:personal", "membership:union"),
-    *("access:invite", "access:settings"),
-    *("campaign:read", "metrics:read", "metrics:targets", "events:read", "mail:send"),
-)
+    "membership:read", "membership:write", "campaign:write", "training:read", "training:write",
+    "membership:appoint", "membership:personal", "membership:union",
+    "access:invite", "access:settings",
+    "campaign:read", "metrics:read", "metrics:targets", "events:read", "mail:send",
+)  # fmt: skip
 INTERRUPTED = 130
 UNAUTHORIZED = 401
 NOT_FOUND = 404

@@ -122,9 +122,10 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     """Yield the members' course completions, including the self-study introduction."""
     rng = plan.random("completions")
     for member in members:
-        is_welcomed = member.joined_on >= plan.welcomes_from(member.branch)
+        if member.joined_on < plan.welcomes_from(member.branch):
+            continue
         share = 0.5 if member.branch.is_demo else 0.15
-        for kind, due_on, offered_on in _obligations(plan, member) if is_welcomed else ():
+        for kind, due_on, offered_on in _obligations(plan, member):
             if offered_on is None or rng.random() >= share:
                 continue
             day = _next_session(offered_on) if kind == EDUCATION else offered_on + timedelta(days=4)

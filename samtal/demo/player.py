@@ -97,7 +97,9 @@ class Player:
 
     def _send_batch(self, service: str, path: str, items: Sequence[object], client: Client) -> None:
         response = client.post(service, path, {"items": items})
-        for result in response["results"] if response["rejected"] else ():
+        if not response["rejected"]:
+            return
+        for result in response["results"]:
             if result["status"] == "rejected":
                 reason = describe_errors(f"{service} refused an item of {path}", result["errors"])
                 self.refusals.append(reason)

@@ -15,9 +15,9 @@ from samtal.demo.profiles import CHAIR, THRIVING
 ELECTED = "elected_office"
 FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
 MORE_IN_DEMO = (
-    *("study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader"),
-    *("secretary", "treasurer", "nominating_committee"),
-)
+    "study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader",
+    "secretary", "treasurer", "nominating_committee",
+)  # fmt: skip
 ELECTED_IN_DEMO = {"Revisor": "off_board", "Ledamot i fullmäktige": "public"}
 COUNTS_OF_ROLE = {
     "welcome_officer": ("welcome_officers",),

@@ -73,7 +73,9 @@ def connection_finding(settings: Config) -> Finding:
 
 
 def schema_findings(settings: Config) -> Iterator[Finding]:
-    for service in () if settings.embedded else SERVICES:
+    if settings.embedded:
+        return
+    for service in SERVICES:
         yield check(f"{service} database", _query, settings, service, _check_usable)
 
 

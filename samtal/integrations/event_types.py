@@ -21,8 +21,9 @@ def option(purpose: str, *, required: bool = False) -> Callable[[Any], Any]:
 
 
 def _find_types(ctx: click.Context, parameter: click.Parameter, value: Sequence[str]) -> list[str]:
+    names = [name for listed in value for name in listed.split(",")]
     selected: set[str] = set()
-    for name in ",".join(value).split(",") if value else ():
+    for name in names:
         matching = {
             each
             for each in PUBLIC_EVENTS

@@ -74,12 +74,12 @@ def renew(settings: Config) -> None:
     state = FOLDER / "certbot" / authority
     state.parent.mkdir(mode=0o700, exist_ok=True)
     arguments = (
-        *("certonly", "--non-interactive", "--agree-tos", "--register-unsafely-without-email"),
-        *("--keep-until-expiring", "--server", settings.acme_directory),
-        *("--domain", host, "--cert-name", host, "--webroot", "--webroot-path", FOLDER),
-        *("--config-dir", state, "--work-dir", state / "work", "--logs-dir", state / "logs"),
-        *("--max-log-backups", "3"),
-    )
+        "certonly", "--non-interactive", "--agree-tos", "--register-unsafely-without-email",
+        "--keep-until-expiring", "--server", settings.acme_directory,
+        "--domain", host, "--cert-name", host, "--webroot", "--webroot-path", FOLDER,
+        "--config-dir", state, "--work-dir", state / "work", "--logs-dir", state / "logs",
+        "--max-log-backups", "3",
+    )  # fmt: skip
     try:
         subprocess.run(  # noqa: S603
             [*CERTBOT, *arguments], capture_output=True, check=True, timeout=TIMEOUT_SECONDS

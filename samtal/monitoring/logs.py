@@ -13,9 +13,9 @@ from samtal.monitoring.log_events import LOG_EVENTS
 from samtal.terminal import progress
 
 HIDDEN_FIELDS = {
-    *("timestamp", "level", "event", "service", "replica"),
-    *("correlation_id", "correlation_ids", "causation_id", "exception"),
-}
+    "timestamp", "level", "event", "service", "replica",
+    "correlation_id", "correlation_ids", "causation_id", "exception",
+}  # fmt: skip
 COLOURS = {"warning": "yellow", "error": "red"}
 
 PAUSE_SECONDS = 2.0

@@ -15,11 +15,8 @@ METADATA = PhoneMetadata.metadata_for_region(
     phonenumbers.region_code_for_country_code(CALLING_CODE)
 )
 
-MAX_NATIONAL_DIGITS = max(
-    length
-    for kind in ((METADATA.mobile, METADATA.fixed_line) if METADATA else ())
-    for length in (kind.possible_length if kind else ())
-)
+_KINDS = (METADATA.mobile, METADATA.fixed_line) if METADATA else ()
+MAX_NATIONAL_DIGITS = max(length for kind in _KINDS if kind for length in kind.possible_length)
 """The maximum number of digits in a national phone number, without its leading zero."""
 
 
@@ -70,11 +67,12 @@ def _landline_pattern() -> str:
 def describe_formats() -> dict[str, object]:
     """Return the country's phone number formats as patterns and templates for the web pages."""
     formats = []
-    for each in METADATA.number_format if METADATA else []:
-        start = each.leading_digits_pattern[-1] if each.leading_digits_pattern else ""
-        first_group = each.national_prefix_formatting_rule or r"\1"
-        template = (each.format or "").replace(r"\1", first_group).replace("\\", "$")
-        formats.append({"pattern": f"^(?={start}){each.pattern}$", "template": template})
+    if METADATA:
+        for each in METADATA.number_format:
+            start = each.leading_digits_pattern[-1] if each.leading_digits_pattern else ""
+            first_group = each.national_prefix_formatting_rule or r"\1"
+            template = (each.format or "").replace(r"\1", first_group).replace("\\", "$")
+            formats.append({"pattern": f"^(?={start}){each.pattern}$", "template": template})
     return {
         "prefix": f"+{CALLING_CODE}",
         "formats": formats,

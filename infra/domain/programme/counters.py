@@ -106,9 +106,14 @@ COUNTERS = {
 }
 
 FIGURE_MEASURES = (
-    *("prospects_asked", "prospects_joined", "first_task."),
-    *("lapsed", "lapsed_in_year", "unrenewed"),
-    *("proposals.", "proposals_answered."),
+    "prospects_asked",
+    "prospects_joined",
+    "first_task.",
+    "lapsed",
+    "lapsed_in_year",
+    "unrenewed",
+    "proposals.",
+    "proposals_answered.",
 )
 """The names of counts that are only shown as statistics. No goal can be based on them."""
 

@@ -98,7 +98,9 @@ def _read_units(folder: Path) -> list[Unit]:
     rows = _numbered_rows(folder, text, delimiter)
     columns = [heading.strip().lower() for heading in next(rows, (1, []))[1]]
     units, faults = [], list(_check_columns(columns))
-    for number, row in () if faults else rows:
+    if faults:
+        raise ProgrammeError(folder, faults[:20])
+    for number, row in rows:
         key = f"row {number}"
         pairs = list(zip_longest(columns, map(str.strip, row), fillvalue=""))
         cells = {

@@ -57,12 +57,12 @@ SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import"
 """How a member came to join."""
 
 FIGURES = (
-    *("participants", "guests", "decision_meetings", "courses_completed", "mentorships"),
-    *("prospects", "prospects_asked", "prospects_joined", "days_to_first_task", "signatures"),
-    *("proposals_received", "proposals_answered", "volunteers", "workplaces_reached"),
-    *("young_recruited", "union_active_recruited", "union_officials_recruited"),
-    *("age_unknown_recruited", "union_unknown_recruited"),
-)
+    "participants", "guests", "decision_meetings", "courses_completed", "mentorships",
+    "prospects", "prospects_asked", "prospects_joined", "days_to_first_task", "signatures",
+    "proposals_received", "proposals_answered", "volunteers", "workplaces_reached",
+    "young_recruited", "union_active_recruited", "union_officials_recruited",
+    "age_unknown_recruited", "union_unknown_recruited",
+)  # fmt: skip
 """The statistics that have no target, but are shown on the same screen as the party's goals."""
 
 PANEL_MEASURES = (

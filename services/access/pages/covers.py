@@ -150,8 +150,9 @@ def _polygons(layout: Layout, ground: str, variant: int) -> Iterator[tuple[list[
         (x, y, radius), (fill, ink) = layout.front, _front_tints(ground)
         yield [complex(x, y) + radius * each for each in ROUND], fill
         # Pillow cannot draw the SVG icons, so a preview has dots instead.
-        for dot in DOTS if layout is PREVIEW else ():
-            yield [complex(x, y) + radius * each for each in dot], ink
+        if layout is PREVIEW:
+            for dot in DOTS:
+                yield [complex(x, y) + radius * each for each in dot], ink
 
 
 def _front_tints(ground: str) -> tuple[str, str]:

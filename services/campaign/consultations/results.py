@@ -120,9 +120,10 @@ def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
         ("statement", "agree_percent", "disagree_percent", "pass_percent", *groups)
     ]
     texts = {each.id: each.text for each in results.statements}
-    for each in results.statement_result.shares if results.statement_result else ():
-        shares = (each.agree, each.disagree, each.passed, *(each.group_agree or (None, None)))
-        rows.append((texts[each.statement_id], *shares))
+    if results.statement_result:
+        for each in results.statement_result.shares:
+            shares = (each.agree, each.disagree, each.passed, *(each.group_agree or (None, None)))
+            rows.append((texts[each.statement_id], *shares))
     return rows
 
 

@@ -39,16 +39,25 @@ REASONS = {
     "unknown": ("interrupted", "restored"),
     "bounced": ("no_such_address", "returned", "blocked"),
     "suppressed": (
-        *("no_address", "bounced_before", "not_member", "unsubscribed"),
-        *("left_unit", "outdated", "stopped", "reminded"),
+        "no_address",
+        "bounced_before",
+        "not_member",
+        "unsubscribed",
+        "left_unit",
+        "outdated",
+        "stopped",
+        "reminded",
     ),
     "failed": ("refused", "expired", "unsupported_address", "error"),
 }
 """The reasons that can explain each delivery state. Waiting and sent mail usually has none."""
 
 ADDRESS_FAULTS = (
-    *("no_address", "bounced_before"),
-    *("no_such_address", "returned", "unsupported_address"),
+    "no_address",
+    "bounced_before",
+    "no_such_address",
+    "returned",
+    "unsupported_address",
 )
 """The delivery failures after which an officer may send the member a letter instead.
 

@@ -34,8 +34,13 @@ WEEK_CALLS: Mapping[Source, WeekCall] = {
 }
 ABOVE_BRANCHES = ("party", "district")
 BRANCH_WORK = (
-    *("call_newcomers", "call_prospects", "call_members", "offer_course", "catch_up"),
-    *("remind_of_fee", "reinstate_members"),
+    "call_newcomers",
+    "call_prospects",
+    "call_members",
+    "offer_course",
+    "catch_up",
+    "remind_of_fee",
+    "reinstate_members",
 )
 
 Responses = dict[Source, Any]

@@ -161,16 +161,20 @@ SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": 
 """The things that would be repeated by the advice on how to catch up on a goal."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
-    *("print_report", "set_targets", "answer_consultation", "handle_proposals"),
-    *("confirm_board", "confirm_boards_below"),
+    "print_report",
+    "set_targets",
+    "answer_consultation",
+    "handle_proposals",
+    "confirm_board",
+    "confirm_boards_below",
 )
 """The only actions that Monday's mail tells the leaders of the party and the districts about."""
 
 MAILED_IN_BRANCHES: Collection[Kind] = (
     *MAILED_ABOVE_BRANCHES,
-    *("check_expelled", "call_newcomers", "call_prospects", "invite_to_course", "plan_course"),
-    *("fill_role", "end_lapses", "plan_activity", "catch_up"),
-)
+    "check_expelled", "call_newcomers", "call_prospects", "invite_to_course", "plan_course",
+    "fill_role", "end_lapses", "plan_activity", "catch_up",
+)  # fmt: skip
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -11,11 +11,11 @@ from infra.database import Base, insert_ignore
 from infra.validation.fields import UnitCode, Word
 
 STEPS = (
-    *("report_activities", "end_lapses", "print_report", "set_targets", "hold_meeting"),
-    *("enter_board", "name", "register", "fee", "contact", "privacy", "chairs"),
-    *("branch_chairs", "invitations", "targets", "members", "officers", "activity", "course"),
-    *("mentor", "task"),
-)
+    "report_activities", "end_lapses", "print_report", "set_targets", "hold_meeting",
+    "enter_board", "name", "register", "fee", "contact", "privacy", "chairs",
+    "branch_chairs", "invitations", "targets", "members", "officers", "activity", "course",
+    "mentor", "task",
+)  # fmt: skip
 
 
 class SkippedStep(Base):

@@ -58,9 +58,9 @@ READINGS = ("similar_unit", "related_unit", "paid_year", "capitals")
 WRONG_FEES = ("older_fee", "distant_fee")
 
 MEMBERS_ONLY = (
-    *("id", "member_number", "personal_number", "joined_on", "left_on", "paid_until"),
-    *("unit", "association", "roles"),
-)
+    "id", "member_number", "personal_number", "joined_on", "left_on", "paid_until",
+    "unit", "association", "roles",
+)  # fmt: skip
 """A file with e-mail addresses, but none of these fields, may be a mailing list's subscribers."""
 
 OUTDATED = "The register changed after the preview. Check the member, and import the row again."

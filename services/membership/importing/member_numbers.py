@@ -58,7 +58,9 @@ class MemberNumbers:
         unknown = [row for row in numbered if row["member_number"] not in known]
         paddings = [other_paddings(row["member_number"]) for row in unknown]
         holders = self._find_holders([*chain(*paddings)]) if unknown else {}
-        for row, numbers in zip(unknown, paddings, strict=True) if holders else ():
+        if not holders:
+            return
+        for row, numbers in zip(unknown, paddings, strict=True):
             spellings = [
                 number
                 for number in numbers

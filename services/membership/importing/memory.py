@@ -12,17 +12,10 @@ from services.membership.importing.files.findings import SKIP
 from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = (
-    *(
-        "more_roles",
-        "doubtful_roles",
-        "departures",
-        "paid_mark",
-        "union",
-        "exemption",
-        "corrected_fee",
-    ),
-    *("remark", "namesakes", "subscribers", "unpaid_period", "date_order", "short_date_order"),
-)
+    "more_roles", "doubtful_roles", "departures", "paid_mark",
+    "union", "exemption", "corrected_fee",
+    "remark", "namesakes", "subscribers", "unpaid_period", "date_order", "short_date_order",
+)  # fmt: skip
 """Questions to the uploader that are never remembered, as they grant roles or concern one file."""
 
 

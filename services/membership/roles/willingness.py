@@ -141,10 +141,10 @@ def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[
         is_within(HeldRole.unit, tree, query.unit),
     )
     columns: list[Any] = [
-        *(TaskConsent.member_id, TaskConsent.tasks, TaskConsent.offices, TaskConsent.consent_at),
-        *(Member.unit, Member.joined_on, Member.interests, Member.competences),
+        TaskConsent.member_id, TaskConsent.tasks, TaskConsent.offices, TaskConsent.consent_at,
+        Member.unit, Member.joined_on, Member.interests, Member.competences,
         held.scalar_subquery().label("held_roles"),
-    ]
+    ]  # fmt: skip
     statement = select_willing(tree, query.unit).where(
         agrees(TaskConsent.tasks.is_(True), query.tasks),
         agrees(TaskConsent.offices.is_(True), query.offices),

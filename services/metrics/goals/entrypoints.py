@@ -64,9 +64,9 @@ from services.metrics.goals.targets.schemas import (
 from services.metrics.reports.annual_report import has_last_report
 
 EXPORTED_GOAL = (
-    *("key", "value", "target", "local_target", "status", "expected", "baseline"),
-    *("carried_from", "lapsed", "provisional"),
-)
+    "key", "value", "target", "local_target", "status", "expected", "baseline",
+    "carried_from", "lapsed", "provisional",
+)  # fmt: skip
 EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
 UNITS_PER_EXPORT_PAGE = 20
 

@@ -40,9 +40,9 @@ def requested_period(year: int | None, as_of: date | None = None) -> Period:
 
 
 STATUSES = (
-    *("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started"),
-    *("too_early", "not_measured", "no_clear_change", "too_close"),
-)
+    "met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started",
+    "too_early", "not_measured", "no_clear_change", "too_close",
+)  # fmt: skip
 
 EARLY_DAYS = 28
 """How long a new year gets to begin, before any unit is called behind on a count."""

@@ -32,7 +32,9 @@ def check_not_bank_format(content: bytes) -> None:
 def check_not_bank_statement(sheets: list[Sheet]) -> None:
     """Raise TableError if the file's first sheet lists transactions and not members."""
     names_member = header_test(("member_number", "personal_number", "email"), {})
-    for cells in islice(sheets[0].read_rows(), MAX_HEADER_ROW) if sheets else ():
+    if not sheets:
+        return
+    for cells in islice(sheets[0].read_rows(), MAX_HEADER_ROW):
         if any(map(names_member, cells)):
             return
         headers = list(map(fold_words, cells))

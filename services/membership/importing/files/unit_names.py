@@ -161,8 +161,9 @@ class UnitNames:
             for _, score, index in process.extract(
                 stem, [key[1] for key in keys], scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS
             ):
-                is_other_kind = keys[index][0] == "branch" and names_association(text)
-                for unit in () if is_other_kind else self._by_stem[keys[index]]:
+                if keys[index][0] == "branch" and names_association(text):
+                    continue
+                for unit in self._by_stem[keys[index]]:
                     if within is None or self._is_within(unit, within):
                         scores[unit["code"]] = max(score, scores.get(unit["code"], 0))
         return dict(sorted(scores.items(), key=lambda each: (-each[1], each[0]))[:MAX_SIMILAR])
@@ -205,7 +206,8 @@ def is_misspelling(text: str, name: str, edits: int) -> bool:
 
 @lru_cache(4096)
 def _stems(text: str) -> set[str]:
-    return {_without_accents(_stem(_fold(text), kind)) for kind in ("branch", "association")}
+    folded = _fold(text)
+    return {_without_accents(_stem(folded, kind)) for kind in ("branch", "association")}
 
 
 def _fold(text: str) -> str:

@@ -20,8 +20,14 @@ from services.membership.member_details.schemas import MemberPatch, MemberReques
 from services.membership.member_details.vault import PersonalData
 
 OWN_FIELDS = (
-    *("roles", "role_started_on", "is_name_partial", "has_left"),
-    *("refuses_mail", "refuses_calls", "has_bounced", "exemption"),
+    "roles",
+    "role_started_on",
+    "is_name_partial",
+    "has_left",
+    "refuses_mail",
+    "refuses_calls",
+    "has_bounced",
+    "exemption",
 )
 """The fields that only an imported row has, and that a member does not have."""
 

@@ -208,9 +208,9 @@ class RegisterImport:
                     and self._ask(n, self.newcomer_question) == SKIP
                 ):
                     raise Rejected.as_no_member(self.findings[n])
-                requests[n] = self._with_departure(
-                    n, self._with_derived_id(row), None
-                ).as_member_request()
+                with_id = self._with_derived_id(row)
+                with_departure = self._with_departure(n, with_id, None)
+                requests[n] = with_departure.as_member_request()
             except Rejected as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
         if not requests:
@@ -294,11 +294,15 @@ class RegisterImport:
             self.findings[n].append(Finding("awaits_reinstatement", "paid_until"))
         if row.is_name_partial:
             self.findings[n].append(Finding("half_name", "name"))
-        # Warn, because a wrongly mapped column would pass as a valid name or number.
-        for name in self.changed_fields[member.id] if is_changed else ():
+        if is_changed:
+            self._warn_of_replacements(n, member, had_number)
+        return Outcome(member.id, member, changed=is_changed)
+
+    def _warn_of_replacements(self, n: int, member: Member, had_number: bool) -> None:
+        """Warn, because a wrongly mapped column would pass as a valid name or number."""
+        for name in self.changed_fields[member.id]:
             if name == "name" or (name == "member_number" and had_number):
                 self.findings[n].append(Finding("replaced", name))
-        return Outcome(member.id, member, changed=is_changed)
 
     def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
         member = self.session.get_one(Member, outcome.id)

@@ -106,8 +106,9 @@ def find_likely_members(
     if phone := details_of(vault, application)["phone"]:
         sharing = _members_of(tree, unit).where(Member.phone_index == vault.index("phone", phone))
         members = session.scalars(sharing.limit(MAX_SHARING + 1)).all()
-        for member in members if len(members) <= MAX_SHARING else ():
-            likely.setdefault(member.id, []).append("phone")
+        if len(members) <= MAX_SHARING:
+            for member in members:
+                likely.setdefault(member.id, []).append("phone")
     return likely
 
 

@@ -158,7 +158,8 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     never_paid = _count_to_end(session, _may_end(tree, unit) & ~has_payment())
     fees, recorded_on = count_fees(session, tree, unit, ()), fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
-    is_mailed = HAS_ADDRESS & ~is_old_lapse(departure_day(last_paid_day(), Member.moved_on))
+    left_on = departure_day(last_paid_day(), Member.moved_on)
+    is_mailed = HAS_ADDRESS & ~is_old_lapse(left_on)
     return LapsesPreview(
         lapse_months=PROGRAMME.fees.lapse_months,
         to_end=years.total(),

@@ -9,7 +9,7 @@
 
 name: samtal
 
-x-careful: &careful
+x-hardened: &hardened
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -17,7 +17,7 @@ x-careful: &careful
   logging: {driver: json-file, options: {max-size: 20m, max-file: "5"}}
 
 x-samtal: &samtal
-  <<: *careful
+  <<: *hardened
   # Built once, for `secrets`. The tag never changes, so the operator's commands work in the middle of an upgrade.
   image: samtal:local
   pull_policy: never
@@ -33,7 +33,7 @@ x-samtal: &samtal
       limits: {cpus: "2", memory: 512M, pids: 200}
 
 # The passwords in .env. Only the containers that need one get it back.
-x-withheld: &withheld
+x-blank-secrets: &blank-secrets
   SAMTAL_DATABASE_ADMIN: ""
   SAMTAL_BROKER_ADMIN: ""
   SAMTAL_SMTP_URL: ""
@@ -43,12 +43,12 @@ x-withheld: &withheld
   SAMTAL_OIDC_CLIENT_SECRET: ""
 
 x-settings: &settings
-  <<: *withheld
+  <<: *blank-secrets
   SAMTAL_INSTALLATION: compose
   SAMTAL_EXTERNAL_SERVERS: ${SAMTAL_DATABASE_ADMIN:+postgres} ${SAMTAL_BROKER_ADMIN:+rabbitmq}
   SAMTAL_HOME: /tmp/samtal
   # Passkeys are bound to its host name: docs/operating/configure.md#the-public-address
-  SAMTAL_PUBLIC_ADDRESS: ${SAMTAL_PUBLIC_ADDRESS:-http://localhost:8080}
+  SAMTAL_PUBLIC_URL: ${SAMTAL_PUBLIC_URL:-http://localhost:8080}
   SAMTAL_DEFAULT_HOST: "{service}"
   SAMTAL_LOG_FORMAT: ${SAMTAL_LOG_FORMAT:-json}
   SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
@@ -109,7 +109,7 @@ services:
     extends: {file: infra/deploy/external.yml, service: "secrets${SAMTAL_DATABASE_ADMIN:+-database}${SAMTAL_BROKER_ADMIN:+-broker}"}
     restart: "no"
     environment:
-      <<: *withheld
+      <<: *blank-secrets
       SAMTAL_DATABASE_ADMIN: ${SAMTAL_DATABASE_ADMIN:-}
       SAMTAL_BROKER_ADMIN: ${SAMTAL_BROKER_ADMIN:-}
     volumes:
@@ -128,7 +128,7 @@ services:
       - secrets-rabbitmq:/volumes/rabbitmq
 
   rabbitmq:
-    <<: *careful
+    <<: *hardened
     extends: {file: infra/deploy/external.yml, service: "server${SAMTAL_BROKER_ADMIN:+-external}"}
     # The plain image collects no numbers: `samtal doctor` would not see that a disk is nearly full.
     image: rabbitmq:4.3-management
@@ -160,7 +160,7 @@ services:
         limits: {cpus: "2", memory: 1G}
 
   postgres:
-    <<: *careful
+    <<: *hardened
     extends: {file: infra/deploy/external.yml, service: "server${SAMTAL_DATABASE_ADMIN:+-external}"}
     # The tag names the Debian release, because another C library can change the collation under existing indexes.
     image: postgres:18-bookworm
@@ -207,7 +207,7 @@ services:
       - sh
       - -c
       - >-
-        echo "Samtal is ready at $$SAMTAL_PUBLIC_ADDRESS. To appoint the first chair, run:"
+        echo "Samtal is ready at $$SAMTAL_PUBLIC_URL. To appoint the first chair, run:"
         && echo "scripts/samtal setup"
     environment: *settings
     restart: "no"
@@ -282,7 +282,7 @@ services:
       ready: {condition: service_completed_successfully}
 
   gateway:
-    <<: *careful
+    <<: *hardened
     image: nginx:1.30
     user: "101:101"
     # Not through the image's own entrypoint, which rewrites files of a read-only system.

@@ -43,7 +43,7 @@ def start_party(home: Path, years: int) -> Iterator[System]:
     """Start all services with `years` of history, this year's targets and the three CHAIRS."""
     with start_system(home, SERVICES) as system, gateway(home, services=system.ports) as (url, _):
         # Passkeys need a host name.
-        system.settings = {"SAMTAL_PUBLIC_ADDRESS": url.replace("127.0.0.1", "localhost")}
+        system.settings = {"SAMTAL_PUBLIC_URL": url.replace("127.0.0.1", "localhost")}
         system.stop(*SERVICES)
         start = time.perf_counter()
         History(system.databases, years).fill()

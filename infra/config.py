@@ -80,7 +80,7 @@ class Config:
     backup_minutes: int | None
     traces: str | None
     webhook_networks: tuple[str, ...]
-    public_address: str | None
+    public_base_url: str | None
     public_broker: str | None
     """The network address at which Compose exposes the broker to other systems."""
     broker_bind: str
@@ -101,7 +101,7 @@ class Config:
         return self.amqp_uri is None
 
     @property
-    def plays_demo(self) -> bool:
+    def is_demo(self) -> bool:
         """Whether this process runs on the demo data of `samtal demo`."""
         if self.database_url is None:
             return (self.home / DEMO_FILE).exists()
@@ -112,7 +112,7 @@ class Config:
     @property
     def site(self) -> str:
         """The public URL of the web pages. Passkeys work only if it has a host name."""
-        return self.public_address or self.url("access").replace("//127.0.0.1:", "//localhost:")
+        return self.public_base_url or self.url("access").replace("//127.0.0.1:", "//localhost:")
 
     def database(self, service: str) -> str:
         """The SQLAlchemy URL of a service's own database."""
@@ -131,7 +131,7 @@ class Config:
 
     def public_url(self, service: str) -> str:
         """The URL at which other systems reach the service, through the gateway if any."""
-        return f"{self.public_address}/{service}" if self.public_address else self.url(service)
+        return f"{self.public_base_url}/{service}" if self.public_base_url else self.url(service)
 
 
 def is_compose_demo() -> bool:
@@ -193,7 +193,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         young_age=env.int("SAMTAL_YOUNG_AGE", 30, validate=Range(1, 120)),
         backup_minutes=env.int("SAMTAL_BACKUP_MINUTES", None, validate=Range(15, 720)),
         webhook_networks=_read_networks(env.list("SAMTAL_WEBHOOK_NETWORKS", [])),
-        public_address=env.str("SAMTAL_PUBLIC_ADDRESS", "").rstrip("/") or None,
+        public_base_url=env.str("SAMTAL_PUBLIC_URL", "").rstrip("/") or None,
         public_broker=_read_public_broker(env),
         broker_bind=env.str("SAMTAL_BROKER_BIND", "") or "127.0.0.1",
         gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
@@ -218,7 +218,7 @@ def _read_address(env: Env, service: str) -> str:
 
 
 def _read_public_broker(env: Env) -> str | None:
-    host = urlsplit(env.str("SAMTAL_PUBLIC_ADDRESS", "")).hostname
+    host = urlsplit(env.str("SAMTAL_PUBLIC_URL", "")).hostname
     port = env.int("SAMTAL_BROKER_PORT", None)
     scheme = "amqps" if env.str("SAMTAL_TLS", "off") == "on" else "amqp"
     return f"{scheme}://{host}:{port}" if host and port and not is_external("rabbitmq") else None
@@ -231,9 +231,9 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
         return None
     if not PROTECTED_URL.fullmatch(issuer):
         raise ConfigError("SAMTAL_OIDC_ISSUER must begin with https://")
-    if not re.fullmatch(PROTECTED_ORIGIN + "/?", env.str("SAMTAL_PUBLIC_ADDRESS", "")):
+    if not re.fullmatch(PROTECTED_ORIGIN + "/?", env.str("SAMTAL_PUBLIC_URL", "")):
         raise ConfigError(
-            "SAMTAL_OIDC_ISSUER needs SAMTAL_PUBLIC_ADDRESS, to which people come back. "
+            "SAMTAL_OIDC_ISSUER needs SAMTAL_PUBLIC_URL, to which people come back. "
             "Write it as https://samtal.party.example"
         )
     client_id = env.str("SAMTAL_OIDC_CLIENT_ID", "")

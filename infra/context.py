@@ -75,7 +75,7 @@ NOTHING = Context()
 _current: ContextVar[Context] = ContextVar("samtal_context", default=NOTHING)
 
 
-def of_request(service: str, request_id: object, traceparent: object) -> Context:
+def from_request(service: str, request_id: object, traceparent: object) -> Context:
     """Build a context from a request's id and trace headers, ignoring invalid values.
 
     If neither is valid, a new correlation id is generated.
@@ -96,7 +96,7 @@ def begin(about: Context) -> None:
 
 
 @contextmanager
-def working_on(about: Context) -> Iterator[None]:
+def use_context(about: Context) -> Iterator[None]:
     """Set the context for the duration of the `with` block."""
     token = _current.set(about)
     try:

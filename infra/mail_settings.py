@@ -70,9 +70,9 @@ def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -
         raise ConfigError(
             "SAMTAL_SMTP_URL needs SAMTAL_MAIL_FROM. Write it as Name <hello@party.example>"
         )
-    if smtp_url and not re.fullmatch(PROTECTED_ORIGIN + "/?", env.str("SAMTAL_PUBLIC_ADDRESS", "")):
+    if smtp_url and not re.fullmatch(PROTECTED_ORIGIN + "/?", env.str("SAMTAL_PUBLIC_URL", "")):
         raise ConfigError(
-            "SAMTAL_SMTP_URL needs a SAMTAL_PUBLIC_ADDRESS that begins with https://, for the "
+            "SAMTAL_SMTP_URL needs a SAMTAL_PUBLIC_URL that begins with https://, for the "
             "links in messages. Write it as https://samtal.party.example, or http://localhost:8000"
         )
     if bool(bounce_url) != (bounce_address is not None):

@@ -19,7 +19,7 @@ COMMANDS = {
     "run": "Start the services.",
     "setup": "Appoint the first leader, and print their link.",
     "certificate": "Install or renew the certificate for https.",
-    "demo": "Play last year and this year of an invented party.",
+    "demo": "Run a demo with two years of an invented party's data.",
     "migrate": "Upgrade the databases to the current schema.",
     "programme": "Check a programme, also against the stored data.",
     "connection": "Connect other systems, list them or revoke them.",

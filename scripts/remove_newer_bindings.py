@@ -6,11 +6,14 @@ The events stay in the feeds. Run this file with the version that you have gone 
 from infra import config
 from infra.rabbitmq.topology import exchange_of, queue_of
 from samtal.broker.management_api import ManagementApi
-from samtal.feeds.catalogue import facts
+from samtal.feeds.catalogue import all_event_classes
 from samtal.feeds.subscriptions import subscriptions
 
 api = ManagementApi(config.load())
-routes = {fact.type(): (exchange_of(fact.event_source), fact.routing_key()) for fact in facts()}
+routes = {
+    event_class.type(): (exchange_of(event_class.event_source), event_class.routing_key())
+    for event_class in all_event_classes()
+}
 handled = {(queue_of(each.service), *routes[each.event_type]) for each in subscriptions()}
 for queue in map(queue_of, config.SERVICES):
     for each in api.get("queues", api.vhost, queue, "bindings") or []:

@@ -23,13 +23,13 @@ REQUEST_PARTS = ("body", "query", "headers", "parameters")
 
 
 def check_reachable(caller: Caller, tree: Tree, row: Any) -> None:
-    caller.must_reach(tree, row.unit)
+    caller.require_access(tree, row.unit)
 
 
 def check_related(caller: Caller, tree: Tree, row: Any) -> None:
     """Raise Forbidden unless the row belongs to the caller's unit, or a unit above or below it."""
     if not tree.within(caller.unit, row.unit):
-        caller.must_reach(tree, row.unit)
+        caller.require_access(tree, row.unit)
 
 
 UNLOCKED = object()
@@ -126,10 +126,10 @@ class Arguments:
     def _run(self, service: Any, values: Mapping[str, Any], action: Action | None) -> Any:
         """Run the method of an authorised request, and note which unit and record it concerns."""
         if self.route.guard in ("sensitive", "audited"):
-            service.caller.require_confirmation()
+            service.caller.require_recent_auth()
         if action and self.rows and not action.unit:
             unit = getattr(values[next(iter(self.rows))], "unit", None)
-            is_own = unit and service.caller.reaches(values["tree"], unit)
+            is_own = unit and service.caller.can_access(values["tree"], unit)
             action.unit = unit if is_own else action.who_unit
         result = self.method(service, **{name: values[name] for name in self.names})
         if action:
@@ -147,7 +147,7 @@ class Arguments:
         if units or self.rows or "tree" in self.names:
             tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
             for unit in units:
-                service.caller.must_reach(tree, unit)
+                service.caller.require_access(tree, unit)
                 # An unknown `code` is left to the method, which usually responds with 404.
                 if unit != request.get("code"):
                     tree.check_known(unit)

@@ -13,7 +13,7 @@ from infra.formats import json
 from infra.observability.refusals import describe_refusal
 from infra.security.caller import Caller
 from infra.security.scopes import PUBLIC_ONLY
-from infra.validation.fields import Within
+from infra.validation.fields import SubtreeFilter
 from infra.validation.schema import load, schema_of
 
 SMALL_BODY = 64_000
@@ -70,7 +70,7 @@ class Route:
     query: type[Any] | None = None
     headers: type[Any] | None = None
     response: type[Any] | None = None
-    """The class that the response is serialised with. Not used for a ready-made body (`Raw`)."""
+    """The class that the response is serialised with. Not used for a `RawResponse`."""
     many: bool = False
     """Whether the method returns a Page. If so, `response` describes one item."""
     creates: bool = False
@@ -124,8 +124,8 @@ class Route:
         """
         loaded: dict[str, Any] = {}
         if self.query is not None:
-            # A `Within` filter that the query leaves out defaults to the token's unit.
-            if caller and isinstance(schema_of(self.query).fields.get("unit"), Within):
+            # A `SubtreeFilter` filter that the query leaves out defaults to the token's unit.
+            if caller and isinstance(schema_of(self.query).fields.get("unit"), SubtreeFilter):
                 query = {"unit": caller.unit, **query}
             loaded["query"] = load(self.query, query)
         if self.headers is not None:

@@ -40,7 +40,7 @@ class Created(Generic[Body]):
 
 
 @dataclass(frozen=True, slots=True)
-class Raw:
+class RawResponse:
     """A response with a ready-made body, such as a web page, a feed or an export.
 
     `tag` is the ETag. A conditional request that matches it gets 304. The `compressed` field is a
@@ -64,14 +64,14 @@ class Raw:
         headers: Mapping[str, str] | None = None,
         *,
         compress: bool = False,
-    ) -> "Raw":
+    ) -> "RawResponse":
         """Build a response whose ETag is the hash of its body."""
         tag = hashlib.sha256(body).hexdigest()[:32]
         compressed = gzip.compress(body, mtime=0) if compress else None
         return cls(body, content_type, tag=tag, headers=headers or {}, compressed=compressed)
 
     @classmethod
-    def streamed(cls, read: Callable[[Any], tuple[bytes, Any]], content_type: str) -> "Raw":
+    def streamed(cls, read: Callable[[Any], tuple[bytes, Any]], content_type: str) -> "RawResponse":
         """Build a streaming response from a function that reads one chunk at a time.
 
         `read(cursor)` returns `(chunk, next_cursor)`. The first cursor is None. The stream ends
@@ -88,7 +88,7 @@ def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
     cursor, about = None, context.current()
     while True:
         # Every piece is read for the same caller, on whom the order of a list can depend.
-        with _STREAMS.acquire(), context.working_on(about):
+        with _STREAMS.acquire(), context.use_context(about):
             try:
                 piece, cursor = read(cursor)
             except Exception as error:

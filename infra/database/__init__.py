@@ -13,7 +13,7 @@ from infra.database.bulk import (
     update_all,
     upsert_all,
 )
-from infra.database.columns import Base, BigKey, Instant
+from infra.database.columns import Base, BigKey, UtcDateTime
 from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, UNCHANGED, Database
 from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
 
@@ -26,8 +26,8 @@ __all__ = [
     "Base",
     "BigKey",
     "Database",
-    "Instant",
     "Row",
+    "UtcDateTime",
     "advisory_lock",
     "advisory_lock_by_hash",
     "increment_all",

@@ -1,6 +1,6 @@
 """Records who changed what, in the transaction that makes the change. No values are recorded.
 
-`@route` records requests. A job that works on an officer's order uses `carrying_out`.
+`@route` records requests. A job that works on an officer's order uses `on_behalf_of`.
 """
 
 from collections.abc import Iterable, Iterator
@@ -16,7 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database.bulk import insert_all, insert_ignore
-from infra.database.columns import Base, Instant
+from infra.database.columns import Base, UtcDateTime
 from infra.database.engine import WriteSession
 from infra.ids import new_id
 
@@ -26,7 +26,7 @@ LOGS_READS = "logs_reads"
 _WRITES = "write_cursors"
 
 
-class Acted:
+class ActorMixin:
     """Mixin for rows that record who performed an action.
 
     `who` and `who_unit` are the subject and the unit of the access token. For a person, `who` is
@@ -44,7 +44,7 @@ class Acted:
         return None if self.who_roles is None else UUID(self.who)
 
 
-class ChangeEntry(Acted, Base):
+class ChangeEntry(ActorMixin, Base):
     """A change that an operation made. The chairs of `unit` and of the units above can read it.
 
     `record` is the id of what was changed, and `effect` says what happened to a membership.
@@ -54,7 +54,7 @@ class ChangeEntry(Acted, Base):
     __tablename__ = "change_entry"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    at: Mapped[datetime] = mapped_column(Instant)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
     operation: Mapped[str] = mapped_column(Text)
     effect: Mapped[str | None] = mapped_column(Text)
     unit: Mapped[str] = mapped_column(Text)
@@ -104,7 +104,7 @@ def recording(action: Action | None) -> Iterator[None]:
 
 
 @contextmanager
-def carrying_out(session: Session, operation: str, order: Acted | None) -> Iterator[None]:
+def on_behalf_of(session: Session, operation: str, order: ActorMixin | None) -> Iterator[None]:
     """Record each membership that the block ends, moves or restores under the author of `order`.
 
     `operation` names the route that took the order. If the author is unknown, Samtal is named.

@@ -13,7 +13,7 @@ from infra.database.change_log import ChangeEntry
 from infra.database.job_records import take_batch
 from infra.database.paging import page
 from infra.domain.retention import RETENTION
-from infra.validation.fields import QueryFlag, Text
+from infra.validation.fields import QueryBool, Text
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 
@@ -23,7 +23,7 @@ ENTRIES_PER_BATCH = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class ChangeLogQuery(Paging):
-    routine: QueryFlag = False
+    routine: QueryBool = False
     """Whether to include everyday changes, which are kept for 90 days."""
 
 

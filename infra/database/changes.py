@@ -34,7 +34,7 @@ class _Watch:
 _WATCHES: dict[object, list[_Watch]] = {}
 
 
-def watch(
+def track_changes(
     resource: type[Base], key: InstrumentedAttribute[UUID], *columns: str, inserts: bool = True
 ) -> None:
     """Note a record of `resource` whenever a row is added, deleted, or changed in `columns`.
@@ -47,7 +47,7 @@ def watch(
 
 
 def note_changed(session: Session, resource: type[Base], ids: Iterable[UUID]) -> None:
-    """Note that these records have changed. Call this only for what `watch` cannot express."""
+    """Note that these records have changed. Use it only where `track_changes` cannot be used."""
     if changed := set(ids):
         savepoint = session.get_nested_transaction()
         session.info.setdefault(CHANGED, []).append((savepoint, resource, changed))

@@ -8,7 +8,7 @@ from sqlalchemy.orm import DeclarativeBase, Session
 BigKey = BigInteger().with_variant(Integer, "sqlite")
 
 
-class Instant(TypeDecorator[datetime]):
+class UtcDateTime(TypeDecorator[datetime]):
     """A UTC timestamp that is always loaded timezone-aware, even from SQLite."""
 
     impl = DateTime(timezone=True)

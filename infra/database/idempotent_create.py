@@ -39,7 +39,7 @@ def _digest_of_sender(sender: str | None) -> bytes | None:
     return None if sender is None else sha256(sender.encode()).digest()[:8]
 
 
-def is_of_caller(row: object) -> bool:
+def was_created_by_caller(row: object) -> bool:
     """Whether the current caller created the row. Also True if no creator is recorded."""
     sender = getattr(row, "sender", None)
     return sender is None or sender == _digest_of_sender(context.current().sender)
@@ -58,7 +58,7 @@ Request = TypeVar("Request", bound=HasId)
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome(Generic[Item]):
+class CreateResult(Generic[Item]):
     """The result of one create request: the stored object or a problem.
 
     `created` is true if the request inserted the object. `changed` is true if the request updated
@@ -66,7 +66,7 @@ class Outcome(Generic[Item]):
     """
 
     id: UUID
-    thing: Item | None = None
+    value: Item | None = None
     created: bool = False
     changed: bool = False
     problem: Problem | None = None
@@ -80,9 +80,9 @@ class Outcome(Generic[Item]):
 
     def result(self) -> tuple[Item, bool]:
         """Return the stored object and whether it is new, or raise the problem."""
-        if self.thing is None:
+        if self.value is None:
             raise self.problem or Conflict("id_in_use", ID_IN_USE)
-        return self.thing, self.created
+        return self.value, self.created
 
 
 def digest(request: object, names: Sequence[str]) -> bytes:
@@ -124,7 +124,7 @@ def create_one(
             return item, True
         # Another transaction inserted it first, and has committed by now.
         stored = session.get(model, key)
-    if stored is None or not is_of_caller(stored) or not is_replay(stored):
+    if stored is None or not was_created_by_caller(stored) or not is_replay(stored):
         raise Conflict("id_in_use", ID_IN_USE)
     return stored, False
 
@@ -136,11 +136,11 @@ def create_all(
     insert: Callable[[list[Request]], Mapping[UUID, Item | Problem]],
     stored: Callable[[set[UUID]], Mapping[UUID, Item]],
     is_replay: Callable[[Item, Request], bool],
-) -> list[Outcome[Item]]:
-    """Create items idempotently, and return one Outcome per request, in order.
+) -> list[CreateResult[Item]]:
+    """Create items idempotently, and return one CreateResult per request, in order.
 
     A replayed request gets the existing object. If a different request or caller has used the id,
-    the Outcome holds a Conflict.
+    the CreateResult holds a Conflict.
 
     `check(request)` raises a Problem if the request is invalid.
 
@@ -158,23 +158,23 @@ def create_all(
             valid.setdefault(request.id, request)
     inserted = insert(list(valid.values()))
     refused = {key: each for key, each in inserted.items() if isinstance(each, Problem)}
-    things = {key: each for key, each in inserted.items() if not isinstance(each, Problem)}
-    new = set(things)
+    values = {key: each for key, each in inserted.items() if not isinstance(each, Problem)}
+    new = set(values)
     if uninserted_ids := {request.id for request in requests} - new:
-        things |= stored(uninserted_ids)
+        values |= stored(uninserted_ids)
 
-    outcomes: list[Outcome[Item]] = []
+    results: list[CreateResult[Item]] = []
     for request, problem in zip(requests, problems, strict=True):
-        key, thing = request.id, things.get(request.id)
+        key, value = request.id, values.get(request.id)
         if problem is None and key in new:
             new.remove(key)
-            outcomes.append(Outcome(key, thing, created=True))
-        elif thing is not None and is_of_caller(thing) and is_replay(thing, request):
-            outcomes.append(Outcome(key, thing))
+            results.append(CreateResult(key, value, created=True))
+        elif value is not None and was_created_by_caller(value) and is_replay(value, request):
+            results.append(CreateResult(key, value))
         else:
             reason = problem or (refused.get(key) if request == valid[key] else None)
-            outcomes.append(Outcome(key, problem=reason or Conflict("id_in_use", ID_IN_USE)))
-    return outcomes
+            results.append(CreateResult(key, problem=reason or Conflict("id_in_use", ID_IN_USE)))
+    return results
 
 
 def _find_problem(check: Callable[[Request], None], request: Request) -> Problem | None:

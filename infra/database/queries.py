@@ -54,7 +54,7 @@ def rows_by_id(session: Session, model: type[Row], ids: Collection[UUID]) -> dic
     return {getattr(row, id_column.name): row for row in rows}
 
 
-def matches(model: type[Base], query: object, *names: str) -> list[ColumnElement[bool]]:
+def equality_filters(model: type[Base], query: object, *names: str) -> list[ColumnElement[bool]]:
     """Build an equality filter for each of the named attributes of `query`.
 
     Attributes whose value is None are skipped.
@@ -63,7 +63,7 @@ def matches(model: type[Base], query: object, *names: str) -> list[ColumnElement
     return [getattr(model, name) == value for name, value in values.items() if value is not None]
 
 
-def agrees(condition: ColumnElement[bool], flag: bool | None) -> ColumnElement[bool]:
+def bool_filter(condition: ColumnElement[bool], flag: bool | None) -> ColumnElement[bool]:
     """Return `condition` if `flag` is True, its negation if False, and no filter if None."""
     if flag is None:
         return true()

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.config import Config
-from infra.database import Base, Database, Instant
+from infra.database import Base, Database, UtcDateTime
 
 MIN_CRASHES = 3
 MAX_GAP = timedelta(hours=1)
@@ -30,10 +30,10 @@ class ProcessStart(Base):
     __tablename__ = "process_start"
 
     place: Mapped[str] = mapped_column(Text, primary_key=True)
-    started_at: Mapped[datetime] = mapped_column(Instant)
+    started_at: Mapped[datetime] = mapped_column(UtcDateTime)
     has_stopped: Mapped[bool]
     crashes: Mapped[int]
-    alarm_until: Mapped[datetime | None] = mapped_column(Instant)
+    alarm_until: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 def record_start(database: Database, settings: Config) -> None:

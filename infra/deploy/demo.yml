@@ -10,7 +10,7 @@ x-demo: &demo
   env_file: !override []
   environment: &settings
     SAMTAL_INSTALLATION: demo
-    SAMTAL_PUBLIC_ADDRESS: http://localhost:${DEMO_PORT:-8090}
+    SAMTAL_PUBLIC_URL: http://localhost:${DEMO_PORT:-8090}
     SAMTAL_MAIL_FROM: Exempelpartiet <hej@party.example>
     # In the volume `mailbox`. `samtal demo` reads mailed codes there, and writes its progress for access to show.
     SAMTAL_HOME: /var/lib/samtal

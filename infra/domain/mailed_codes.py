@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.errors import Invalid, invalid
 from infra.validation.text_fields import PatternText
 
@@ -43,7 +43,7 @@ class MailedCode(Base):
     __abstract__ = True
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    sent_at: Mapped[datetime] = mapped_column(Instant)
+    sent_at: Mapped[datetime] = mapped_column(UtcDateTime)
     attempts: Mapped[int] = mapped_column(default=0)
 
     @classmethod

@@ -53,7 +53,7 @@ class PictureRequest:
     """
 
     alt: str
-    image: Annotated[str, Text(high=MAX_IMAGE_LENGTH)] | None = None
+    image: Annotated[str, Text(max_length=MAX_IMAGE_LENGTH)] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

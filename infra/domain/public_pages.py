@@ -10,7 +10,7 @@ from infra.domain.tree import ROOT
 from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 
-LongText = Annotated[str, Text(high=20_000)]
+LongText = Annotated[str, Text(max_length=20_000)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -14,17 +14,19 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.chunks import in_chunks
 from infra.database.bulk import STATEMENT_ROWS
-from infra.database.changes import CHANGED, watch
+from infra.database.changes import CHANGED, track_changes
 from infra.database.engine import WriteSession
 from infra.events import outbox
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 
-_EVENTS: dict[type[Any], tuple[Callable[[UUID], Fact], InstrumentedAttribute[bool] | None]] = {}
+_EVENTS: dict[
+    type[Any], tuple[Callable[[UUID], DomainEvent], InstrumentedAttribute[bool] | None]
+] = {}
 
 
 def announce_changes(
     model: type[Any],
-    event_of: Callable[[UUID], Fact],
+    event_of: Callable[[UUID], DomainEvent],
     response: type[Any],
     *,
     also: tuple[str, ...] = (),
@@ -37,7 +39,7 @@ def announce_changes(
     `unless` is true are never announced. Turn off `inserts` if another event announces new rows.
     """
     shown = [each.name for each in fields(response) if each.name in inspect(model).columns]
-    watch(model, model.id, *shown, *also, inserts=inserts)
+    track_changes(model, model.id, *shown, *also, inserts=inserts)
     _EVENTS[model] = event_of, unless
 
 

@@ -90,7 +90,7 @@ def pages_after(
                 # A dead letter turns into a marker when it is retried or discarded. Reading the
                 # letters first ensures that the event is found in one of the two places.
                 failed = dead_letters.stored_among(session, name, page.entries)
-                unmarked = inbox.unmarked(session, name, source, page.entries)
+                unmarked = inbox.unprocessed(session, name, source, page.entries)
                 unhandled = [entry for entry in unmarked if entry.position not in failed]
                 if not unhandled:
                     # The events that follow need not be fetched as long as all have a marker.

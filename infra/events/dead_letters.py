@@ -20,7 +20,7 @@ from sqlalchemy import ColumnElement, LargeBinary, String, Text, delete, func, s
 from sqlalchemy.orm import Mapped, Session, defer, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import DecodeError, NotFound
 from infra.events import inbox
@@ -58,12 +58,12 @@ class DeadLetter(Base):
     body: Mapped[bytes] = mapped_column(LargeBinary)
     error: Mapped[str] = mapped_column(Text)
     attempts: Mapped[int]
-    first_failed_at: Mapped[datetime] = mapped_column(Instant)
-    failed_at: Mapped[datetime] = mapped_column(Instant)
-    retry_at: Mapped[datetime | None] = mapped_column(Instant)
+    first_failed_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    failed_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    retry_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     @property
-    def set_aside(self) -> bool:
+    def exhausted(self) -> bool:
         """Whether all automatic retries of this dead letter are used up."""
         return self.retry_at is None
 
@@ -165,7 +165,7 @@ def record_failure(letter: DeadLetter, error: Exception) -> None:
     letter.error = _error_text(error)
 
 
-def make_due(session: Session, subscription: str, selection: Selection) -> list[UUID]:
+def schedule_retry(session: Session, subscription: str, selection: Selection) -> list[UUID]:
     """Schedule the selected dead letters for an immediate retry, and return their ids."""
     statement = (
         update(DeadLetter)

@@ -41,7 +41,7 @@ def as_published(name: str) -> str:
     return name.removesuffix("_")
 
 
-class Fact:
+class DomainEvent:
     """Base class of published events: frozen dataclasses named in the past tense.
 
     The event name comes from the class name: `ConversationLogged` becomes `conversation_logged`. A

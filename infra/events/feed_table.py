@@ -19,7 +19,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 
 SCAN_POSITIONS = 100_000
 """The maximum number of positions that one read scans when it filters by event name."""
@@ -33,14 +33,16 @@ class FeedRow(Base):
     position: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
     event_id: Mapped[UUID]
     name: Mapped[str] = mapped_column(String(80))
-    time: Mapped[datetime] = mapped_column(Instant)
+    time: Mapped[datetime] = mapped_column(UtcDateTime)
     body: Mapped[str] = mapped_column(Text)
 
 
 class FeedHead(Base):
     """A single row that holds the event feed's last position, and its epoch (generation).
 
-    `room` is the highest position that the feed's partitions can store, or None without partitions.
+    `partitioned_until` is the highest position that the feed's partitions can store, or None
+    without partitions.
+
     The timestamps say when this database was created, last restored and last backed up.
     """
 
@@ -49,10 +51,10 @@ class FeedHead(Base):
     id: Mapped[int] = mapped_column(primary_key=True)
     epoch: Mapped[str] = mapped_column(String(36))
     head: Mapped[int] = mapped_column(BigInteger)
-    room: Mapped[int | None] = mapped_column(BigInteger)
-    backed_up_at: Mapped[datetime | None] = mapped_column(Instant)
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    restored_at: Mapped[datetime | None] = mapped_column(Instant)
+    partitioned_until: Mapped[int | None] = mapped_column(BigInteger)
+    backed_up_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    restored_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 class FeedEpoch(Base):

@@ -107,7 +107,7 @@ def is_processed(
     return key in blocks and bool(blocks[key][byte] & mask)
 
 
-def unmarked(
+def unprocessed(
     session: Session, subscription: str, source: str, entries: Sequence[Entry]
 ) -> list[Entry]:
     """Return the entries that have not been processed. `entries` is a page of the source's feed."""

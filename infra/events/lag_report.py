@@ -41,14 +41,14 @@ class SourceLag:
 class Lag:
     """How far a service is behind in handling the events of all other services.
 
-    `kept` is the number of dead letters (events whose handler failed), and `set_aside` is how many
+    `dead_letters` is the number of events whose handler failed, and `exhausted` is how many
     of them have no retries left. `lost` lists events that this service handled before their
     publisher lost them.
     """
 
     current: bool
-    kept: int
-    set_aside: int
+    dead_letters: int
+    exhausted: int
     sources: list[SourceLag]
     lost: list[Loss]
 
@@ -63,10 +63,10 @@ class LagReport:
     def report(self) -> Lag:
         sources = [self._measure(source) for source in self.subscription.sources]
         with self.subscription.database.read_only() as session:
-            kept, set_aside = dead_letters.count(session, self.subscription.name)
+            letter_count, exhausted = dead_letters.count(session, self.subscription.name)
             lost = losses.unacknowledged(session)
-        current = kept == 0 and all(source.behind_events == 0 for source in sources)
-        return Lag(current, kept, set_aside, sources, lost)
+        current = letter_count == 0 and all(source.behind_events == 0 for source in sources)
+        return Lag(current, letter_count, exhausted, sources, lost)
 
     def seconds_behind(self, source: str) -> float:
         """Return the age in seconds of the oldest unhandled event, or 0 if there is none."""

@@ -15,7 +15,7 @@ from sqlalchemy import BigInteger, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.events import inbox
 from infra.events.cursor import Cursor
 from infra.events.feed import END_OF_FEED, Feed
@@ -34,7 +34,7 @@ class EventLoss(Base):
     after: Mapped[int] = mapped_column(BigInteger)
     count: Mapped[int] = mapped_column(BigInteger)
     acknowledged: Mapped[int] = mapped_column(BigInteger)
-    found_at: Mapped[datetime] = mapped_column(Instant)
+    found_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True)

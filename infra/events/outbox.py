@@ -12,15 +12,16 @@ from typing import cast
 from uuid import UUID, uuid4
 
 import structlog
-from sqlalchemy import String, Table, Text, delete, event, func, insert, select, text, update
+from sqlalchemy import String, Table, Text, delete, func, insert, select, text, update
+from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 
 from infra import clock, context
 from infra.context import NOTHING, Context
-from infra.database import Base, BigKey, Instant, insert_all
+from infra.database import Base, BigKey, UtcDateTime, insert_all
 from infra.database.changes import CHANGED
 from infra.events import epochs, partitions
-from infra.events.event import Event, Fact
+from infra.events.event import DomainEvent, Event
 from infra.events.feed_table import FEED, HEAD
 from infra.formats import json
 from infra.ids import new_id
@@ -28,7 +29,7 @@ from infra.observability.correlation_ids import split_into_lines
 
 log = structlog.get_logger(__name__)
 
-APPENDED = "facts_appended"
+APPENDED = "events_appended"
 SEQUENCED = "positions_given"
 
 
@@ -40,13 +41,13 @@ class OutboxRow(Base):
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     event_id: Mapped[UUID]
     name: Mapped[str] = mapped_column(String(80))
-    time: Mapped[datetime] = mapped_column(Instant)
+    time: Mapped[datetime] = mapped_column(UtcDateTime)
     body: Mapped[str] = mapped_column(Text)
 
 
 OUTBOX = cast("Table", OutboxRow.__table__)
 EVENT_COLUMNS = ("event_id", "name", "time", "body")
-LOCK_HEAD = select(HEAD.c.head, HEAD.c.room).with_for_update()
+LOCK_HEAD = select(HEAD.c.head, HEAD.c.partitioned_until).with_for_update()
 
 # This is a single statement because each round trip lets other green threads delay the relay.
 MOVE_TO_FEED = text("""
@@ -64,23 +65,25 @@ RETURNING count
 COUNT_WAITING = text("SELECT count(*) FROM (SELECT FROM outbox LIMIT :limit) AS waiting")
 
 
-def append(session: Session, *facts: Fact, cause: Event[object] | None = None) -> None:
+def append(session: Session, *events: DomainEvent, cause: Event[object] | None = None) -> None:
     """Add events to the outbox, to be published if the transaction commits.
 
     `cause` is the incoming event that triggered the new events, if any.
     """
-    append_all(session, [(fact, cause) for fact in facts])
+    append_all(session, [(event, cause) for event in events])
 
 
-def append_all(session: Session, facts: Iterable[tuple[Fact, Event[object] | None]]) -> None:
+def append_all(
+    session: Session, events: Iterable[tuple[DomainEvent, Event[object] | None]]
+) -> None:
     """Like `append`, but takes (event, cause) pairs."""
     now = clock.now()
-    if traced := [(fact, _origin(cause)) for fact, cause in facts]:
-        insert_all(session, OutboxRow, [_row(fact, origin, now) for fact, origin in traced])
+    if traced := [(event, _origin(cause)) for event, cause in events]:
+        insert_all(session, OutboxRow, [_row(event, origin, now) for event, origin in traced])
         session.info.setdefault(APPENDED, []).append((session.get_nested_transaction(), traced))
 
 
-@event.listens_for(Session, "after_soft_rollback")
+@listens_for(Session, "after_soft_rollback")
 def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None:
     def is_undone(savepoint: SessionTransaction | None) -> bool:
         return savepoint is not None and (savepoint is rolled_back or is_undone(savepoint.parent))
@@ -90,15 +93,15 @@ def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None
             noted[:] = [each for each in noted if not is_undone(each[0])]
 
 
-@event.listens_for(Session, "after_commit")
+@listens_for(Session, "after_commit")
 def _log_committed(session: Session) -> None:
     if APPENDED not in session.info or session.in_nested_transaction():
         return
-    by_class: dict[type[Fact], list[str | None]] = defaultdict(list)
+    by_class: dict[type[DomainEvent], list[str | None]] = defaultdict(list)
     for _, traced in session.info[APPENDED]:
-        for fact, origin in traced:
-            if not fact.event_anonymous:
-                by_class[type(fact)].append(origin.correlation_id)
+        for event, origin in traced:
+            if not event.event_anonymous:
+                by_class[type(event)].append(origin.correlation_id)
     for cls, all_ids in by_class.items():
         for count, ids in split_into_lines(all_ids, len(all_ids)):
             log.info("events_committed", type=cls.type(), count=count, correlation_ids=ids)
@@ -106,16 +109,16 @@ def _log_committed(session: Session) -> None:
 
 def sequence(session: Session, limit: int = 1000) -> int:
     """Move the oldest committed events to the feed; returns how many."""
-    head, room = session.execute(LOCK_HEAD).one()
-    if room is None:
+    head, partitioned_until = session.execute(LOCK_HEAD).one()
+    if partitioned_until is None:
         count = _move_on_sqlite(session, head, limit)
     else:
         epochs.begin_after_recovery(session)
-        if room < partitions.required_room(head + limit):
+        if partitioned_until < partitions.required_until(head + limit):
             # Near a partition boundary, count the waiting events and move no more than that.
             limit = session.execute(COUNT_WAITING, {"limit": limit}).scalar_one()
-            room = partitions.extend(session, room, head + limit)
-            session.execute(update(HEAD).values(room=room))
+            partitioned_until = partitions.extend(session, partitioned_until, head + limit)
+            session.execute(update(HEAD).values(partitioned_until=partitioned_until))
         moved = session.execute(MOVE_TO_FEED, {"head": head, "limit": limit})
         count = moved.scalar_one_or_none() or 0
     session.info[SEQUENCED] = count > 0
@@ -140,34 +143,34 @@ def _origin(cause: Event[object] | None) -> Context:
     return Context(cause.correlation_id or str(cause.id), str(cause.id), cause.traceparent)
 
 
-def _row(fact: Fact, origin: Context, now: datetime) -> dict[str, object]:
+def _row(event: DomainEvent, origin: Context, now: datetime) -> dict[str, object]:
     event_id, time = new_id(), now
-    if fact.event_anonymous:
+    if event.event_anonymous:
         event_id, time = uuid4(), clock.start_of(clock.day_of(now))
-    body = encode(fact, event_id, time, origin)
-    return {"event_id": event_id, "name": fact.routing_key(), "time": time, "body": body}
+    body = encode(event, event_id, time, origin)
+    return {"event_id": event_id, "name": event.routing_key(), "time": time, "body": body}
 
 
-def encode(fact: Fact, event_id: UUID, instant: datetime, origin: Context = NOTHING) -> str:
+def encode(event: DomainEvent, event_id: UUID, instant: datetime, origin: Context = NOTHING) -> str:
     """Encode an event as CloudEvents JSON. The feed position is added later.
 
     `origin` supplies the correlation, causation and trace ids.
     """
     correlation_id: str | None = origin.correlation_id or str(event_id)
-    if fact.event_anonymous:
+    if event.event_anonymous:
         origin, correlation_id = NOTHING, None
     envelope = {
         "specversion": "1.0",
         "id": event_id,
-        "source": f"/{fact.event_source}",
-        "type": fact.type(),
-        "subject": fact.event_subject.format_map(vars(fact)),
+        "source": f"/{event.event_source}",
+        "type": event.type(),
+        "subject": event.event_subject.format_map(vars(event)),
         "time": clock.rfc3339(instant),
         "datacontenttype": "application/json",
-        "dataschema": f"urn:samtal:{fact.type()}",
+        "dataschema": f"urn:samtal:{event.type()}",
         "correlationid": correlation_id,
         "causationid": origin.causation_id,
         "traceparent": origin.traceparent,
-        "data": fact.data(),
+        "data": event.data(),
     }
     return json.dumps({k: value for k, value in envelope.items() if value is not None}).decode()

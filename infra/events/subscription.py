@@ -137,7 +137,7 @@ class Subscription:
         """Retry dead letters, and return their number, including those that failed again.
 
         `letters` lists their ids, and defaults to the 100 most overdue. A dead letter that is not
-        due is counted but not retried, so call `dead_letters.make_due` first.
+        due is counted but not retried, so call `dead_letters.schedule_retry` first.
         """
         if letters is None:
             with self.database.read_only() as session:
@@ -260,5 +260,5 @@ class Subscription:
             **letter.log_fields(),
             error=summary(error),
             attempts=letter.attempts,
-            set_aside=letter.set_aside,
+            exhausted=letter.exhausted,
         )

@@ -11,7 +11,7 @@ from markdown_it.common.utils import escapeHtml
 from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 
-from infra.turns import give_way
+from infra.green_threads import cooperative_yield
 
 BARE_URL = re.compile(
     r"""
@@ -53,13 +53,13 @@ def _render_text(_: object, tokens: list[Token], index: int, *__: object) -> str
 
 
 def _link_word(match: re.Match[str]) -> str:
-    give_way()
+    cooperative_yield()
     return urlize(match[0]) if len(match[0]) <= MAX_LINKED_WORD_LENGTH else escapeHtml(match[0])
 
 
 def _take_turn(*_: object) -> bool:
     """A parser rule that matches nothing, and only lets other requests run during a long parse."""
-    give_way()
+    cooperative_yield()
     return False
 
 
@@ -109,7 +109,7 @@ def _render(tokens: list[Token]) -> Formatted:
 
 
 def _as_plain(node: SyntaxTreeNode) -> str:
-    give_way()
+    cooperative_yield()
     if node.type in ("softbreak", "hardbreak"):
         return "\n"
     is_block = node.type in ("bullet_list", "ordered_list", "list_item")

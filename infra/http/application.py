@@ -13,8 +13,8 @@ from werkzeug.routing import Map
 from werkzeug.wrappers import Request, Response
 
 from infra import context
-from infra.api.results import Raw, as_problem
-from infra.context import Context, working_on
+from infra.api.results import RawResponse, as_problem
+from infra.context import Context, use_context
 from infra.errors import Malformed, NotAllowed, NotFound, Problem
 from infra.http import not_found
 from infra.http.responses import problem_response, response_to
@@ -47,7 +47,7 @@ class WebPage:
     route = None
     anonymous = polled = False
 
-    def __init__(self, page: Raw) -> None:
+    def __init__(self, page: RawResponse) -> None:
         self._page = page
 
     def handle_request(self, request: Request) -> Response:
@@ -62,7 +62,10 @@ class Application:
     """
 
     def __init__(
-        self, url_map: Map, service: str, find_page: Callable[[str], Raw] = lambda _: not_found.PAGE
+        self,
+        url_map: Map,
+        service: str,
+        find_page: Callable[[str], RawResponse] = lambda _: not_found.PAGE,
     ) -> None:
         self._find_page = find_page
         self._url_map = url_map
@@ -75,7 +78,7 @@ class Application:
         environ["wsgi.input_terminated"] = True
         endpoint, path_values = self._match(environ)
         span = None
-        if tracing.on() and not (endpoint.anonymous or endpoint.polled):
+        if tracing.is_enabled() and not (endpoint.anonymous or endpoint.polled):
             span = self._start_span(environ, endpoint)
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
@@ -84,9 +87,9 @@ class Application:
         about = Context(service=self._service)
         if not endpoint.anonymous:
             ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
-            about = context.of_request(self._service, *ids)
+            about = context.from_request(self._service, *ids)
         refusal: dict[str, Any] = {}
-        with working_on(about):
+        with use_context(about):
             try:
                 response = endpoint.handle_request(request)
             except Exception as error:

@@ -11,7 +11,7 @@ from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.api.event_wait import EventWait
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.errors import Invalid, Problem, Unavailable
 from infra.observability.refusals import describe_refusal
 from infra.validation.batch_results import BatchResponse, Result
@@ -57,7 +57,7 @@ class LoadedItems(Generic[Item]):
     problems: dict[int, Problem]
 
     @property
-    def good(self) -> list[Item]:
+    def valid(self) -> list[Item]:
         """The valid items, in order."""
         return list(self.valid.values())
 
@@ -71,7 +71,7 @@ class LoadedItems(Generic[Item]):
                 # The traceback would keep this batch in memory, in a reference cycle.
                 self.problems[index] = problem.with_traceback(None)
 
-    def results(self, stored: Mapping[int, Outcome[Any]], start: int) -> Iterator[Result]:
+    def results(self, stored: Mapping[int, CreateResult[Any]], start: int) -> Iterator[Result]:
         """Yield each item's Result, numbered from `start`, given the outcomes of storing them."""
         for index, item in enumerate(self.items):
             if problem := self.problems.get(index):
@@ -87,7 +87,7 @@ class LoadedItems(Generic[Item]):
                 yield Result(index=start + index, id=outcome.id, status=outcome.status)
 
 
-Store = Callable[[LoadedItems[Item]], Sequence[Outcome[Any]]]
+Store = Callable[[LoadedItems[Item]], Sequence[CreateResult[Any]]]
 
 
 def store_items(
@@ -123,7 +123,7 @@ def store_items(
 
 def _store_with_wait(
     part: LoadedItems[Item], store: Store[Item], wait: EventWait
-) -> dict[int, Outcome[Any]]:
+) -> dict[int, CreateResult[Any]]:
     """Store a chunk, and retry items that lacked data from another service's late event."""
     loaded, problems = dict(part.valid), part.problems
     stored = _store(part, store)
@@ -140,7 +140,7 @@ def _store_with_wait(
     return stored
 
 
-def _store(part: LoadedItems[Item], store: Store[Item]) -> dict[int, Outcome[Any]]:
+def _store(part: LoadedItems[Item], store: Store[Item]) -> dict[int, CreateResult[Any]]:
     outcomes = store(part)
     stored = dict(zip(part.valid, outcomes, strict=True))
     part.problems.update({index: each.problem for index, each in stored.items() if each.problem})

@@ -7,7 +7,7 @@ applications: dict[str, WSGIApplication] = {}
 """The applications of the services in this process."""
 
 
-def answer_for_all(own: WSGIApplication) -> WSGIApplication:
+def with_gateway_routing(own: WSGIApplication) -> WSGIApplication:
     """Wrap a WSGI app so that `/<service>/…` paths go to the named service.
 
     For example, `/campaign/areas` goes to `/areas` of the campaign service. All other paths go to

@@ -6,7 +6,7 @@ from typing import Any
 from eventlet import sleep, tpool
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from infra.api.results import Raw
+from infra.api.results import RawResponse
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.errors import Unavailable, invalid
@@ -27,7 +27,7 @@ Read = Callable[[str | None], Page[Any]]
 """A function that returns the page after a cursor. A cursor of None gives the first page."""
 
 
-def as_csv(columns: Sequence[str], read: Read) -> Raw:
+def as_csv(columns: Sequence[str], read: Read) -> RawResponse:
     """Stream all rows as CSV, with a header row."""
 
     def lines(cursor: str | None) -> tuple[bytes, str | None]:
@@ -35,10 +35,10 @@ def as_csv(columns: Sequence[str], read: Read) -> Raw:
         header = [columns] if cursor is None else []
         return csv.lines([*header, *page.items]), page.next
 
-    return Raw.streamed(lines, csv.CONTENT_TYPE)
+    return RawResponse.streamed(lines, csv.CONTENT_TYPE)
 
 
-def as_workbook(columns: Sequence[str], read: Read) -> Raw:
+def as_workbook(columns: Sequence[str], read: Read) -> RawResponse:
     """Return all rows as an Excel file. Raises Invalid if there are too many."""
     # Most processes never write a workbook, so they need not load the library.
     from infra.formats import xlsx  # noqa: PLC0415
@@ -49,10 +49,10 @@ def as_workbook(columns: Sequence[str], read: Read) -> Raw:
             body = tpool.execute(xlsx.workbook, [columns, *_read_all(read)])
     except PoolTimeout as error:
         raise Unavailable("The service is at capacity. Try again in a few seconds.") from error
-    return Raw(body, WORKBOOK_CONTENT_TYPE)
+    return RawResponse(body, WORKBOOK_CONTENT_TYPE)
 
 
-def table_as_workbook(table: Sequence[Sequence[Any]]) -> Raw:
+def table_as_workbook(table: Sequence[Sequence[Any]]) -> RawResponse:
     """Convert a table to an Excel file. The table's first row is the header."""
     return as_workbook(table[0], lambda _: Page(list(table[1:]), None))
 

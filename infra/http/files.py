@@ -4,7 +4,7 @@ import mimetypes
 from collections.abc import Mapping
 from pathlib import Path
 
-from infra.api.results import Raw
+from infra.api.results import RawResponse
 from infra.errors import NotFound
 
 HEADERS = {
@@ -14,7 +14,7 @@ HEADERS = {
 }
 
 
-def read(folder: Path, policy: str) -> dict[str, Raw]:
+def read(folder: Path, policy: str) -> dict[str, RawResponse]:
     """Load all files under `folder` as responses, keyed by relative path.
 
     `policy` becomes their Content-Security-Policy header.
@@ -27,13 +27,15 @@ def read(folder: Path, policy: str) -> dict[str, Raw]:
     }
 
 
-def find(files: Mapping[str, Raw], name: str) -> Raw:
+def find(files: Mapping[str, RawResponse], name: str) -> RawResponse:
     """Return the named file. Raises NotFound if it does not exist."""
     if name not in files:
         raise NotFound("The page has no such file.")
     return files[name]
 
 
-def _read(path: Path, headers: Mapping[str, str]) -> Raw:
+def _read(path: Path, headers: Mapping[str, str]) -> RawResponse:
     content_type = mimetypes.guess_type(path.name)[0] or "application/octet-stream"
-    return Raw.tagged(path.read_bytes(), f"{content_type}; charset=utf-8", headers, compress=True)
+    return RawResponse.tagged(
+        path.read_bytes(), f"{content_type}; charset=utf-8", headers, compress=True
+    )

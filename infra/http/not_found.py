@@ -1,6 +1,6 @@
 """The page that a browser gets for an unknown URL."""
 
-from infra.api.results import Raw
+from infra.api.results import RawResponse
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import CATALOGUES, TEXTS
 
@@ -11,7 +11,7 @@ OTHER_LANGUAGES = "".join(
     if language != PROGRAMME.language
 )
 
-PAGE = Raw(
+PAGE = RawResponse(
     f"""<!doctype html>
 <html lang="{PROGRAMME.language}">
 <meta charset="utf-8">

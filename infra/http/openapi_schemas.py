@@ -12,7 +12,7 @@ from marshmallow import fields
 
 from infra.http.batch import BatchItems
 from infra.http.openapi_descriptions import describe_name, field_docstring
-from infra.validation.fields import Day, Id, IdOrNew
+from infra.validation.fields import Id, IdOrNew, IsoDate
 from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import UNSET, TypedSchema, schema_of
 
@@ -30,7 +30,7 @@ class Schemas(OpenAPIConverter):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
-        self.map_to_openapi_type(Day, "string", "date")  # type: ignore[no-untyped-call]
+        self.map_to_openapi_type(IsoDate, "string", "date")  # type: ignore[no-untyped-call]
         self.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
     def reference(self, cls: type[Any]) -> JsonSchema:
@@ -90,7 +90,7 @@ class Schemas(OpenAPIConverter):
             # Python matches at the start and has `\Z`. JSON Schema searches, and has only `$`.
             schema["pattern"] = "^" + schema["pattern"].removeprefix("^").replace(r"\Z", "$")
         if schema.get("enum", [])[:2] == ["true", "false"]:
-            # A `QueryFlag`. Generated clients write booleans in a query as these two words.
+            # A `QueryBool`. Generated clients write booleans in a query as these two words.
             schema = {"type": "boolean", "default": field.load_default}
         if self.describes and isinstance(field.parent, TypedSchema):
             schema["description"] = self._describe(field.parent.loads_into, field)

@@ -7,7 +7,7 @@ from typing import Any
 
 from werkzeug.wrappers import Request, Response
 
-from infra.api.results import Created, Raw, as_json
+from infra.api.results import Created, RawResponse, as_json
 from infra.errors import Problem
 from infra.formats import json
 
@@ -28,11 +28,11 @@ def problem_response(problem: Problem) -> Response:
 
 def response_to(request: Request, result: Any, response_cls: type[Any] | None) -> Response:
     """Convert a service method's result to a response, serialised with `response_cls`."""
-    if not isinstance(result, Raw):
+    if not isinstance(result, RawResponse):
         status = 201 if isinstance(result, Created) and result.new else 200
         body = as_json(result, response_cls)
         compressed = gzip.compress(body, 4, mtime=0) if _may_compress(request, body) else None
-        result = Raw(body, "application/json", status, compressed=compressed)
+        result = RawResponse(body, "application/json", status, compressed=compressed)
     raw = _encoded_for(request, result)
     response = Response(raw.body, raw.status, raw.headers, content_type=raw.content_type)
     if raw.tag is not None:
@@ -50,7 +50,7 @@ def _may_compress(request: Request, body: bytes) -> bool:
     return is_plain_read and len(body) >= MIN_COMPRESSED_BYTES and not SECRET.search(body)
 
 
-def _encoded_for(request: Request, raw: Raw) -> Raw:
+def _encoded_for(request: Request, raw: RawResponse) -> RawResponse:
     if raw.compressed is None:
         return raw
     varies_by = filter(None, [raw.headers.get("Vary"), "Accept-Encoding"])

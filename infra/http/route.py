@@ -12,7 +12,7 @@ from infra.api.admission import Admission
 from infra.api.arguments import Arguments
 from infra.api.declaration import MAX_BODY, SMALL_BODY, Guard, Route, parse_body
 from infra.api.event_wait import with_event_wait
-from infra.api.results import Created, Raw
+from infra.api.results import Created, RawResponse
 from infra.context import Client
 from infra.database.paging import Page
 from infra.errors import Problem
@@ -92,7 +92,7 @@ def route(
         sensitive = tuple(arguments.request_names)
         options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
         register_entrypoint(function, HttpEntrypoint(declared, **options))
-        if scope is not None and (content is not Raw or response is not None):
+        if scope is not None and (content is not RawResponse or response is not None):
             register_entrypoint(function, RpcEntrypoint(declared, **options))
         return function
 
@@ -106,7 +106,7 @@ def _split_result(result: Any) -> tuple[Any, Any]:
 
 
 def _has_schema(content: Any) -> bool:
-    return is_dataclass(content) and content is not Raw
+    return is_dataclass(content) and content is not RawResponse
 
 
 def _is_batch(body: Any) -> bool:

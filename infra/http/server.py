@@ -76,7 +76,7 @@ class HttpServer(WebServer):
             return application
         embedded_gateway.applications[self.container.service_name] = application
         is_gateway = self.container.service_cls.hosts_others
-        return embedded_gateway.answer_for_all(application) if is_gateway else application
+        return embedded_gateway.with_gateway_routing(application) if is_gateway else application
 
     def get_wsgi_server(self, sock: Any, wsgi_app: WSGIApplication) -> wsgi.Server:
         sock.listen(LISTEN_BACKLOG)

@@ -23,7 +23,7 @@ KEY_FIELDS = (
     "logger",
     "message",
     "webhook",
-    "set_aside",
+    "exhausted",
     "code",
     "job",
     "kind",

@@ -16,7 +16,7 @@ REQUESTS = Histogram(
 )
 HANDLED = Counter("samtal_events_handled_total", "Events handled", ["subscription", "seen"])
 DEAD_LETTERED = Counter(
-    "samtal_events_kept_total", "Events that became dead letters", ["subscription"]
+    "samtal_events_dead_lettered_total", "Events that became dead letters", ["subscription"]
 )
 REDELIVERED = Counter(
     "samtal_events_redelivered_total", "Messages that the broker redelivered", ["subscription"]

@@ -23,7 +23,7 @@ _tracers: dict[str, Any] = {}
 _processors: list[Any] = []
 
 
-def on() -> bool:
+def is_enabled() -> bool:
     return bool(_tracers)
 
 
@@ -89,7 +89,7 @@ def finish(span: Span, attributes: Mapping[str, object] | None = None) -> None:
 @contextmanager
 def publishing(service: str, entries: Sequence[Entry]) -> Iterator[None]:
     """Record a span for each event that the block publishes."""
-    spans = [_publishing_span(service, entry) for entry in entries] if on() else []
+    spans = [_publishing_span(service, entry) for entry in entries] if is_enabled() else []
     with _finishing(spans):
         yield
 

@@ -14,17 +14,17 @@ from nameko.extensions import Entrypoint
 from infra import context
 from infra.api.admission import Admission
 from infra.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
-from infra.api.results import Raw, as_json, as_problem
+from infra.api.results import RawResponse, as_json, as_problem
 from infra.errors import Malformed, Problem, Unauthorized, invalid
 from infra.formats import json
 from infra.observability import outages, telemetry, tracing
 from infra.rpc.server import RpcServer
-from infra.validation.fields import Count, Id, Text, safe_field_name
+from infra.validation.fields import Id, StrictInt, Text, safe_field_name
 from infra.workers import Resources, run_worker
 
 log = structlog.get_logger(__name__)
 
-PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": Count(), None: Text()}
+PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": StrictInt(), None: Text()}
 """Maps each type of URL path parameter to the marshmallow field that validates it."""
 
 CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
@@ -59,10 +59,10 @@ class RpcEntrypoint(Entrypoint):
         if not anonymous:
             span = None if self.route.polled else tracing.start(service, name, "SERVER", parent)
             request_id = headers.get("nameko.correlation_id")
-            about = context.of_request(service, request_id, tracing.header(span) or parent)
+            about = context.from_request(service, request_id, tracing.header(span) or parent)
         refusal: dict[str, Any] = {}
         started = time.perf_counter()
-        with context.working_on(about):
+        with context.use_context(about):
             try:
                 result = self._run(payload, headers)
             except Exception as raised:
@@ -117,7 +117,7 @@ class RpcEntrypoint(Entrypoint):
             result = run_worker(
                 self, (), arguments, caller=caller, call_id_stack=stack, pause=pause
             )
-            if isinstance(result, Raw) and isinstance(result.body, bytes):
+            if isinstance(result, RawResponse) and isinstance(result.body, bytes):
                 return result.body
             return as_json(result, route.response)
 

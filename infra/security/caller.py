@@ -8,7 +8,7 @@ from uuid import UUID
 
 from infra import clock
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, based_on_copy
+from infra.errors import Forbidden, retry_if_stale
 
 NO_UNIT = ""
 """The `unit` value of a token that gives access only to a member's own pages."""
@@ -51,7 +51,7 @@ class Person:
     reach: str | None = None
     verified_at: datetime | None = None
 
-    def require_confirmation(self) -> None:
+    def require_recent_auth(self) -> None:
         """Raise Forbidden unless the person used a passkey or single sign-on within 5 minutes."""
         if self.verified_at is None or self.verified_at + CONFIRMATION_PERIOD < clock.now():
             text = "Confirm who you are with your passkey, and try again."
@@ -127,23 +127,23 @@ class Caller:
             raise Forbidden("The token is not a person's. Sign in as a member.")
         return self.person
 
-    def require_confirmation(self) -> None:
+    def require_recent_auth(self) -> None:
         """Raise Forbidden if the caller is a person who has not recently re-authenticated."""
         if self.person is not None:
-            self.person.require_confirmation()
+            self.person.require_recent_auth()
 
     def check_resource(self, path_values: Iterable[object]) -> None:
         """Raise Forbidden if the token is for a single record whose id is not in the URL path."""
         if self.resource is not None and self.resource not in map(str, path_values):
             raise Forbidden("The token is for something else. Use another token.")
 
-    def reaches(self, tree: Tree, unit: str) -> bool:
+    def can_access(self, tree: Tree, unit: str) -> bool:
         """Whether the caller's token covers `unit`."""
         return self.unit == ROOT or tree.within(unit, self.unit)
 
-    def must_reach(self, tree: Tree, unit: str) -> None:
+    def require_access(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller's token covers `unit`."""
-        if not self.reaches(tree, unit):
+        if not self.can_access(tree, unit):
             # The unit, or the caller's own, may be new or may just have moved.
             text = "The token does not reach the unit. Check the code, or use a token that does."
-            raise based_on_copy(Forbidden(text))
+            raise retry_if_stale(Forbidden(text))

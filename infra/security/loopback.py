@@ -39,4 +39,4 @@ def is_local_demo(settings: Config, headers: HostHeader) -> bool:
     """
     listeners = (HostHeader(host=settings.listen_address(name)) for name in SERVICES)
     is_private = is_compose_demo() or all(each.is_loopback for each in listeners)
-    return settings.plays_demo and is_private and headers.is_loopback
+    return settings.is_demo and is_private and headers.is_loopback

@@ -24,7 +24,7 @@ from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
-from infra.http import Raw, Route, not_found, openapi, route
+from infra.http import RawResponse, Route, not_found, openapi, route
 from infra.rpc.call import Call
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
@@ -44,7 +44,7 @@ from infra.service.job import job
 from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
-from infra.validation.fields import QueryCount, QueryNames
+from infra.validation.fields import QueryInt, QueryNames
 
 OVERRIDABLE = (
     "batch_size",
@@ -67,7 +67,7 @@ LIST_CHANGES = {name: Call(name, "list_changes", ChangesRequest, Changes) for na
 
 @dataclass(frozen=True, kw_only=True)
 class FeedQuery:
-    after: Annotated[int, QueryCount(0)] = 0
+    after: Annotated[int, QueryInt(0)] = 0
     """The feed position of the last event that you have read."""
     epoch: UUID | None = None
     """The `epoch` field of the last event you read, so that a failover or restore skips none."""
@@ -75,7 +75,7 @@ class FeedQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class EventsQuery(FeedQuery):
-    limit: Annotated[int, QueryCount(1, 5000)] = 1000
+    limit: Annotated[int, QueryInt(1, 5000)] = 1000
     """The maximum number of events on the page."""
     names: Annotated[list[str] | None, QueryNames()] = None
     """Only events with these names, separated by commas."""
@@ -123,7 +123,7 @@ class Service(DeadLetters, UnitAccess):
         """Raise a Problem if the stored data shows that the caller's token has been revoked."""
 
     @classmethod
-    def find_page(cls, path: str, settings: Config) -> Raw:
+    def find_page(cls, path: str, settings: Config) -> RawResponse:
         """Return the page for a path that matches no route. The default is the 404 page."""
         return not_found.PAGE
 
@@ -154,12 +154,14 @@ class Service(DeadLetters, UnitAccess):
             units = len(self.units.tree(session))
         if is_loading or (self.settings.embedded and units == 0):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
-        return Readiness(units=units, demo=self.settings.plays_demo, programme=PROGRAMME.digest)
+        return Readiness(units=units, demo=self.settings.is_demo, programme=PROGRAMME.digest)
 
     @route("GET", "/prometheus", None, polled=True)
-    def get_prometheus_metrics(self) -> Raw:
+    def get_prometheus_metrics(self) -> RawResponse:
         """Get this process's metrics in the Prometheus format."""
-        return Raw(self.gauges.render(self.read_gauges), "text/plain; version=0.0.4; charset=utf-8")
+        return RawResponse(
+            self.gauges.render(self.read_gauges), "text/plain; version=0.0.4; charset=utf-8"
+        )
 
     def read_gauges(self) -> None:
         """Update the gauges for a Prometheus scrape. Services can extend this with their own."""
@@ -175,15 +177,15 @@ class Service(DeadLetters, UnitAccess):
         return openapi.document(service_cls, public=True)
 
     @route("GET", "/docs", None)
-    def docs(self) -> Raw:
+    def docs(self) -> RawResponse:
         """Show this service's API documentation as a web page."""
         page = openapi.page(self.name)
-        return Raw(page, "text/html; charset=utf-8", headers=openapi.PAGE_HEADERS)
+        return RawResponse(page, "text/html; charset=utf-8", headers=openapi.PAGE_HEADERS)
 
     @route("GET", "/docs/<path:name>", None)
-    def docs_asset(self, name: str) -> Raw:
+    def docs_asset(self, name: str) -> RawResponse:
         """Get a static file of the API documentation page."""
-        return Raw.tagged(*openapi.asset(name))
+        return RawResponse.tagged(*openapi.asset(name))
 
     @route("GET", "/freshness", "events:read", polled=True)
     def get_lag(self) -> Lag:
@@ -215,7 +217,7 @@ class Service(DeadLetters, UnitAccess):
         """Drop cached responses. Services that cache responses override this."""
 
     @route("GET", "/events", "events:read", response=FeedPage, public=True, polled=True)
-    def list_events(self, query: EventsQuery) -> Raw:
+    def list_events(self, query: EventsQuery) -> RawResponse:
         """List the events that this service has published, in order of position.
 
         The list contains only the event types that the token grants.
@@ -224,10 +226,10 @@ class Service(DeadLetters, UnitAccess):
         start = self._unread(query)
         with self.database.read_only() as session:
             page = feed_table.read(session, start.after, query.limit, names, start.epoch)
-        return Raw(feed.render(page), "application/json")
+        return RawResponse(feed.render(page), "application/json")
 
     @route("GET", "/events.jsonl", "events:read", public=True)
-    def export_event_lines(self, query: FeedQuery) -> Raw:
+    def export_event_lines(self, query: FeedQuery) -> RawResponse:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = feed.select_names(self.name, self.caller.events)
         start = self._unread(query)
@@ -235,7 +237,7 @@ class Service(DeadLetters, UnitAccess):
         def read(rest: feed.Unread | None) -> tuple[bytes, feed.Unread | None]:
             return feed.lines(self.database, rest or start, names)
 
-        return Raw.streamed(read, "application/x-ndjson")
+        return RawResponse.streamed(read, "application/x-ndjson")
 
     def _unread(self, query: FeedQuery) -> feed.Unread:
         if self.caller.unit != ROOT:

@@ -17,7 +17,7 @@ from infra.events.dead_letters import DeadLetter, Selection
 from infra.http import route
 from infra.observability.correlation_ids import split_into_lines
 from infra.service.subscribe import SubscriptionRunner
-from infra.validation.fields import QueryFlag
+from infra.validation.fields import QueryBool
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 
@@ -47,7 +47,7 @@ EventType = Annotated[str, fields.String(metadata=_TYPE_SHAPE), _check_event_typ
 @dataclass(frozen=True, kw_only=True)
 class LettersQuery(Paging):
     type: EventType | None = None
-    set_aside: QueryFlag | None = None
+    exhausted: QueryBool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,7 +74,7 @@ class LetterSummary:
     first_failed_at: datetime
     failed_at: datetime
     retry_at: datetime | None
-    set_aside: bool
+    exhausted: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -109,7 +109,7 @@ class DeadLetters:
     def list_dead_letters(self, query: LettersQuery) -> Page[DeadLetter]:
         """List the events that this service could not handle, the newest first."""
         with self.database.read_only() as session:
-            return dead_letters.list_letters(session, self.name, query, query.type, query.set_aside)
+            return dead_letters.list_letters(session, self.name, query, query.type, query.exhausted)
 
     @route("GET", "/dead-letters/<uuid:letter_id>", "ops")
     def get_dead_letter(self, letter_id: UUID) -> LetterResponse:
@@ -123,7 +123,7 @@ class DeadLetters:
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Retry dead letters now. Safe to repeat, because handled letters are deleted."""
         with self.database.transaction() as session:
-            due = dead_letters.make_due(session, self.name, _selection(body))
+            due = dead_letters.schedule_retry(session, self.name, _selection(body))
         log.info("dead_letters_scheduled", count=len(due), subscription=self.name)
         self.subscription.retry(due[:IMMEDIATE_RETRIES])
         return {"retried": len(due)}

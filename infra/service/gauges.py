@@ -77,7 +77,7 @@ def read(database: Database, lag_report: LagReport, jobs: JobMonitor, *, publish
     telemetry.OUTBOX.labels(service).set(events)
     telemetry.OUTBOX_AGE.labels(service).set(age)
     telemetry.LETTERS.labels(subscription, "retried").set(letters - exhausted)
-    telemetry.LETTERS.labels(subscription, "set_aside").set(exhausted)
+    telemetry.LETTERS.labels(subscription, "exhausted").set(exhausted)
     for job in jobs.report().jobs:
         telemetry.JOB_FAULT.labels(service, job.name).set(job.state != "well")
     report = lag_report.report()

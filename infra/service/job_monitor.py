@@ -18,7 +18,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import BACKGROUND, UNCHANGED, Base, Instant, job_records, upsert_all
+from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, job_records, upsert_all
 from infra.service.dependencies import Provider
 from infra.service.job import Job, JobState
 from infra.workers import spawn_thread
@@ -41,9 +41,9 @@ class JobFault(Base):
     job: Mapped[str] = mapped_column(Text, primary_key=True)
     state: Mapped[JobState] = mapped_column(Text)
     error: Mapped[str] = mapped_column(Text)
-    since: Mapped[datetime] = mapped_column(Instant)
-    failed_at: Mapped[datetime] = mapped_column(Instant)
-    renewed_at: Mapped[datetime] = mapped_column(Instant)
+    since: Mapped[datetime] = mapped_column(UtcDateTime)
+    failed_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    renewed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.api.admission import AT_CAPACITY, HEAVY_WAIT_SECONDS
 from infra.api.declaration import SMALL_BODY
-from infra.api.results import Raw
+from infra.api.results import RawResponse
 from infra.database import Database
 from infra.database.fair_semaphore import FairSemaphore
 from infra.domain import pictures
@@ -45,11 +45,11 @@ def upload_picture(
         return pictures.describe_picture(session, owner)
 
 
-def serve_picture(session: Session, owner: Owner, name: str) -> Raw:
+def serve_picture(session: Session, owner: Owner, name: str) -> RawResponse:
     """Return a picture's file. The caller must have checked that the owner is public."""
     # A shared cache could go on serving a picture after its removal.
     headers = {"Cache-Control": "private, max-age=86400"}
-    return Raw(pictures.read_file(session, owner, name), "image/jpeg", headers=headers)
+    return RawResponse(pictures.read_file(session, owner, name), "image/jpeg", headers=headers)
 
 
 def _convert(encoded: str) -> list[bytes]:

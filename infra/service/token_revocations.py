@@ -9,7 +9,7 @@ from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import AdvisoryLock, Base, Database, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, Database, UtcDateTime, advisory_lock
 from infra.errors import Unauthorized
 from infra.events.event import Event
 from infra.security.caller import Caller
@@ -29,7 +29,7 @@ class TokenRevocation(Base):
     __tablename__ = "token_revocation"
 
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    issued_before: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+    issued_before: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -34,7 +34,7 @@ class UnitAccess:
     caller: Caller
     units: Units
 
-    def whole_list(
+    def export_reader(
         self,
         list_items: Callable[[Session, Tree, Request], Page[Any]],
         query_cls: Callable[..., Request],
@@ -66,7 +66,7 @@ class UnitAccess:
     def authorise_unit(self, session: Session, unit: str) -> Tree:
         """Check that the unit exists and the caller's token covers it. Returns the unit tree."""
         tree = self.unit_tree(session)
-        self.caller.must_reach(tree, unit)
+        self.caller.require_access(tree, unit)
         tree.check_known(unit)
         return tree
 

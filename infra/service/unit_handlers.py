@@ -13,4 +13,4 @@ class UnitHandlers(Service):
     @subscribe("membership.unit_registered.v1")
     @subscribe("membership.unit_changed.v1")
     def copy_units(self, session: Session, events: list[Event[UnitData]]) -> None:
-        units.copy(session, events)
+        units.apply_unit_events(session, events)

@@ -8,10 +8,16 @@ from marshmallow import Schema, fields
 
 from infra.errors import Invalid
 from infra.spreadsheets.cells import DateOrder, iso_day, plain_number, restore
-from infra.validation.fields import Count, Day, Flag
+from infra.validation.fields import IsoDate, StrictBool, StrictInt
 from infra.validation.partial_dates import PartialDay
 
-TYPES = {Count: "integer", Flag: "boolean", Day: "date", PartialDay: "date", fields.List: "array"}
+TYPES = {
+    StrictInt: "integer",
+    StrictBool: "boolean",
+    IsoDate: "date",
+    PartialDay: "date",
+    fields.List: "array",
+}
 INTEGER = re.compile(r"-?[0-9]{1,18}")
 BOOLEANS = {
     **dict.fromkeys(("true", "yes", "ja", "sant", "1"), True),

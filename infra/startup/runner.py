@@ -126,7 +126,7 @@ class Runner:
 
         The other services keep running, because restarting the process would not fix the conflict.
         """
-        log.error("service_refused", service=container.service_name, reason=reason)
+        log.error("declaration_refused", service=container.service_name, reason=reason)
         self.refusals.append(reason)
         self._failed = True
         self._containers.remove(container)

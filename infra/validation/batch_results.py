@@ -7,7 +7,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.validation.fields import Text, Word
+from infra.validation.fields import ChoiceField, Text
 from infra.validation.schema import UNSET
 
 
@@ -19,7 +19,7 @@ class Result:
     """The item's position in the batch, from 0."""
     id: UUID | None
     """The record's id, or null if a rejected item has no valid id."""
-    status: Annotated[str, Word("created", "exists", "rejected")]
+    status: Annotated[str, ChoiceField("created", "exists", "rejected")]
     """What became of the item. `exists` means that it was already stored."""
     type: str = UNSET
     """The error code of a rejected item, as in a problem document. See `ErrorCode`.

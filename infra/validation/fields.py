@@ -46,15 +46,17 @@ def _is_invisible(character: str) -> bool:
 
 
 class Text(fields.String):
-    """A string with a minimum length (`low`) and a maximum length (`high`).
+    """A string with a minimum and a maximum length.
 
     Line breaks are allowed only if the maximum length is over 200. Shorter texts, such as names,
     lose their invisible direction characters.
     """
 
-    def __init__(self, low: int = 1, high: int = MAX_LINE_LENGTH, **kwargs: Any) -> None:
-        self._is_line = high <= MAX_LINE_LENGTH
-        super().__init__(validate=validate.Length(min=low, max=high), **kwargs)
+    def __init__(
+        self, min_length: int = 1, max_length: int = MAX_LINE_LENGTH, **kwargs: Any
+    ) -> None:
+        self._is_line = max_length <= MAX_LINE_LENGTH
+        super().__init__(validate=validate.Length(min=min_length, max=max_length), **kwargs)
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
@@ -67,9 +69,9 @@ class Text(fields.String):
         return DIRECTION_MARKS.sub("", text) if self._is_line and not text.isascii() else text
 
 
-class Word(fields.String):
-    def __init__(self, *words: str, **kwargs: Any) -> None:
-        super().__init__(validate=validate.OneOf(words), **kwargs)
+class ChoiceField(fields.String):
+    def __init__(self, *choices: str, **kwargs: Any) -> None:
+        super().__init__(validate=validate.OneOf(choices), **kwargs)
 
 
 class Code(fields.String):
@@ -89,7 +91,7 @@ class Code(fields.String):
 UnitCode = Annotated[str, Code()]
 
 
-class Within(Code):
+class SubtreeFilter(Code):
     """A filter for a unit and its subtree. The default is the token's unit."""
 
     def __init__(self) -> None:
@@ -117,7 +119,7 @@ NewId = Annotated[UUID, IdOrNew(metadata={"type": ["string", "null"]})]
 """A client-chosen id for a new record. An id is generated if it is null or left out."""
 
 
-class Day(fields.Field[date]):
+class IsoDate(fields.Field[date]):
     """A calendar day such as `2026-11-23`. The `first` argument is the earliest valid day."""
 
     def __init__(self, first: date = date(1900, 1, 1), **kwargs: Any) -> None:
@@ -136,7 +138,7 @@ class Day(fields.Field[date]):
         return day
 
 
-class Moment(fields.AwareDateTime):
+class IsoDateTime(fields.AwareDateTime):
     """An instant in RFC 3339 with its time zone."""
 
     def __init__(self, **kwargs: Any) -> None:
@@ -158,29 +160,29 @@ class Moment(fields.AwareDateTime):
         return value
 
 
-class Count(fields.Integer):
-    """An integer with a minimum (`low`) and a maximum (`high`).
+class StrictInt(fields.Integer):
+    """An integer with a minimum and a maximum value.
 
     Strings and fractions are rejected.
     """
 
-    def __init__(self, low: int = 0, high: int = 2**53 - 1, **kwargs: Any) -> None:
+    def __init__(self, min_value: int = 0, max_value: int = 2**53 - 1, **kwargs: Any) -> None:
         super().__init__(
             strict=True,
-            validate=validate.Range(min=low, max=high),
+            validate=validate.Range(min=min_value, max=max_value),
             error_messages={"invalid": "Not a whole number."},
             **kwargs,
         )
 
 
-Version = Annotated[int, Count(1)]
+Version = Annotated[int, StrictInt(1)]
 """A number that increases with each change, so that subscribers can order events."""
 
-NoticeVersion = Annotated[int | None, Count(1, 1_000_000)]
+NoticeVersion = Annotated[int | None, StrictInt(1, 1_000_000)]
 """The version of the privacy notice that a person was shown when they consented."""
 
 
-class Flag(fields.Boolean):
+class StrictBool(fields.Boolean):
     """A JSON boolean. Strings and numbers are rejected."""
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> bool:
@@ -189,14 +191,14 @@ class Flag(fields.Boolean):
         return value
 
 
-class QueryCount(Count):
+class QueryInt(StrictInt):
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> int:
         if not re.fullmatch(r"[0-9]{1,16}", value):
             raise ValidationError("Not a whole number.")
         return int(value)
 
 
-QueryFlag = Annotated[bool, Word("true", "false", post_load=lambda word: word == "true")]
+QueryBool = Annotated[bool, ChoiceField("true", "false", post_load=lambda word: word == "true")]
 
 
 class QueryNames(fields.String):

@@ -10,7 +10,7 @@ from typing import Annotated, Any
 
 from marshmallow import ValidationError, fields
 
-from infra.validation.fields import Day
+from infra.validation.fields import IsoDate
 
 LONG_AGO = date(1900, 1, 1)
 """The earliest day that an unknown date can mean. It is used in comparisons, and never shown."""
@@ -23,7 +23,7 @@ LENGTHS = {"year": 4, "month": 7, "day": 10}
 class PartialDay(fields.Field[date | str]):
     """A day, a month or a year, such as `2026-11-23`, `2026-11` or `2026`."""
 
-    _day = Day(LONG_AGO)
+    _day = IsoDate(LONG_AGO)
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(metadata={"pattern": PATTERN, "examples": EXAMPLES}, **kwargs)

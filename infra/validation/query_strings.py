@@ -6,13 +6,13 @@ from typing import Annotated
 
 from marshmallow import ValidationError
 
-from infra.validation.fields import Day, QueryCount, Within
+from infra.validation.fields import IsoDate, QueryInt, SubtreeFilter
 from infra.validation.schema import UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class Paging:
-    limit: Annotated[int, QueryCount(1, 500)] = 100
+    limit: Annotated[int, QueryInt(1, 500)] = 100
     """The maximum number of items on the page."""
     cursor: str | None = None
     """The `next` value from the previous page. Leave it out to get the first page.
@@ -23,7 +23,7 @@ class Paging:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitQuery:
-    unit: Annotated[str, Within()] = UNSET
+    unit: Annotated[str, SubtreeFilter()] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -35,9 +35,9 @@ class UnitPageQuery(UnitQuery, Paging):
 class DaysQuery:
     """An inclusive date range. Either end may be left out."""
 
-    first_day: Annotated[date | None, Day(data_key="from")] = None
+    first_day: Annotated[date | None, IsoDate(data_key="from")] = None
     """The first day to include."""
-    last_day: Annotated[date | None, Day(data_key="to")] = None
+    last_day: Annotated[date | None, IsoDate(data_key="to")] = None
     """The last day to include."""
 
     def __post_init__(self) -> None:

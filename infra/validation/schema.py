@@ -33,8 +33,17 @@ from marshmallow import (
 )
 
 from infra.errors import Invalid
-from infra.turns import give_way
-from infra.validation.fields import Count, Day, Flag, Id, Moment, Text, Word, safe_field_name
+from infra.green_threads import cooperative_yield
+from infra.validation.fields import (
+    ChoiceField,
+    Id,
+    IsoDate,
+    IsoDateTime,
+    StrictBool,
+    StrictInt,
+    Text,
+    safe_field_name,
+)
 
 Loaded = TypeVar("Loaded")
 
@@ -42,12 +51,12 @@ _SCHEMAS: dict[tuple[type[Any], bool], Schema] = {}
 
 PLAIN_FIELDS: dict[Any, Callable[[], fields.Field[Any]]] = {
     str: Text,
-    int: Count,
+    int: StrictInt,
     float: fields.Float,
-    bool: Flag,
+    bool: StrictBool,
     UUID: Id,
-    date: Day,
-    datetime: Moment,
+    date: IsoDate,
+    datetime: IsoDateTime,
     Any: lambda: fields.Raw(allow_none=True),
     object: lambda: fields.Raw(allow_none=True),
 }
@@ -149,7 +158,7 @@ def _without_none(hint: Any) -> Any:
 def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     origin, arguments = get_origin(hint), get_args(hint)
     if origin is Literal:
-        return Word(*arguments)
+        return ChoiceField(*arguments)
     if origin in (list, Sequence):
         return fields.List(_field_of(arguments[0], ignore_unknown))
     if origin in (dict, Mapping):
@@ -181,7 +190,7 @@ def _limit_cost(field: fields.Field[Any], *, takes_turns: bool) -> None:
 
 
 def _take_turn(value: Any) -> Any:
-    give_way()
+    cooperative_yield()
     return value
 
 

@@ -14,9 +14,14 @@ class PatternText(Text):
     """A string that must match `pattern` after `clean`. `error` is the message for a mismatch."""
 
     def __init__(
-        self, pattern: str, error: str, high: int, clean: Callable[[str], str] = str, **kwargs: Any
+        self,
+        pattern: str,
+        error: str,
+        max_length: int,
+        clean: Callable[[str], str] = str,
+        **kwargs: Any,
     ) -> None:
-        super().__init__(high=high, **kwargs)
+        super().__init__(max_length=max_length, **kwargs)
         self.validators.append(validate.Regexp(pattern, error=error))
         self._clean = clean
 
@@ -28,5 +33,5 @@ class PatternText(Text):
 class Label(PatternText):
     """A short text with no `@` and at most four digits, to keep out contact details."""
 
-    def __init__(self, high: int = 80, **kwargs: Any) -> None:
-        super().__init__(LABEL, "Leave out @, and use four digits at most.", high, **kwargs)
+    def __init__(self, max_length: int = 80, **kwargs: Any) -> None:
+        super().__init__(LABEL, "Leave out @, and use four digits at most.", max_length, **kwargs)

@@ -20,7 +20,7 @@ def read(session: Session) -> Fingerprints:
     return {label: _fingerprint(row) for label, row in _load_rows(session).items()}
 
 
-def repeat(session: Session, replaced: Fingerprints, *, knows_backup: bool) -> list[str]:
+def reapply(session: Session, replaced: Fingerprints, *, knows_backup: bool) -> list[str]:
     """Delete what has been revoked, suspend what has changed, and return the suspended labels.
 
     `knows_backup` is false if the replaced data is older than the backup. A row that it lacks may

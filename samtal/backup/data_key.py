@@ -25,7 +25,7 @@ def read_samples(settings: Config, membership: Connection) -> list[str]:
     return [sample.decode() for sample in samples]
 
 
-def opens(settings: Config, samples: list[str]) -> bool:
+def can_decrypt(settings: Config, samples: list[str]) -> bool:
     """Whether the configured keys decrypt all the samples."""
     try:
         for sample in samples:
@@ -36,7 +36,7 @@ def opens(settings: Config, samples: list[str]) -> bool:
 
 
 def check(settings: Config, header: Header, samples: list[str]) -> None:
-    if not opens(settings, samples):
+    if not can_decrypt(settings, samples):
         raise click.ClickException(
             f"The data key in {location(settings)} does not decrypt this backup: keep that key, "
             f"and {_remedy(header)}."

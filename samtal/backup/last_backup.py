@@ -32,7 +32,7 @@ def record(settings: Config, taken_at: datetime) -> None:
 
 def finding(settings: Config) -> Finding:
     """Fail if a backup is overdue. PostgreSQL's recent archiving of its log counts as one."""
-    if settings.plays_demo:
+    if settings.is_demo:
         return Finding(True, "backup", "the demo needs none", "backup", "unused")
     try:
         with open_database(settings, "membership") as database, database.read_only() as session:

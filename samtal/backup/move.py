@@ -65,9 +65,11 @@ def _migrate(settings: Config, name: str) -> None:
 
 def _copy_service(source: sqlite3.Connection, target: Connection) -> None:
     [head] = source.execute("SELECT head FROM feed_head").fetchone()
-    room = partitions.extend(target, target.scalar(select(FeedHead.room)) or 0, head)
+    partitioned_until = partitions.extend(
+        target, target.scalar(select(FeedHead.partitioned_until)) or 0, head
+    )
     _copy_tables(source, target)
-    target.execute(update(FeedHead).values(room=room))
+    target.execute(update(FeedHead).values(partitioned_until=partitioned_until))
     # Otherwise the relay would publish the whole history. Consumers catch up from the feed.
     target.execute(update(Published).values(position=head))
 

@@ -51,7 +51,7 @@ def read_choices(settings: Config) -> Saved | None:
         return None
 
 
-def repeat(settings: Config, recorded: Saved, choices: Saved) -> None:
+def reapply(settings: Config, recorded: Saved, choices: Saved) -> None:
     """Repeat the opt-outs of the people whom the restored register has. Later choices are kept."""
     members = select(Member.id).where(Member.status != "erased")
     prospects = select(Prospect.id).where(Prospect.personal.is_not(None))

@@ -34,7 +34,7 @@ from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Pro
 from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import (
     LATEST_KEYS,
     BlindIndex,
@@ -163,7 +163,7 @@ def _delete_pictures(settings: Config, service: str, kept: dict[str, str]) -> No
                 session.execute(delete(Picture).filter_by(id=each.id))
 
 
-def repeat(settings: Config, taken_at: datetime) -> str:
+def reapply(settings: Config, taken_at: datetime) -> str:
     """Redo the erasures and revocations made since the backup. Return a report for the operator."""
     since = f"Erasures, opt-outs and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
@@ -185,14 +185,14 @@ def repeat(settings: Config, taken_at: datetime) -> str:
             _keep_out(session, removals, hasher)
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
-        suspended = connections.repeat(
+        suspended = connections.reapply(
             session, removals["connections"], knows_backup=taken_at <= known_until
         )
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
     for label in suspended:
         report += f"\nThe {label} differs from the backup, and is suspended: give it a new secret."
     choices = removals.get("choices")
-    opt_outs.repeat(settings, removals.get("recorded_opt_outs", []), choices or [])
+    opt_outs.reapply(settings, removals.get("recorded_opt_outs", []), choices or [])
     if choices is None:
         report += "\nPeople who unsubscribed may get mail again: their choices could not be read."
     unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
@@ -256,7 +256,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
                 left_on = clock.today()
             with without_notice(member):
                 end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
-        _, is_changed = erase_member(session, vault, member, reaches_all)
+        _, is_changed = erase_member(session, vault, member, allow_all_units)
         count += is_changed
     return count
 

@@ -169,7 +169,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
             load(settings, name, file, member)
         for name in SERVICES:
             _begin_epoch(settings, name)
-        report = removals.repeat(settings, taken_at)
+        report = removals.reapply(settings, taken_at)
         last_backup.record(settings, taken_at)
         with open_database(settings, "membership") as database, database.transaction() as session:
             session.add(AccessLogGap(starts_at=taken_at, ends_at=clock.now()))

@@ -54,7 +54,7 @@ def command(path: Path) -> None:
             err=True,
         )
     location = data_key.location(settings)
-    if not data_key.opens(settings, manifest.key_samples):
+    if not data_key.can_decrypt(settings, manifest.key_samples):
         click.echo(f"A restore needs the key in {location}, and the register's, which is another.")
         return
     click.echo(

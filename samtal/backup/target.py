@@ -28,12 +28,12 @@ def check(settings: Config, *, replace: bool) -> bool:
             f"The database of {used[0]} has data: add --replace, which deletes the present data, "
             "and repeats its erasures, opt-outs and resets."
         )
-    if settings.plays_demo and not settings.embedded:
+    if settings.is_demo and not settings.embedded:
         raise click.ClickException(
             "These databases belong to the demo, which anybody at this computer can sign in to: "
             "restore with scripts/samtal instead."
         )
-    if settings.plays_demo:
+    if settings.is_demo:
         raise click.ClickException(
             f"{settings.home} belongs to the demo, which anybody at this computer can sign in to: "
             "move it aside, or set SAMTAL_HOME to a new folder."

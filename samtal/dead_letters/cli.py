@@ -58,7 +58,7 @@ def list_letters(
     """
     settings = config.load()
     client, services = Client(settings, ["ops"]), _services(subscription)
-    filters = {"type": event_type, "set_aside": "true" if exhausted else None}
+    filters = {"type": event_type, "exhausted": "true" if exhausted else None}
     letters: list[Letter] = []
     errors: list[click.ClickException] = []
     for service in services:

@@ -84,7 +84,7 @@ def _row(letter: Letter) -> tuple[str, ...]:
         letter["id"],
         letter["subscription"],
         str(letter["attempts"]),
-        "none" if letter["set_aside"] else f"{letter['retry_at'][:19]}Z",
+        "none" if letter["exhausted"] else f"{letter['retry_at'][:19]}Z",
         _describe(letter["type"], _error(letter)),
     )
 

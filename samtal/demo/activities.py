@@ -11,10 +11,10 @@ from infra import clock
 from infra.domain.tree import ROOT
 from samtal.demo import annual_plan, people
 from samtal.demo.conversations import canvass_day, earlier_canvass_day
-from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan, index_of_nearest, is_holiday
 from samtal.demo.profiles import FEATURED
+from samtal.demo.story_events import Count, Request, StoryEvent
 
 
 class Subject(NamedTuple):
@@ -145,13 +145,13 @@ def _next(weekday: int, day: date) -> date:
     return _next(weekday, day + WEEK) if is_holiday(day) else day
 
 
-def planning(plan: Plan, activity: Activity, members: list[Member]) -> Fact:
+def planning(plan: Plan, activity: Activity, members: list[Member]) -> StoryEvent:
     """Return the requests that create an activity, with sign-ups if it is in the demo branch."""
     planned_on = activity.day - PLANNED_AHEAD
     steps = [Request("campaign", "/activities", _body(plan, activity))]
     if activity.branch.is_demo and activity.day > plan.today:
         steps += _signups(plan, activity, members, max(planned_on, plan.started_on))
-    return Fact(planned_on, steps)
+    return StoryEvent(planned_on, steps)
 
 
 def _body(plan: Plan, activity: Activity) -> dict[str, object]:
@@ -190,7 +190,7 @@ def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -
     return sorted({member.id for member in drawn})
 
 
-def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def series(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Plan a weekly series that avoids the holidays. The first meeting has a waiting list."""
     days = (_next(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
     day = next(d for d in days if not any(is_holiday(d + n * WEEK) for n in range(SERIES_COUNT)))
@@ -199,7 +199,7 @@ def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
     body |= {"entry_id": None, "capacity": max(1, len(signups) - 1), "every": "week"}
     body["count"] = SERIES_COUNT
-    yield Fact(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
+    yield StoryEvent(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
 
 
 def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
@@ -209,7 +209,7 @@ def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
     return [activity for activity in coming if activity.subject.guests > DOORS.guests]
 
 
-def guests(plan: Plan, activities: list[Activity]) -> Iterator[Fact]:
+def guests(plan: Plan, activities: list[Activity]) -> Iterator[StoryEvent]:
     """Yield the sign-ups of guests on the demo branch's public page."""
     chosen = cycle(next_open(plan, activities)[:2])
     for phone, wish, activity in zip(people.MOBILE_NUMBERS, WISHES, chosen, strict=False):
@@ -224,12 +224,12 @@ def guests(plan: Plan, activities: list[Activity]) -> Iterator[Fact]:
             "activity_id": activity.id,
         }
         count = Count("prospects", plan.started_on, plan.demo.path)
-        yield Fact(plan.started_on, [Request("membership", "/interest", body)], [count])
+        yield StoryEvent(plan.started_on, [Request("membership", "/interest", body)], [count])
 
 
 def reports(
     plan: Plan, activities: list[Activity], members: dict[Branch, list[Member]]
-) -> Iterator[Fact]:
+) -> Iterator[StoryEvent]:
     """Yield attendance reports. The demo branch always lags TO_REPORT activities behind."""
     own = [activity for activity in activities if activity.branch.is_demo]
     delayed = {first.id: later.day for first, later in zip(own, own[TO_REPORT:], strict=False)}
@@ -253,10 +253,10 @@ def reports(
             changes["union.activity"] = 1
         counts = [Count(name, day, branch.path, change) for name, change in changes.items()]
         reported_on = delayed.get(activity.id, day) + timedelta(days=1)
-        yield Fact(reported_on, steps, [] if subject.kind == DECISION_MEETING else counts)
+        yield StoryEvent(reported_on, steps, [] if subject.kind == DECISION_MEETING else counts)
 
 
-def conferences(plan: Plan) -> Iterator[Fact]:
+def conferences(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the yearly conference. The districts and the branches with a chair attend."""
     paths = [branch.path for branch in plan.branches if branch.profile.has_chair]
     paths += [(district, ROOT) for district in plan.districts]
@@ -279,4 +279,4 @@ def conferences(plan: Plan) -> Iterator[Fact]:
         counts = [Count(name, day, (ROOT,)) for name in ("local_activities", "planning.conference")]
         for name in ("conference_attendance", "planning.attend_conference"):
             counts += [Count(name, day, path) for path in paths]
-        yield Fact(day + timedelta(days=1), steps, counts)
+        yield StoryEvent(day + timedelta(days=1), steps, counts)

@@ -6,8 +6,8 @@ from datetime import date
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import Template
 from infra.domain.tree import ROOT
-from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
+from samtal.demo.story_events import Request, StoryEvent
 from samtal.installation.first_annual_plan import material_of
 
 SEASONS = {
@@ -38,7 +38,7 @@ def add_template(template_id: str, template: Template) -> Request:
     return Request("campaign", "/templates", {**body, **texts, "kind": template.kind})
 
 
-def templates(plan: Plan) -> Iterator[Fact]:
+def templates(plan: Plan) -> Iterator[StoryEvent]:
     rng = plan.random("reviews")
     for kind, template in TEMPLATES.items():
         template_id = plan.id("template", kind)
@@ -47,10 +47,10 @@ def templates(plan: Plan) -> Iterator[Fact]:
             tried_on = date(plan.years[0], rng.randint(2, 11), 20)
             review = {"unit": branch.code, "grade": rng.choice((3, 4, 4, 5)), "tried_on": tried_on}
             steps.append(Request("campaign", f"/templates/{template_id}/reviews", review))
-        yield Fact(plan.started_on, steps)
+        yield StoryEvent(plan.started_on, steps)
 
 
-def annual_plans(plan: Plan) -> Iterator[Fact]:
+def annual_plans(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the party's annual plan for each year from the demo's first run to next year."""
     for year in range(plan.started_on.year, plan.today.year + 2):
         annual_plan = {
@@ -79,4 +79,4 @@ def annual_plans(plan: Plan) -> Iterator[Fact]:
         entry_id = plan.id("entry", "theme_meeting", year, SEASONS["theme_meeting"][0][0])
         adaptation = f"{path}/entries/{entry_id}/adaptations/{plan.demo.code}"
         steps.append(Request("campaign", adaptation, {"title": "Öppet möte på torget"}, "PUT"))
-        yield Fact(date(year - 1, 1, 1), steps)
+        yield StoryEvent(date(year - 1, 1, 1), steps)

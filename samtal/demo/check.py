@@ -12,10 +12,10 @@ from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo.conversations import ARENAS
-from samtal.demo.facts import Count
+from samtal.demo.filler import wait_for_events
 from samtal.demo.members import WAITING, WELCOME_DAYS
 from samtal.demo.plan import Path, Plan
-from samtal.demo.player import wait_for_events
+from samtal.demo.story_events import Count
 from services.metrics.counting.queries import ratio
 
 STOCKS = (

@@ -42,7 +42,7 @@ What to try:
 @click.option(
     "--seed",
     type=click.IntRange(0),
-    help=f"The same seed plays the same facts. [default: {DEFAULT_SEED}, or the first run's]",
+    help=f"The same seed gives the same data. [default: {DEFAULT_SEED}, or the first run's]",
 )
 @click.option("--exit", "exits", is_flag=True, help="Stop when the demo is complete.")
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
@@ -90,8 +90,8 @@ def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool)
             click.echo(f"Open Samtal: {settings.site}")
             click.echo("You can look around while the demo is filled, which can take some minutes.")
         run = import_module("samtal.demo.run")
-        is_right = run.play(
-            client, begun, max(today, begun.played_until or today), every_unit=exits
+        is_right = run.fill(
+            client, begun, max(today, begun.filled_until or today), every_unit=exits
         )
     click.echo(
         "The demo is complete." if is_right else "The demo is filled, with the faults above."

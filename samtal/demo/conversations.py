@@ -7,9 +7,9 @@ from datetime import date
 from random import Random
 
 from infra.domain.tree import ROOT
-from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
+from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 
 CONVERSATIONS, ELECTION_YEAR_CONVERSATIONS = 212_000, 1_600_000
 REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 150
@@ -75,7 +75,7 @@ def _talking_weight(day: date) -> float:
     return weight * (0.3 if days_left < 0 else 1 + 7 * math.exp(-days_left / 14))
 
 
-def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
+def campaign(plan: Plan, reports: list[StoryEvent]) -> Iterator[StoryEvent]:
     """Yield a campaign that is half over, and the demo branch's workplaces.
 
     The goals are about twice what `reports` give it by the first run, and no unit has met its goal.
@@ -86,7 +86,7 @@ def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
     steps = [Request("campaign", "/campaigns", {**body, **term})]
     steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
     names, so_far = [f"conversations.{arena}" for arena in OUTDOORS], Counter[str]()
-    for name, day, path, change in (count for fact in reports for count in fact.counts):
+    for name, day, path, change in (count for event in reports for count in event.counts):
         if name in names and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
             so_far[path[0]] += change
     shares = plan.divide_by_size(2 * so_far.total(), seed=("campaign",))
@@ -97,10 +97,10 @@ def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
     for name in WORKPLACES:
         workplace = {"id": plan.id("workplace", name), "unit": plan.demo.code, "name": name}
         steps.append(Request("campaign", "/workplaces", workplace))
-    yield Fact(plan.started_on, steps)
+    yield StoryEvent(plan.started_on, steps)
 
 
-def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
+def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEvent]:
     """Yield conversation reports by active members, which add up to each year's planned total."""
     active = {branch: [m.id for m in own if m.is_active] for branch, own in members.items()}
     for year in plan.years:
@@ -133,7 +133,7 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
             if arena == "workplace" and branch.is_demo:
                 body["workplace"] = rng.choice(WORKPLACES)
             item = BatchItem("campaign", "/conversations/batch", body)
-            yield Fact(day, [item], count_conversations(day, branch.path, arena, size))
+            yield StoryEvent(day, [item], count_conversations(day, branch.path, arena, size))
 
 
 def _split(rng: Random, total: int, mean: int) -> list[int]:

@@ -14,8 +14,8 @@ from samtal.demo.conversations import (
     draw_topics,
     earlier_canvass_day,
 )
-from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Branch, Plan
+from samtal.demo.story_events import Request, StoryEvent
 
 BORDERS = Path(__file__).parent / "karlshamn" / "borders.json"
 ELECTION = "gränser från 2022 med påhittade valresultat"
@@ -54,7 +54,7 @@ CANVASS_START, TIME_PER_DOOR = time(18), timedelta(seconds=150)
 ASSIGNED_FOR = timedelta(days=21, hours=3)
 
 
-def areas(plan: Plan) -> Iterator[Fact]:
+def areas(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the election districts, and door-knocking areas at various stages of completion."""
     borders = orjson.loads(BORDERS.read_bytes())
     yield _districts(plan, borders["districts"])
@@ -70,7 +70,7 @@ def areas(plan: Plan) -> Iterator[Fact]:
                 yield _area(plan, branch, {"name": name}, street, canvass_day(plan))
 
 
-def _districts(plan: Plan, districts: list[dict[str, Any]]) -> Fact:
+def _districts(plan: Plan, districts: list[dict[str, Any]]) -> StoryEvent:
     """Return the requests that store the real election districts, with invented results."""
     unit, rng, results = plan.demo.code, plan.random("election"), []
     for district in districts:
@@ -85,12 +85,12 @@ def _districts(plan: Plan, districts: list[dict[str, Any]]) -> Fact:
         Request("campaign", "/election-districts", {"unit": unit, "districts": districts}, "PUT"),
         Request("campaign", "/election-results", election, "PUT"),
     ]
-    return Fact(plan.started_on, steps)
+    return StoryEvent(plan.started_on, steps)
 
 
 def _area(
     plan: Plan, branch: Branch, area: dict[str, Any], doors: tuple[str, int, int], day: date
-) -> Fact:
+) -> StoryEvent:
     street, entrances, visited = doors
     area_id, rng = plan.id("area", area["name"]), plan.random("area", area["name"])
     body = {
@@ -130,7 +130,7 @@ def _area(
     if visited == entrances * FLOORS * DOORS_PER_FLOOR:
         steps.append(Request("campaign", f"/areas/{area_id}/release", {"reason": "done"}))
     counts = count_conversations(day, branch.path, "door", outcomes.count("conversation"))
-    return Fact(plan.started_on, steps, counts)
+    return StoryEvent(plan.started_on, steps, counts)
 
 
 def _door_reference(number: int) -> str:

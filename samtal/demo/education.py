@@ -6,10 +6,10 @@ from datetime import date, datetime, time, timedelta
 from infra import clock
 from infra.clock import add_months
 from infra.domain.tree import ROOT
-from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.roles import HeldRole, last_day_of_terms
+from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 from services.training.courses.catalogue import first_course_id
 from services.training.courses.models import INTRODUCTION_ID
 
@@ -27,13 +27,13 @@ OWN_SESSIONS = (
 """The demo branch's course sessions: (kind, days after the demo was set up, seats, enrolments)."""
 
 
-def catalogue(plan: Plan) -> Iterator[Fact]:
+def catalogue(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the courses that the demo adds to those of the programme."""
     steps = []
     for kind, (title, description) in COURSES.items():
         course = {"id": _course_id(plan, kind), "title": title, "description": description}
         steps.append(Request("training", "/courses", {**course, "kind": kind}))
-    yield Fact(plan.started_on, steps)
+    yield StoryEvent(plan.started_on, steps)
 
 
 def _course_id(plan: Plan, kind: str) -> str:
@@ -41,7 +41,7 @@ def _course_id(plan: Plan, kind: str) -> str:
     return plan.id("course", kind) if kind in COURSES else str(first_course_id(kind))
 
 
-def sessions(plan: Plan) -> Iterator[Fact]:
+def sessions(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the party's remote course sessions, which are held once a quarter."""
     for months in range(0, 12 * len(plan.years), 3):
         planned_on = add_months(plan.first_day, months)
@@ -49,36 +49,36 @@ def sessions(plan: Plan) -> Iterator[Fact]:
         for kind in (EDUCATION, LEADERS):
             ids = {"id": plan.id("session", kind, day), "course_id": _course_id(plan, kind)}
             body = {**ids, "unit": ROOT, "starts_on": day, "mode": "remote"}
-            yield Fact(planned_on, [Request("training", "/sessions", body)])
+            yield StoryEvent(planned_on, [Request("training", "/sessions", body)])
 
 
 def _next_session(day: date) -> date:
     return add_months(date(day.year, day.month - (day.month - 1) % 3, 20), 3)
 
 
-def _expect(day: date, count: Count) -> Fact:
+def _expect(day: date, count: Count) -> StoryEvent:
     """Return a change in a counter that the services make without any further request."""
-    return Fact(day, [], [count])
+    return StoryEvent(day, [], [count])
 
 
-def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[Fact]:
+def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[StoryEvent]:
     yield from _offers_to_new_members(plan, members)
     yield from _offers_to_leaders(plan, roles)
 
 
-def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     for member in members:
         for kind, due_on, offered_on in _obligations(plan, member):
             due = Count(f"{kind}.due", due_on, member.path)
             yield _expect(member.joined_on, due)
             if offered_on is not None:
                 on_time = Count(f"{kind}.on_time", due_on, member.path, offered_on <= due_on)
-                yield Fact(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
+                yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
             elif member.left_on is not None:
                 yield _expect(member.left_on, due._replace(change=-1))
 
 
-def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
+def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
     expired_on = last_day_of_terms(plan) + timedelta(days=1)
     # A member with several roles counts once, in the unit of the role that started first.
     latest_first = sorted(roles, key=lambda each: (each.started_on, each.id_in(plan)), reverse=True)
@@ -89,7 +89,7 @@ def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
         if held_role.started_on < plan.first_day and held_role.member.branch.profile.knocks_doors:
             day = plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
             count = Count(f"{LEADERS}.on_time", day, held_role.path)
-            yield Fact(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
+            yield StoryEvent(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
             yield _expect(expired_on, Count(count.name, expired_on, count.path, -1))
 
 
@@ -118,7 +118,7 @@ def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, 
     }
 
 
-def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield the members' course completions, including the self-study introduction."""
     rng = plan.random("completions")
     for member in members:
@@ -139,15 +139,15 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             yield _completion(plan, active[branch], INTRODUCTION, day, day)
 
 
-def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> Fact:
+def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> StoryEvent:
     """Return a completion. It counts for the party, which holds the course, unless self-paced."""
     body = {"id": plan.id("completion", member.id, kind, day), "completed_on": day}
     item = BatchItem("training", "/completions/batch", body | _seat(plan, member, kind, offered_on))
     path = member.path if kind == INTRODUCTION else (ROOT,)
-    return Fact(day, [item], [Count("courses_completed", day, path)])
+    return StoryEvent(day, [item], [Count("courses_completed", day, path)])
 
 
-def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def own_sessions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield the demo branch's course sessions, including a full one and a past one.
 
     Only long-standing members enrol, so the statistics on training for new members are unchanged.
@@ -171,4 +171,4 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             Request("training", "/sessions", body),
             Request("training", f"/sessions/{session_id}/enrolments", enrolments),
         ]
-        yield Fact(plan.started_on, steps)
+        yield StoryEvent(plan.started_on, steps)

@@ -7,9 +7,9 @@ from random import Random
 
 from infra.domain.programme.current import PROGRAMME
 from samtal.demo import people
-from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
+from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 
 YEARLY_NEW_MEMBERS = 9_237
@@ -173,7 +173,7 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
         second |= {key: first[key] for key in ("name", "birth_date")}
 
 
-def join(member: Member) -> Fact:
+def join(member: Member) -> StoryEvent:
     day, path = member.joined_on, member.path
     body = {
         "id": member.id,
@@ -188,10 +188,10 @@ def join(member: Member) -> Fact:
     names += ["members_recruited", "welcome_call.due", WAITING] if member.is_recruit else []
     names += ["prospects_joined"] if member.prospect_id else []
     counts = [Count(name, day, path) for name in names]
-    return Fact(day, [BatchItem("membership", "/members/batch", body)], counts)
+    return StoryEvent(day, [BatchItem("membership", "/members/batch", body)], counts)
 
 
-def departures(members: list[Member]) -> Iterator[Fact]:
+def departures(members: list[Member]) -> Iterator[StoryEvent]:
     for member in members:
         if (day := member.left_on) is not None:
             body = {"left_on": day, "reason": member.reason}
@@ -199,10 +199,12 @@ def departures(members: list[Member]) -> Iterator[Fact]:
                 Count("members_total", day, member.path, -1),
                 Count("members_left", day, member.path, member.reason != "death"),
             ]
-            yield Fact(day, [Request("membership", f"/members/{member.id}/leave", body)], counts)
+            yield StoryEvent(
+                day, [Request("membership", f"/members/{member.id}/leave", body)], counts
+            )
 
 
-def calls(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield fee calls and welcome calls. The newest members are left for visitors to call."""
     rng = plan.random("calls")
     for member in members:
@@ -213,11 +215,11 @@ def calls(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             changes = {"welcome_call.on_time": 1, WAITING: -1}
             counts = [Count(name, member.joined_on, member.path, n) for name, n in changes.items()]
             steps = [_call(plan, member, day, "reached")]
-            yield Fact(day, steps, counts if days <= WELCOME_DAYS else [])
+            yield StoryEvent(day, steps, counts if days <= WELCOME_DAYS else [])
     overdue_on = plan.day(-3 - PROGRAMME.fees.grace_days)
     unpaid = [m for m in members[: plan.demo.size] if m.paid_until < overdue_on and not m.left_on]
     for member, (offset, answer) in zip(unpaid, FEE_CALLS, strict=False):
-        yield Fact(plan.started_on, [_call(plan, member, plan.day(offset), answer)])
+        yield StoryEvent(plan.started_on, [_call(plan, member, plan.day(offset), answer)])
 
 
 def _call(plan: Plan, member: Member, day: date, answer: str) -> Request:
@@ -225,7 +227,7 @@ def _call(plan: Plan, member: Member, day: date, answer: str) -> Request:
     return Request("membership", f"/members/{member.id}/calls", body)
 
 
-def prospects(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def prospects(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield the demo's prospects: those who later became members, and those who have not joined."""
     for member in members:
         if member.prospect_id is not None:
@@ -241,7 +243,7 @@ def prospects(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             yield _prospect(plan, person, branch.path, day, answer)
 
 
-def _prospect(plan: Plan, person: Person, path: Path, day: date, answer: str | None) -> Fact:
+def _prospect(plan: Plan, person: Person, path: Path, day: date, answer: str | None) -> StoryEvent:
     consent = {"consent_at": f"{day}T08:00:00Z"}
     body = {key: person.get(key) for key in ("id", "source", "name", "phone", "interests")}
     body |= {"unit": path[0], "birth_year": {"year": person["birth_date"].year, **consent}}
@@ -251,4 +253,4 @@ def _prospect(plan: Plan, person: Person, path: Path, day: date, answer: str | N
         url = f"/prospects/{person['id']}/asks"
         steps.append(Request("membership", url, {**ask, "asked_on": day}))
         counts.append("prospects_asked")
-    return Fact(day, steps, [Count(name, day, path) for name in counts])
+    return StoryEvent(day, steps, [Count(name, day, path) for name in counts])

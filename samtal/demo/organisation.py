@@ -11,10 +11,10 @@ from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo import activities
-from samtal.demo.facts import Count, Fact, Request, Step
 from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS
 from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
+from samtal.demo.story_events import Count, Request, Step, StoryEvent
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 
 FEE_TEXT = "200 kr per kalenderår."
@@ -44,7 +44,7 @@ AGREEMENTS = (
 ENDED_AFTER_DAYS = 30
 
 
-def units(plan: Plan) -> Iterator[Fact]:
+def units(plan: Plan) -> Iterator[StoryEvent]:
     """Close the branches that the demo does not use, and add the demo branch's associations."""
     codes = {branch.code for branch in plan.branches}
     closing = {"on": plan.started_on, "open": False}
@@ -56,7 +56,7 @@ def units(plan: Plan) -> Iterator[Fact]:
     for code, (name, _) in ASSOCIATIONS.items():
         body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}
         steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
-    yield Fact(
+    yield StoryEvent(
         plan.started_on,
         [
             *steps,
@@ -106,18 +106,18 @@ def party_targets(plan: Plan, year: int) -> dict[str, int]:
     return {key: plan.scaled(figure) for key, figure in targets.items()}
 
 
-def targets(plan: Plan) -> Iterator[Fact]:
+def targets(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events that set each goal's starting value (baseline) and yearly targets."""
     for (key, figure), unit in product(BASELINES.items(), plan.demo.path):
         members = sum(branch.size for branch in plan.branches if unit in branch.path)
         value = max(1, round(figure * members / MEMBERS))
         baseline = {"value": value, "source": "Programmet, i demons skala"}
         path, body = f"/targets/{plan.first_day.year}/{unit}", {"key": key, "baseline": baseline}
-        yield Fact(plan.first_day, [Request("metrics", path, {"goals": [body]}, "PATCH")])
+        yield StoryEvent(plan.first_day, [Request("metrics", path, {"goals": [body]}, "PATCH")])
     for year in (*plan.years, plan.today.year + 1):
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
         steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
-        yield Fact(date(year - 1, 1, 1), steps)
+        yield StoryEvent(date(year - 1, 1, 1), steps)
     # A year's target is normally the year before, but the first two years have no complete one.
     for year in plan.years[:2]:
         counts: Counter[str] = Counter()
@@ -132,10 +132,10 @@ def targets(plan: Plan) -> Iterator[Fact]:
                 change = {"key": "local_activities", "target": None}
                 path = f"/targets/{year + 1}/{unit}"
                 steps.append(Request("metrics", path, {"goals": [change]}, "PATCH"))
-            yield Fact(plan.first_day, steps)
+            yield StoryEvent(plan.first_day, steps)
 
 
-def breakdowns(plan: Plan) -> Iterator[Fact]:
+def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
     """Divide each year's targets among the districts and their branches, by size."""
     sizes = {branch.code: branch.size for branch in plan.branches}
     for year in plan.years:
@@ -150,7 +150,7 @@ def breakdowns(plan: Plan) -> Iterator[Fact]:
             }
             sums = {district: sum(each.values()) for district, each in shares.items()}
             steps = [_parts(key, year, unit, each) for unit, each in {ROOT: sums, **shares}.items()]
-            yield Fact(day, steps, [Count("campaign.break_down", day, (ROOT,))])
+            yield StoryEvent(day, steps, [Count("campaign.break_down", day, (ROOT,))])
 
 
 def _target(key: str, year: int, unit: str, target: float) -> Request:
@@ -162,7 +162,7 @@ def _parts(key: str, year: int, unit: str, parts: Mapping[str, int]) -> Request:
     return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", body, "PUT")
 
 
-def commitments(plan: Plan) -> Iterator[Fact]:
+def commitments(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events in which units tick off commitments (duties set by the party)."""
     reporting: list[tuple[str, Path, float]] = [
         ("party", (ROOT,), 0.85),
@@ -179,10 +179,10 @@ def commitments(plan: Plan) -> Iterator[Fact]:
                 if rng.random() < (0.85 if path[0] in plan.demo.path else share):
                     url = f"/units/{path[0]}/commitments/{kind.key}"
                     request = Request("membership", url, {"fulfilled_on": day})
-                    yield Fact(day, [request], [Count(kind.key, day, path)])
+                    yield StoryEvent(day, [request], [Count(kind.key, day, path)])
 
 
-def agreements(plan: Plan) -> Iterator[Fact]:
+def agreements(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events in which a district promises help to branches that need support."""
     for unit, text, first, last in AGREEMENTS:
         agreement_id, agreed_on, until = plan.id("follow-up", text), plan.day(first), plan.day(last)
@@ -192,4 +192,4 @@ def agreements(plan: Plan) -> Iterator[Fact]:
             path = f"/support-agreements/{agreement_id}/end"
             steps.append(Request("membership", path, {"ended_on": until}))
         count = Count("organise.weak_areas", agreed_on, plan.demo.path[1:])
-        yield Fact(plan.started_on, steps, [count])
+        yield StoryEvent(plan.started_on, steps, [count])

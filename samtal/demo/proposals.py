@@ -7,10 +7,10 @@ from uuid import UUID
 
 from infra.domain.organisation.roles import OFFICER_ROLES
 from samtal.demo.activities import Activity
-from samtal.demo.facts import Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.roles import HeldRole
+from samtal.demo.story_events import Request, StoryEvent
 from samtal.demo.voice import DISTRICT, PARTY, own_token
 from services.campaign.proposals.schemas import derive_proposal_id
 
@@ -49,20 +49,20 @@ def find_author(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Mem
     return min(current, key=lambda each: (each.id in holders, each.joined_on, each.id))
 
 
-def proposals(plan: Plan, author: Member, calendar: list[Activity]) -> Iterator[Fact]:
+def proposals(plan: Plan, author: Member, calendar: list[Activity]) -> Iterator[StoryEvent]:
     """Yield the requests that fill the inboxes of the demo branch and of the units above it."""
     for topic, text, level in FROM_DOORS:
         steps = [_submit(plan, topic, text)]
         if level is not None:
             steps.append(_handle(plan, "pass", text, to_unit=plan.demo.path[level]))
-        yield Fact(plan.started_on, steps)
+        yield StoryEvent(plan.started_on, steps)
     held = [each for each in calendar if each.branch.is_demo and each.day < plan.started_on]
     for meeting in [each for each in held if each.subject.kind == "theme_meeting"][-1:]:
         path = f"/activities/{meeting.id}/proposals"
         steps = [Request("campaign", path, _body(plan, *each)) for each in FROM_MEETING]
-        yield Fact(plan.started_on, steps)
+        yield StoryEvent(plan.started_on, steps)
     steps = [_submit(plan, "kultur", WAITING, author), _submit(plan, "barn", ANSWERED, author)]
-    yield Fact(plan.started_on, [*steps, _handle(plan, "answer", ANSWERED, text=ANSWER)])
+    yield StoryEvent(plan.started_on, [*steps, _handle(plan, "answer", ANSWERED, text=ANSWER)])
 
 
 def include(plan: Plan, author: Member, consultation_id: str, statement: str) -> list[Request]:

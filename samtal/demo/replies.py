@@ -13,10 +13,10 @@ import click
 
 from infra.domain.tree import ROOT
 from samtal.client import Client
-from samtal.demo.facts import Count, Fact, Request, Step
+from samtal.demo.filler import POLL_SECONDS, STALLED_SECONDS
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.player import POLL_SECONDS, STALLED_SECONDS
+from samtal.demo.story_events import Count, Request, Step, StoryEvent
 
 WAVES = ("Medlemspanel, omgång 1", "Medlemspanel, omgång 2")
 GOOD_SHARES = {
@@ -86,7 +86,7 @@ class Wave:
         self._mailbox = Mailbox(PANEL_LINK)
         self._tokens: list[str] = []
 
-    def invitation(self) -> Fact:
+    def invitation(self) -> StoryEvent:
         plan = self._plan
         wave = {"id": self._id, "name": WAVES[self._number]}
         term = {"opens_on": plan.started_on, "closes_on": plan.day(14)}
@@ -95,9 +95,9 @@ class Wave:
             Request("membership", "/panel/waves", {**wave, **term}),
             Request("membership", f"/panel/waves/{self._id}/invitations", sample),
         ]
-        return Fact(plan.started_on, steps)
+        return StoryEvent(plan.started_on, steps)
 
-    def answers(self) -> Fact:
+    def answers(self) -> StoryEvent:
         count, rng = self._plan.scaled(ANSWERS), self._plan.random("wave", self._number)
         columns = {}
         for question, shares in GOOD_SHARES.items():
@@ -115,7 +115,7 @@ class Wave:
         if self._number == len(WAVES) - 1 and count >= MIN_PUBLISHED_ANSWERS:
             counts.append(Count("panel.due", day, (ROOT,), count))
             counts.append(Count("panel.on_time", day, (ROOT,), sum(columns["participated"])))
-        return Fact(day, steps, counts)
+        return StoryEvent(day, steps, counts)
 
     def _answer(self, number: int, body: dict[str, object], client: Client) -> None:
         while len(self._tokens) <= number:
@@ -125,12 +125,12 @@ class Wave:
         client.post("membership", "/panel/answers", {"token": self._tokens[number], **body})
 
 
-def application(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def application(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield a membership application that needs approval, as it uses a member's e-mail address."""
     person = next(m.person for m in members if not m.is_active and not m.left_on)
     form = {"unit": plan.demo.code, "name": f"Tuva {person['name'].split()[-1]}"}
     form["birth_date"] = f"{plan.started_on.year - 19}-03-14"
-    yield Fact(plan.started_on, [partial(_apply, {**form, "email": person["email"]})])
+    yield StoryEvent(plan.started_on, [partial(_apply, {**form, "email": person["email"]})])
 
 
 def _apply(form: dict[str, str], client: Client) -> None:
@@ -145,7 +145,7 @@ def _apply(form: dict[str, str], client: Client) -> None:
     )
 
 
-def petition(plan: Plan) -> Iterator[Fact]:
+def petition(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo branch's petition. Most signatures are on paper, so few e-mails are sent."""
     petition_id, day = plan.id("petition"), plan.started_on
     body = {"id": petition_id, "unit": plan.demo.code, **PETITION, "last_day": plan.day(90)}
@@ -157,7 +157,7 @@ def petition(plan: Plan) -> Iterator[Fact]:
         Request("membership", f"/petitions/{petition_id}/updates", update),
     ]
     count = Count("signatures", day, plan.demo.path, PAPER_SIGNATURES + len(SIGNERS))
-    yield Fact(day, steps, [count])
+    yield StoryEvent(day, steps, [count])
 
 
 def _sign(petition_id: str, client: Client) -> None:

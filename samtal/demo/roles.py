@@ -6,11 +6,11 @@ from typing import NamedTuple
 
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
-from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import ASSOCIATIONS, Member
 from samtal.demo.people import INTERESTS
 from samtal.demo.plan import Branch, Path, Plan
 from samtal.demo.profiles import CHAIR, THRIVING
+from samtal.demo.story_events import Count, Request, StoryEvent
 
 ELECTED = "elected_office"
 FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
@@ -99,7 +99,7 @@ def last_day_of_terms(plan: Plan) -> date:
     return date(plan.started_on.year + (plan.started_on.month > 2), 3, 31)
 
 
-def appointment(plan: Plan, held_role: HeldRole) -> Fact:
+def appointment(plan: Plan, held_role: HeldRole) -> StoryEvent:
     member, role, path, day, title = held_role
     body = {
         "id": held_role.id_in(plan),
@@ -115,10 +115,10 @@ def appointment(plan: Plan, held_role: HeldRole) -> Fact:
     counts = [Count(name, day, path) for name in COUNTS_OF_ROLE.get(role, ())]
     if role == "welcome_officer" and path[0] in ASSOCIATIONS:
         counts = []  # The goal leaves associations out.
-    return Fact(day, [Request("membership", "/roles", body)], counts)
+    return StoryEvent(day, [Request("membership", "/roles", body)], counts)
 
 
-def mentorships(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[Fact]:
+def mentorships(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[StoryEvent]:
     """Give some of the demo branch's new members a mentor."""
     mentors = [
         held_role
@@ -137,10 +137,10 @@ def mentorships(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Ite
                 "started_on": day,
             }
             request = Request("membership", "/mentorships", body)
-            yield Fact(day, [request], [Count("mentorships", day, mentee.path)])
+            yield StoryEvent(day, [request], [Count("mentorships", day, mentee.path)])
 
 
-def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
+def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEvent]:
     """Yield vacant volunteer tasks, and members' consent to be asked about tasks or union work."""
     requests = []
     for branch in plan.featured:
@@ -159,4 +159,4 @@ def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
         for member in in_unions[:UNION_CONTACTS]:
             path = f"/members/{member.id}/union-contact"
             requests.append(Request("membership", path, {"agreed": True}, "PUT"))
-    return (Fact(plan.started_on, [request]) for request in requests)
+    return (StoryEvent(plan.started_on, [request]) for request in requests)

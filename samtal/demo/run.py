@@ -8,15 +8,15 @@ import click
 
 from samtal.client import Client
 from samtal.demo import check, story, visitors
+from samtal.demo.filler import Filler
 from samtal.demo.plan import Plan
-from samtal.demo.player import Player
 from samtal.demo.progress import Progress
 from samtal.demo.state import State
 
 MAX_PRINTED = 20
 
 
-def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
+def fill(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
     """Send the demo's new data. Returns whether all was accepted and then counted correctly."""
     home, plan = client.settings.home, Plan(state.scale, state.seed, state.started_on, today)
 
@@ -25,20 +25,22 @@ def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool
 
     with Progress("Filling in the demo", save) as progress:
         stages = story.stages(plan)
-        player = Player(client, progress, state.played_until)
-        player.play(stages)
+        filler = Filler(client, progress, state.filled_until)
+        filler.fill(stages)
         progress.begin("Counting")
-        expected = check.Expected(c for each in stages for fact in each.facts for c in fact.counts)
+        expected = check.Expected(
+            c for each in stages for event in each.events for c in event.counts
+        )
         differences = check.compare_party(client, expected, plan)
         if every_unit or differences:
             differences += check.compare_units(client, expected, plan)
         visited = visitors.find_changed_units(client) if differences else set()
         differences = [each for each in differences if each.unit not in visited]
-    replace(state, played_until=today, progress=1).save(home)
+    replace(state, filled_until=today, progress=1).save(home)
     _warn(
         "requests were refused. This is expected if an earlier run was interrupted, or somebody "
         "has changed data here",
-        player.refusals,
+        filler.refusals,
     )
     _warn("goal counters differ from the data that the demo sent", differences)
     if not differences:
@@ -46,7 +48,7 @@ def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool
         if visited:
             where = f"in all units except the {len(visited)} whose totals visitors have changed"
         click.echo(f"Checked: the goal counters match the data that the demo sent, {where}.")
-    return not (differences or player.refusals)
+    return not (differences or filler.refusals)
 
 
 def _warn(what: str, items: Sequence[object]) -> None:

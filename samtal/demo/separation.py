@@ -20,16 +20,16 @@ from samtal.client import Client, Refused, Unreachable
 def check_programme() -> None:
     if PROGRAMME.folder.resolve() != (SHIPPED / DEFAULT).resolve():
         raise ConfigError(
-            "the demo only plays the Swedish programme. Unset SAMTAL_PROGRAMME to see it. To start "
-            "your own programme with an empty installation, use `samtal run`."
+            "the demo only supports the Swedish programme. Unset SAMTAL_PROGRAMME to see it. "
+            "To start your own programme with an empty installation, use `samtal run`."
         )
 
 
 def check_databases(settings: Config) -> None:
     """Raise ClickException if the databases are in PostgreSQL, and were not created for a demo."""
-    if not (settings.embedded or settings.plays_demo):
+    if not (settings.embedded or settings.is_demo):
         raise click.ClickException(
-            "The demo invents members, so it does not play into PostgreSQL databases that were "
+            "The demo invents members, so it does not write to PostgreSQL databases that were "
             "created for real use. Run scripts/compose-demo, which creates its own, or unset "
             "SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL."
         )
@@ -37,7 +37,7 @@ def check_databases(settings: Config) -> None:
 
 def check_no_real_data(settings: Config, client: Client) -> None:
     """Raise ClickException if real members, prospects or conversations are stored."""
-    if settings.plays_demo:
+    if settings.is_demo:
         return
     stored = {
         "members": client.get("membership", "/members", unit=ROOT, limit=1)["items"],
@@ -50,7 +50,7 @@ def check_no_real_data(settings: Config, client: Client) -> None:
     for kind, is_stored in stored.items():
         if is_stored:
             raise click.ClickException(
-                f"{settings.home} has real {kind}, so the demo does not play there. "
+                f"{settings.home} has real {kind}, so the demo does not run there. "
                 "Stop Samtal if it runs, and give the demo its own folder:\n\n"
                 f"  SAMTAL_HOME={quote(f'{settings.home}-demo')} make run"
             )
@@ -58,13 +58,13 @@ def check_no_real_data(settings: Config, client: Client) -> None:
 
 def check_not_demo(settings: Config, client: Client, command: str = "import") -> None:
     """Raise ClickException if this installation contains demo data."""
-    if settings.plays_demo and not settings.embedded:
+    if settings.is_demo and not settings.embedded:
         raise click.ClickException(
             "Nothing was changed: this Samtal has the demo, which anybody at this computer can "
             "sign in to. For a real installation, run scripts/install."
         )
-    if settings.plays_demo or _is_demo_running(client):
-        home = quote(f"{settings.home}-real" if settings.plays_demo else str(settings.home))
+    if settings.is_demo or _is_demo_running(client):
+        home = quote(f"{settings.home}-real" if settings.is_demo else str(settings.home))
         samtal = quote(str(Path(sys.executable).with_name("samtal")))
         raise click.ClickException(
             "Nothing was changed: this Samtal has the demo, which anybody at this computer can "

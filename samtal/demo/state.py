@@ -21,7 +21,7 @@ VERSION = 14
 
 @dataclass(frozen=True)
 class State:
-    """The demo's saved settings and progress. `played_until` is the last day whose data was sent.
+    """The demo's saved settings and progress. `filled_until` is the last day whose data was sent.
 
     `progress` runs from 0 to 1, and is shown to visitors while the demo's data is loading.
     """
@@ -29,7 +29,7 @@ class State:
     scale: float
     seed: int
     started_on: date
-    played_until: date | None = None
+    filled_until: date | None = None
     progress: float = 0
     version: int = VERSION
 
@@ -53,15 +53,15 @@ def begin(home: Path, scale: float | None, seed: int | None, today: date, *, emp
         state = State(scale or DEFAULT_SCALE, DEFAULT_SEED if seed is None else seed, today)
     elif scale not in (None, state.scale) or seed not in (None, state.seed):
         raise click.ClickException(
-            f"This installation plays the demo at scale {state.scale} with seed {state.seed} "
+            f"This installation has the demo at scale {state.scale} with seed {state.seed} "
             "already. Use the same values, or another SAMTAL_HOME."
         )
-    elif state.played_until is None and (today - state.started_on).days > RESUME_DAYS:
+    elif state.filled_until is None and (today - state.started_on).days > RESUME_DAYS:
         raise click.ClickException(
             f"The demo in {home} was interrupted on {state.started_on}, too long ago to go on. "
             + _advise_new_start()
         )
-    state = replace(state, progress=int(today <= (state.played_until or date.min)))
+    state = replace(state, progress=int(today <= (state.filled_until or date.min)))
     state.save(home)
     return state
 
@@ -86,7 +86,7 @@ def _read(path: Path) -> State | None:
         raise click.ClickException(
             f"{path.parent} has the demo of another version of Samtal. {_advise_new_start()}"
         )
-    for name in ("started_on", "played_until"):
+    for name in ("started_on", "filled_until"):
         if fields[name] is not None:
             fields[name] = date.fromisoformat(fields[name])
     return State(**fields)

@@ -5,9 +5,9 @@ from functools import partial
 from random import Random
 
 from samtal.demo import proposals
-from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
+from samtal.demo.story_events import Request, Step, StoryEvent
 from samtal.demo.voice import answer_as
 
 Statements = Sequence[tuple[str, int, int]]
@@ -48,7 +48,7 @@ FINISHED_BALLOTS, OPEN_BALLOTS = 110, 12
 PASS_PERCENT = 6
 
 
-def consultations(plan: Plan, members: list[Member], author: Member) -> Iterator[Fact]:
+def consultations(plan: Plan, members: list[Member], author: Member) -> Iterator[StoryEvent]:
     """Yield the requests that draft, open and answer both consultations, and close the first."""
     # Take the last members, so that those who visitors sign in as can still answer.
     voters = [each for each in members if not each.is_recruit and not each.left_on][::-1]
@@ -56,8 +56,10 @@ def consultations(plan: Plan, members: list[Member], author: Member) -> Iterator
     steps = _ask(plan, FINISHED_QUESTION, FINISHED, voters[:FINISHED_BALLOTS], author)
     steps.append(Request("campaign", f"{path}/close", {}))
     steps.append(Request("campaign", f"{path}/board-answer", {"text": BOARD_ANSWER}))
-    yield Fact(plan.started_on, steps)
-    yield Fact(plan.started_on, _ask(plan, OPEN_QUESTION, OPEN, voters[:OPEN_BALLOTS], author))
+    yield StoryEvent(plan.started_on, steps)
+    yield StoryEvent(
+        plan.started_on, _ask(plan, OPEN_QUESTION, OPEN, voters[:OPEN_BALLOTS], author)
+    )
 
 
 def _ask(

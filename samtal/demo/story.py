@@ -19,16 +19,16 @@ from samtal.demo import (
     statements,
     voice,
 )
-from samtal.demo.facts import Fact, Stage
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan
+from samtal.demo.story_events import Stage, StoryEvent
 
 
 def stages(plan: Plan) -> list[Stage]:
     """Return the demo's data up to today, in stages. The data needed for signing in comes first."""
 
-    def stage(title: str, *facts: Iterable[Fact], after: tuple[str, ...] = ()) -> Stage:
-        return Stage(title, [fact for fact in chain(*facts) if fact.on <= plan.today], after)
+    def stage(title: str, *events: Iterable[StoryEvent], after: tuple[str, ...] = ()) -> Stage:
+        return Stage(title, [event for event in chain(*events) if event.on <= plan.today], after)
 
     everybody = members.generate(plan)
     by_branch: dict[Branch, list[Member]] = {branch: [] for branch in plan.branches}

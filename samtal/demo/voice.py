@@ -14,10 +14,10 @@ from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client, Refused
 from samtal.demo.activities import Activity
 from samtal.demo.annual_plan import add_template
-from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.roles import ELECTED_IN_DEMO, HeldRole
+from samtal.demo.story_events import Request, Step, StoryEvent
 
 BRANCH, DISTRICT, PARTY = range(3)
 """The indexes of the branch, its district and the party in a branch's `path` of unit codes."""
@@ -63,7 +63,7 @@ Alla möten finns i kalendern på din sida.
 Styrelsen"""
 
 
-def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def consultations(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield the requests that create and answer the demo's polls, favouring the first option."""
     staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, question, options, answers) in enumerate(CONSULTATIONS):
@@ -78,7 +78,7 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             steps.append(partial(answer_as, member.id, consultation_id, option))
         if number == 0:
             steps.append(Request("campaign", f"{path}/close", {}))
-        yield Fact(plan.started_on, steps)
+        yield StoryEvent(plan.started_on, steps)
 
 
 def answer_as(
@@ -108,7 +108,7 @@ def _read_statement_ids(client: Client, path: str) -> dict[str, str]:
     return {each["text"]: each["id"] for each in client.get("campaign", path)["statements"]}
 
 
-def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def nominations(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield requests in which some of the demo branch's members nominate others for election."""
     active = [member for member in members if member.is_active][::-1]
     for number, (role, reason) in enumerate(NOMINATIONS):
@@ -116,10 +116,12 @@ def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         texts = {"name": nominee.person["name"], "role": role, "reason": reason}
         body = {"id": plan.id("nomination", number), "unit": plan.demo.code, **texts}
         token = partial(own_token, nominator.id)
-        yield Fact(plan.started_on, [Request("membership", "/me/nominees", body, token=token)])
+        yield StoryEvent(
+            plan.started_on, [Request("membership", "/me/nominees", body, token=token)]
+        )
 
 
-def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
+def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
     """Make the demo branch's role holders show their names and contact details to members."""
     body = {"shows_name": True, "shows_phone": True, "shows_email": True}
     begun = [held_role for held_role in roles if held_role.started_on <= plan.started_on]
@@ -127,10 +129,12 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
         {held_role.member.id for held_role in begun if held_role.path == plan.demo.path}
     ):
         request = Request("membership", "/me/visibility", body, "PUT", partial(own_token, holder))
-        yield Fact(plan.started_on, [request])
+        yield StoryEvent(plan.started_on, [request])
 
 
-def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) -> Iterator[Fact]:
+def leaders(
+    plan: Plan, roles: list[HeldRole], open_activities: list[Activity]
+) -> Iterator[StoryEvent]:
     """Yield requests in which a councillor volunteers to lead, and two activities get a leader."""
     begun = [each for each in roles if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
@@ -149,10 +153,10 @@ def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) 
         )
         steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
-    yield Fact(plan.started_on, steps)
+    yield StoryEvent(plan.started_on, steps)
 
 
-def host_offer(plan: Plan, host_id: str) -> Iterator[Fact]:
+def host_offer(plan: Plan, host_id: str) -> Iterator[StoryEvent]:
     """Yield a member's offer to host a coffee, which waits for the demo branch's answer."""
     coffee = next(each for each in PROGRAMME.templates if each.members_may_host)
     template_id = plan.id("template", "hosted")
@@ -162,7 +166,7 @@ def host_offer(plan: Plan, host_id: str) -> Iterator[Fact]:
     offer = Request(
         "campaign", "/me/host-offers", {**body, **times}, token=partial(own_token, host_id)
     )
-    yield Fact(plan.started_on, [add_template(template_id, coffee), offer])
+    yield StoryEvent(plan.started_on, [add_template(template_id, coffee), offer])
 
 
 def own_token(member_id: str, tokens: Tokens) -> str:
@@ -171,14 +175,14 @@ def own_token(member_id: str, tokens: Tokens) -> str:
     return tokens.sign(member_id, "me", NO_UNIT, TOKEN_LIFE_SECONDS, person=person)
 
 
-def mailings(plan: Plan, open_activities: list[Activity]) -> Iterator[Fact]:
+def mailings(plan: Plan, open_activities: list[Activity]) -> Iterator[StoryEvent]:
     """Yield the requests that send the demo branch's mailings and an invitation to an activity."""
     news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
     everybody = {"unit": plan.demo.code, "member_list": "all"}
-    yield Fact(plan.started_on, [Request("mail", "/mailings", news | everybody)])
+    yield StoryEvent(plan.started_on, [Request("mail", "/mailings", news | everybody)])
     audience = {"unit": plan.demo.code, "member_list": "new"}
     mailing = {"id": plan.id("mailing"), "subject": SUBJECT, "text": TEXT, **audience}
-    yield Fact(plan.started_on, [Request("mail", "/mailings", mailing)])
+    yield StoryEvent(plan.started_on, [Request("mail", "/mailings", mailing)])
     for activity in open_activities[:1]:
         invitation = {"id": plan.id("invitation"), "kind": "activity", "about_id": activity.id}
-        yield Fact(plan.started_on, [Request("mail", "/invitations", invitation | audience)])
+        yield StoryEvent(plan.started_on, [Request("mail", "/invitations", invitation | audience)])

@@ -32,7 +32,7 @@ from samtal.doctor.sign_in import check_address, check_chair, check_matching, ch
 SCOPES = ("metrics:read", "events:read", "ops", "access:settings")
 
 
-class Examination:
+class DoctorRun:
     """One run of `samtal doctor`'s checks. With `everything`, none is skipped after a failure."""
 
     def __init__(self, settings: Config, *, everything: bool = False) -> None:

@@ -9,8 +9,8 @@ from infra.config import Config
 from infra.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
-from samtal.doctor.checks import Examination
-from samtal.doctor.finding import CHORES, Finding, list_causes, list_rows, state_of
+from samtal.doctor.checks import DoctorRun
+from samtal.doctor.finding import WATCHER_JOBS, Finding, list_causes, list_rows, state_of
 from services.access.pages.status import PARTS
 
 POLL_SECONDS = 3
@@ -37,10 +37,10 @@ def command(everything: bool, wait: int) -> None:
         Finding(False, "configuration", str(error)).print(0)
         sys.exit(1)
     deadline = time.monotonic() + wait
-    examination, findings = _examine(settings, everything=everything)
+    doctor_run, findings = _examine(settings, everything=everything)
     while time.monotonic() < deadline and (list_causes(findings) or not _is_healthy(settings)):
         time.sleep(POLL_SECONDS)
-        examination, findings = _examine(settings, everything=everything)
+        doctor_run, findings = _examine(settings, everything=everything)
     causes = list_causes(findings)
     if everything:
         for finding in findings:
@@ -50,24 +50,24 @@ def command(everything: bool, wait: int) -> None:
             click.echo(_summarise(findings))
         for finding in [*causes, *(each for each in findings if each.remark == "note")]:
             finding.print(0)
-        _print_rows(examination, findings)
+        _print_rows(doctor_run, findings)
     sys.exit(1 if causes else 0)
 
 
-def _examine(settings: Config, *, everything: bool) -> tuple[Examination, list[Finding]]:
-    examination = Examination(settings, everything=everything)
-    findings = [*examination.check_essentials(), *examination.check_details()]
-    if examination.is_running:
-        findings += _watcher_findings(examination.client)
-    return examination, findings
+def _examine(settings: Config, *, everything: bool) -> tuple[DoctorRun, list[Finding]]:
+    doctor_run = DoctorRun(settings, everything=everything)
+    findings = [*doctor_run.check_essentials(), *doctor_run.check_details()]
+    if doctor_run.is_running:
+        findings += _watcher_findings(doctor_run.client)
+    return doctor_run, findings
 
 
-def _print_rows(examination: Examination, findings: list[Finding]) -> None:
-    if not examination.is_running:
+def _print_rows(doctor_run: DoctorRun, findings: list[Finding]) -> None:
+    if not doctor_run.is_running:
         # Without their database, the services cannot say how they are.
-        if not examination.running or state_of("database", findings) == "failing":
+        if not doctor_run.running or state_of("database", findings) == "failing":
             return
-        findings = [*findings, *examination.check_remaining()]
+        findings = [*findings, *doctor_run.check_remaining()]
     rows = list_rows(findings)
     click.echo()
     for row in rows:
@@ -98,7 +98,7 @@ def _watcher_findings(client: Client) -> Iterator[Finding]:
         yield Finding(False, "watcher", text)
     for part in status["parts"]:
         for problem in part["problems"]:
-            if problem["check"] in CHORES:
+            if problem["check"] in WATCHER_JOBS:
                 yield Finding(False, problem["check"], problem["text"], part["name"])
 
 

@@ -13,7 +13,7 @@ NAME_WIDTH = 28
 
 NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
 VERIFICATION = "nightly verification"
-CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL, VERIFICATION
+WATCHER_JOBS = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL, VERIFICATION
 """The names under which `samtal watch` reports failures of its own background jobs."""
 
 UPDATES, COPY = "security updates", "off-site copy"

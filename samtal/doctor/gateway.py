@@ -28,11 +28,11 @@ HOST_NAME_MISMATCH = (62, 64)
 
 def check_gateway(settings: Config, services: Sequence[str]) -> str:
     """Raise ClickException unless the gateway passes requests on to the given services."""
-    if settings.embedded and not (settings.gateway_address or settings.public_address):
+    if settings.embedded and not (settings.gateway_address or settings.public_base_url):
         return "built into access"
-    public = None if settings.gateway_address else settings.public_address
+    public = None if settings.gateway_address else settings.public_base_url
     address = settings.gateway_address or DEFAULT_ADDRESS
-    setting = "SAMTAL_GATEWAY_ADDRESS" if settings.gateway_address else "SAMTAL_PUBLIC_ADDRESS"
+    setting = "SAMTAL_GATEWAY_ADDRESS" if settings.gateway_address else "SAMTAL_PUBLIC_URL"
     try:
         url = public or _local_url(address)
         missed = [name for name in services if not _reaches(url, name, verify=bool(public))]
@@ -52,8 +52,8 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
         raise click.ClickException(
             f"{url} does not pass on {paths}. {REMEDY}. If it is elsewhere, set {setting}"
         )
-    if url.startswith("https:") and (settings.public_address or "").startswith("http:"):
-        raise click.ClickException(f"{url} needs TLS. Begin SAMTAL_PUBLIC_ADDRESS with https://")
+    if url.startswith("https:") and (settings.public_base_url or "").startswith("http:"):
+        raise click.ClickException(f"{url} needs TLS. Begin SAMTAL_PUBLIC_URL with https://")
     return f"{url} reaches {', '.join(services)}"
 
 

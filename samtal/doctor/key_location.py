@@ -6,11 +6,11 @@ from contextlib import closing
 
 from infra.config import Config
 from samtal.doctor.finding import Finding
-from samtal.keys.data_key import exposure
+from samtal.keys.data_key import exposure_warning
 
 
 def findings(settings: Config) -> Iterator[Finding]:
-    warning = exposure(settings)
+    warning = exposure_warning(settings)
     if warning and _has_people(settings):
         yield Finding(True, "data key location", warning, remark="note")
 

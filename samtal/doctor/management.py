@@ -14,7 +14,7 @@ from samtal.broker.rabbitmq_subscribers import Grant
 from samtal.client import Client
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
-from samtal.feeds.catalogue import facts
+from samtal.feeds.catalogue import all_event_classes
 from samtal.feeds.subscriptions import subscriptions
 from samtal.integrations.subscriber import find_outdated
 
@@ -107,7 +107,10 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
 
 
 def _check_bindings(management: ManagementApi, service: str) -> str:
-    routes = {fact.type(): (exchange_of(fact.event_source), fact.routing_key()) for fact in facts()}
+    routes = {
+        event_class.type(): (exchange_of(event_class.event_source), event_class.routing_key())
+        for event_class in all_event_classes()
+    }
     expected = {routes[each.event_type] for each in subscriptions() if each.service == service}
     queue, dead_letter_queue = queue_of(service), dead_letter_queue_of(service)
     if management.get("queues", management.vhost, queue) is None:

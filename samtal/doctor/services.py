@@ -92,11 +92,11 @@ def _lag_finding(service: str, sources: list[Json]) -> Finding:
 
 def _event_findings(client: Client, service: str) -> Iterator[Finding]:
     report = client.get_once(service, "/freshness")
-    recent = _count_recent_letters(client, service) if report["kept"] else 0
+    recent = _count_recent_letters(client, service) if report["dead_letters"] else 0
     yield _lag_finding(service, report["sources"])
-    stopped = report["set_aside"]
+    stopped = report["exhausted"]
     text = "none"
-    if report["kept"]:
+    if report["dead_letters"]:
         text = f"{report['kept']}, of which {stopped} are not retried automatically"
     if recent:
         text += f". {recent}{' or more' if recent == MAX_LETTERS else ''} are from the last hour"

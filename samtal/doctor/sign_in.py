@@ -35,7 +35,7 @@ def check_address(client: Client) -> str:
     address: str = client.get("access", "/sign-in")["address"]
     if not PASSKEY_ORIGIN.fullmatch(address):
         raise click.ClickException(
-            f"passkeys do not work at {address}. Set SAMTAL_PUBLIC_ADDRESS to https:// with a host "
+            f"passkeys do not work at {address}. Set SAMTAL_PUBLIC_URL to https:// with a host "
             "name and no path, or to http://localhost:PORT. Then restart access and mail"
         )
     return address

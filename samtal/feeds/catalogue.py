@@ -8,48 +8,50 @@ from pkgutil import walk_packages
 from typing import Any
 
 from infra.config import SERVICES
-from infra.events.event import Fact, as_published
+from infra.events.event import DomainEvent, as_published
 from infra.events.public import PUBLIC_EVENTS
 from infra.rabbitmq.topology import exchange_of
 
 TYPE_NAMES = {"str": "text", "int": "whole number", "bool": "true or false", "date": "day"}
 
 
-def facts() -> list[type[Fact]]:
+def all_event_classes() -> list[type[DomainEvent]]:
     """The classes of all published events, sorted by type."""
-    event_types: set[type[Fact]] = set()
+    found: set[type[DomainEvent]] = set()
     for service in SERVICES:
         package = import_module(f"services.{service}")
         for module in walk_packages(package.__path__, f"{package.__name__}."):
-            event_types.update(filter(_is_event, vars(import_module(module.name)).values()))
-    return sorted(event_types, key=lambda fact: fact.type())
+            found.update(filter(_is_event, vars(import_module(module.name)).values()))
+    return sorted(found, key=lambda event_class: event_class.type())
 
 
-def public_facts() -> list[type[Fact]]:
+def public_event_classes() -> list[type[DomainEvent]]:
     """The classes of the events that other systems can be granted, with the core events first."""
-    by_type = {fact.type(): fact for fact in facts()}
+    by_type = {event_class.type(): event_class for event_class in all_event_classes()}
     return [by_type[each] for each in PUBLIC_EVENTS]
 
 
-def summary(fact: type[Fact]) -> str:
-    return (fact.__doc__ or "").strip().splitlines()[0]
+def summary(event_class: type[DomainEvent]) -> str:
+    return (event_class.__doc__ or "").strip().splitlines()[0]
 
 
-def describe(fact: type[Fact]) -> dict[str, Any]:
+def describe(event_class: type[DomainEvent]) -> dict[str, Any]:
     """Return the event's exchange, routing key, summary and field types."""
-    hints = typing.get_type_hints(fact)
-    names = [field.name for field in fields(fact)]  # type: ignore[arg-type]
+    hints = typing.get_type_hints(event_class)
+    names = [field.name for field in fields(event_class)]  # type: ignore[arg-type]
     return {
-        "type": fact.type(),
-        "exchange": exchange_of(fact.event_source),
-        "routing_key": fact.routing_key(),
-        "about": summary(fact),
+        "type": event_class.type(),
+        "exchange": exchange_of(event_class.event_source),
+        "routing_key": event_class.routing_key(),
+        "about": summary(event_class),
         "fields": {as_published(name): _type_name(hints[name]) for name in names},
     }
 
 
 def _is_event(value: object) -> bool:
-    return isinstance(value, type) and issubclass(value, Fact) and hasattr(value, "event_name")
+    return (
+        isinstance(value, type) and issubclass(value, DomainEvent) and hasattr(value, "event_name")
+    )
 
 
 def _type_name(hint: object) -> str:

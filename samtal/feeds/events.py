@@ -8,7 +8,7 @@ from rich.table import Table
 from infra import config
 from infra.config import SERVICES
 from samtal.client import Client
-from samtal.feeds.catalogue import describe, facts, public_facts
+from samtal.feeds.catalogue import all_event_classes, describe, public_event_classes
 from samtal.terminal import stdout_console
 
 POLL_SECONDS = 0.5
@@ -27,7 +27,11 @@ def command() -> None:
 @click.option("--from-start", is_flag=True, help="Start with the first event ever published.")
 def tail(types: tuple[str, ...], source: tuple[str, ...], from_start: bool) -> None:
     """Print new events as JSON lines until Ctrl-C."""
-    known = {name for fact in facts() for name in (fact.type(), fact.event_name)}
+    known = {
+        name
+        for event_class in all_event_classes()
+        for name in (event_class.type(), event_class.event_name)
+    }
     if unknown := sorted(set(types) - known):
         raise click.BadParameter(
             f"no such type: {', '.join(unknown)}. List them with: samtal events catalogue",
@@ -51,7 +55,7 @@ def tail(types: tuple[str, ...], source: tuple[str, ...], from_start: bool) -> N
 @click.option("--json", "as_json", is_flag=True, help="Print JSON instead of a table.")
 def show_catalogue(as_json: bool) -> None:
     """List the public events, with their exchanges, routing keys and fields."""
-    events = [describe(fact) for fact in public_facts()]
+    events = [describe(event_class) for event_class in public_event_classes()]
     if as_json:
         click.echo(orjson.dumps(events, option=orjson.OPT_INDENT_2))
         return

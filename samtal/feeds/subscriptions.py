@@ -12,7 +12,7 @@ from infra.validation.schema import schema_of
 from samtal.installation.run import service_class
 
 
-class Subscribed(NamedTuple):
+class HandlerInfo(NamedTuple):
     """An event handler method, with its event type and the event fields that it reads."""
 
     service: str
@@ -30,15 +30,15 @@ class Subscribed(NamedTuple):
         return [field.data_key or name for name, field in fields.items()]
 
 
-def subscriptions() -> list[Subscribed]:
+def subscriptions() -> list[HandlerInfo]:
     """Return every `@subscribe` handler of the services, sorted by event type and service."""
     rows = [each for service in SERVICES for each in of_class(service_class(service))]
     return sorted(rows, key=lambda each: (each.event_type, each.service, each.method))
 
 
-def of_class(service: Any) -> list[Subscribed]:
+def of_class(service: Any) -> list[HandlerInfo]:
     return [
-        Subscribed(
+        HandlerInfo(
             service.name, name, entrypoint.event_type, data_class_of(method, entrypoint.data_class)
         )
         for name, method in inspect.getmembers(service)

@@ -32,7 +32,7 @@ from samtal.importing.options import (
 from samtal.importing.rejects import open_rejects
 from samtal.importing.summary import Summary
 from samtal.importing.upload import Upload
-from samtal.keys.data_key import exposure
+from samtal.keys.data_key import exposure_warning
 from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
 from services.membership.importing.files.columns import (
@@ -94,7 +94,7 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
     fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
     options, client = TableOptions(**values), _client(scopes)
     code = ROOT if unit is None else _code_of_unit(client, unit)
-    if warning := exposure(config.load()):
+    if warning := exposure_warning(config.load()):
         click.echo(f"Warning: {warning}", err=True)
     upload, answers = Upload(client, is_fees_only=fees_only), parse_answers(answer)
     if options.date_order:

@@ -16,7 +16,7 @@ from samtal.client import Client, Json
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
 from samtal.installation.first_annual_plan import create_first_annual_plan
-from samtal.keys.data_key import exposure
+from samtal.keys.data_key import exposure_warning
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
 from services.membership.member_details.formats import normalise_email
@@ -74,7 +74,7 @@ def command(
         _say(f"Somebody is {role} already. If they cannot sign in, run: samtal setup")
         return
     transport = client.get("mail", "/transport")
-    if warning := exposure(settings):
+    if warning := exposure_warning(settings):
         _say(f"Warning: {warning}")
     if not name:
         _say(f"Who is {role}?")

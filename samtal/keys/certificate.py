@@ -93,7 +93,7 @@ def renew(settings: Config) -> None:
 
 
 def _host(settings: Config) -> str:
-    return urlsplit(settings.public_address or "").hostname or "localhost"
+    return urlsplit(settings.public_base_url or "").hostname or "localhost"
 
 
 def _explain(output: str, host: str, authority: str) -> click.ClickException:

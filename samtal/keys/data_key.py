@@ -51,9 +51,9 @@ def is_configured() -> bool:
     return bool(os.environ.get("SAMTAL_DATA_KEY_FILE") or os.environ.get("SAMTAL_DATA_KEY"))
 
 
-def exposure(settings: Config) -> str | None:
+def exposure_warning(settings: Config) -> str | None:
     """Return a warning if the data key is stored in the data folder, except for the demo."""
-    if not settings.embedded or settings.plays_demo:
+    if not settings.embedded or settings.is_demo:
         return None
     home = settings.home
     named = os.environ.get("SAMTAL_DATA_KEY_FILE")

@@ -32,7 +32,7 @@ def command(address: str) -> None:
     message["From"], message["To"], message["Subject"] = sender, address, "Samtal can send mail"
     message["Date"] = utils.format_datetime(clock.now())
     message["Message-ID"] = utils.make_msgid(domain=sender.domain)
-    message.set_content(f"This is a test from Samtal at {settings.public_address}.")
+    message.set_content(f"This is a test from Samtal at {settings.public_base_url}.")
     envelope = Envelope(sender.addr_spec, address, message.as_bytes())
     try:
         with open_transport(settings, TIMEOUT_SECONDS) as transport:

@@ -173,7 +173,7 @@ def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
         page = feed_table.read(session, after, MAX_EVENTS, ROUTING_KEYS)
         if page.next < page.head or page.pending > MAX_EVENTS:
             return None
-        unmarked = inbox.unmarked(sessions["metrics"], "metrics", source, page.entries)
+        unmarked = inbox.unprocessed(sessions["metrics"], "metrics", source, page.entries)
         bodies += [entry.body for entry in unmarked]
         unsent = session.scalars(select(OutboxRow.body).where(OutboxRow.name.in_(ROUTING_KEYS)))
         bodies += [feed_table.with_position(body, page.head + 1, page.epoch) for body in unsent]

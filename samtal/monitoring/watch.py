@@ -22,7 +22,7 @@ from infra.config import Config
 from infra.observability import logging
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
-from samtal.doctor.checks import Examination
+from samtal.doctor.checks import DoctorRun
 from samtal.doctor.finding import (
     COPY,
     NIGHTLY_BACKUP,
@@ -73,7 +73,7 @@ def command(folder: Path | None) -> None:
             time.sleep(INTERVAL_SECONDS)
 
 
-class Chore:
+class WatcherJob:
     """A background job, such as the nightly backup. A failed job is retried with backoff."""
 
     def __init__(self, name: str, part: Part, work: Callable[[], None], seconds: int = 0) -> None:
@@ -95,7 +95,7 @@ class Chore:
         except Exception as error:
             self.failures = [Finding(False, self._name, _describe(self._name, error), self._part)]
             self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
-            log.warning("chore_failed", job=self._name, error=self.failures[0].text)
+            log.warning("watcher_job_failed", job=self._name, error=self.failures[0].text)
         self._due_at = time.monotonic() + max(self._seconds, self._retry_seconds)
 
 
@@ -103,13 +103,13 @@ class Watcher:
     def __init__(self, settings: Config, folder: Path | None) -> None:
         self._settings, self._client = settings, Client(settings, ["ops"])
         self._notifier = Notifier(settings)
-        self._mail = Chore(OPERATOR_MAIL, "mail", self._notifier.send_unsent)
+        self._mail = WatcherJob(OPERATOR_MAIL, "mail", self._notifier.send_unsent)
         renew = partial(certificate.renew, settings)
-        self._renewal = Chore(RENEWAL, "certificate", renew, RENEWAL_INTERVAL_SECONDS)
-        self._backup = Chore(
+        self._renewal = WatcherJob(RENEWAL, "certificate", renew, RENEWAL_INTERVAL_SECONDS)
+        self._backup = WatcherJob(
             NIGHTLY_BACKUP, "backup", lambda: back_up_if_due(settings, folder) if folder else None
         )
-        self._verification = Chore(VERIFICATION, "services", partial(verify_if_due, settings))
+        self._verification = WatcherJob(VERIFICATION, "services", partial(verify_if_due, settings))
         self._details: list[Finding] = []
         self._details_due_at = 0.0
         self._quiet_until = time.monotonic() + START_SECONDS
@@ -134,15 +134,15 @@ class Watcher:
             self._client.put("access", "/status", {"parts": parts})
 
     def _examine(self) -> list[Finding]:
-        examination = Examination(self._settings)
-        findings = examination.check_essentials()
-        if not examination.is_running:
+        doctor_run = DoctorRun(self._settings)
+        findings = doctor_run.check_essentials()
+        if not doctor_run.is_running:
             self._details, self._details_due_at = [], 0
         elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
-            self._details, self._quiet_until = list(examination.check_details()), 0
+            self._details, self._quiet_until = list(doctor_run.check_details()), 0
             self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
             self._verification.start_if_due()
-        if examination.is_running and self._verification.failures:
+        if doctor_run.is_running and self._verification.failures:
             self._verification.start_if_due()
             findings += self._verification.failures
         self._renewal.start_if_due()

@@ -5,9 +5,9 @@ from typing import Any
 
 import orjson
 
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 from samtal.feeds.catalogue import summary
-from samtal.feeds.subscriptions import Subscribed
+from samtal.feeds.subscriptions import HandlerInfo
 from scripts.published.samples import bodies
 from scripts.published.schema import Schema
 
@@ -22,7 +22,10 @@ the old one."""
 
 
 def document(
-    facts: list[type[Fact]], schemas: dict[str, Schema], subscribed: list[Subscribed], version: str
+    event_classes: list[type[DomainEvent]],
+    schemas: dict[str, Schema],
+    subscribed: list[HandlerInfo],
+    version: str,
 ) -> dict[str, Any]:
     return {
         "asyncapi": "3.0.0",
@@ -36,39 +39,41 @@ def document(
                 "variables": {"host": {"description": "Host and port of the broker."}},
             }
         },
-        "channels": {fact.type(): _channel(fact) for fact in facts},
-        "operations": dict(_operations(facts, subscribed)),
+        "channels": {event_class.type(): _channel(event_class) for event_class in event_classes},
+        "operations": dict(_operations(event_classes, subscribed)),
         "components": {
-            "messages": {fact.type(): _message(fact) for fact in facts},
+            "messages": {
+                event_class.type(): _message(event_class) for event_class in event_classes
+            },
             "schemas": {name: _component(schema) for name, schema in schemas.items()},
         },
     }
 
 
-def _channel(fact: type[Fact]) -> dict[str, Any]:
+def _channel(event_class: type[DomainEvent]) -> dict[str, Any]:
     exchange = {
-        "name": f"{fact.event_source}.events",
+        "name": f"{event_class.event_source}.events",
         "type": "topic",
         "durable": True,
         "autoDelete": False,
         "vhost": "/",
     }
     return {
-        "address": fact.routing_key(),
-        "title": fact.type(),
-        "description": f"Exchange `{exchange['name']}`, routing key `{fact.routing_key()}`.",
-        "messages": {"event": _reference("components", "messages", fact.type())},
+        "address": event_class.routing_key(),
+        "title": event_class.type(),
+        "description": f"Exchange `{exchange['name']}`, routing key `{event_class.routing_key()}`.",
+        "messages": {"event": _reference("components", "messages", event_class.type())},
         "bindings": {"amqp": {"is": "routingKey", "exchange": exchange, "bindingVersion": "0.3.0"}},
     }
 
 
 def _operations(
-    facts: list[type[Fact]], subscribed: list[Subscribed]
+    event_classes: list[type[DomainEvent]], subscribed: list[HandlerInfo]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
     amqp = {"deliveryMode": 2, "bindingVersion": "0.3.0"}
-    for fact in facts:
-        operation = _operation("send", fact.type(), fact.event_source)
-        name = f"{fact.event_source}.publishes.{fact.type()}"
+    for event_class in event_classes:
+        operation = _operation("send", event_class.type(), event_class.event_source)
+        name = f"{event_class.event_source}.publishes.{event_class.type()}"
         yield name, {**operation, "bindings": {"amqp": amqp}}
     for each in subscribed:
         operation = _operation("receive", each.event_type, each.service)
@@ -86,21 +91,21 @@ def _operation(action: str, event_type: str, service: str) -> dict[str, Any]:
     }
 
 
-def _message(fact: type[Fact]) -> dict[str, Any]:
+def _message(event_class: type[DomainEvent]) -> dict[str, Any]:
     properties = {
-        "source": {"const": f"/{fact.event_source}"},
-        "type": {"const": fact.type()},
-        "dataschema": {"const": f"urn:samtal:{fact.type()}"},
-        "data": _reference("components", "schemas", fact.type()),
+        "source": {"const": f"/{event_class.event_source}"},
+        "type": {"const": event_class.type()},
+        "dataschema": {"const": f"urn:samtal:{event_class.type()}"},
+        "data": _reference("components", "schemas", event_class.type()),
     }
     envelope = _reference("components", "schemas", "envelope")
     return {
-        "name": fact.type(),
-        "title": fact.event_name,
-        "summary": summary(fact),
+        "name": event_class.type(),
+        "title": event_class.event_name,
+        "summary": summary(event_class),
         "contentType": "application/json",
         "payload": {"allOf": [envelope, {"type": "object", "properties": properties}]},
-        "examples": [{"payload": orjson.loads(next(bodies(fact)))}],
+        "examples": [{"payload": orjson.loads(next(bodies(event_class)))}],
     }
 
 

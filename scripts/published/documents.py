@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from infra.events.public import PUBLIC_EVENTS
-from samtal.feeds.catalogue import facts, public_facts, summary
+from samtal.feeds.catalogue import all_event_classes, public_event_classes, summary
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import asyncapi, events_markdown, guides, log_events, metric_names, schema
 from scripts.published.schema import Schema
@@ -20,7 +20,10 @@ DEMO_CATALOGUE = Path("web/demo/events/catalogue.json")
 
 
 def schemas() -> dict[str, Schema]:
-    return {"envelope": schema.envelope(), **{fact.type(): schema.of(fact) for fact in facts()}}
+    return {
+        "envelope": schema.envelope(),
+        **{event_class.type(): schema.of(event_class) for event_class in all_event_classes()},
+    }
 
 
 def public_schemas() -> dict[str, Schema]:
@@ -29,7 +32,7 @@ def public_schemas() -> dict[str, Schema]:
 
 def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     """Return the content of every generated file, keyed by its path relative to `root`."""
-    events, by_type = public_facts(), public_schemas()
+    events, by_type = public_event_classes(), public_schemas()
     subscribed = [each for each in subscriptions() if each.event_type in PUBLIC_EVENTS]
     document = asyncapi.document(events, by_type, subscribed, metadata.version("samtal"))
     operating = (root / OPERATING).read_text(encoding="utf-8")
@@ -41,7 +44,9 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         Path("docs/asyncapi.yaml"): dump_yaml(document),
         OPERATING: operating,
         **guides.generate(),
-        DEMO_CATALOGUE: _to_json({fact.type(): summary(fact) for fact in events}),
+        DEMO_CATALOGUE: _to_json(
+            {event_class.type(): summary(event_class) for event_class in events}
+        ),
     }
 
 

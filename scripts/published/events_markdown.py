@@ -5,11 +5,11 @@ from typing import Any
 
 import orjson
 
-from infra.events.event import Fact, type_of
+from infra.events.event import DomainEvent, type_of
 from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
 from samtal.feeds.catalogue import summary
-from samtal.feeds.subscriptions import Subscribed
+from samtal.feeds.subscriptions import HandlerInfo
 from scripts.published.corrections import CORRECTED_BY
 from scripts.published.samples import bodies
 from scripts.published.schema import MAX_INTEGER, Schema
@@ -64,15 +64,19 @@ A correction can arrive before the event that it takes back, so remember it even
 FORMATS = {"uuid": "id (UUID)", "date": "day", "date-time": "instant"}
 
 
-def page(facts: list[type[Fact]], schemas: dict[str, Schema], subscribed: list[Subscribed]) -> str:
+def page(
+    event_classes: list[type[DomainEvent]],
+    schemas: dict[str, Schema],
+    subscribed: list[HandlerInfo],
+) -> str:
     lines = [
-        f"| {_link(fact.type(), fact.type())} | {summary(fact)} | {_corrections(fact)} |"
-        for fact in facts
+        f"| {_link(cls.type(), cls.type())} | {summary(cls)} | {_corrections(cls)} |"
+        for cls in event_classes
     ]
     lines.append(EXPLANATION.rstrip())
-    for fact in facts:
-        subscribers = [each for each in subscribed if each.event_type == fact.type()]
-        lines += ["", *_section(fact, schemas[fact.type()], subscribers)]
+    for cls in event_classes:
+        subscribers = [each for each in subscribed if each.event_type == cls.type()]
+        lines += ["", *_section(cls, schemas[cls.type()], subscribers)]
     return HEAD + "\n".join(lines) + "\n"
 
 
@@ -80,20 +84,22 @@ def _link(text: str, event_type: str) -> str:
     return f"[{text}](#{event_type.replace('.', '')})"
 
 
-def _corrections(fact: type[Fact]) -> str:
-    keys = CORRECTED_BY[fact.routing_key()]
-    return ", ".join(_link(key, type_of(fact.event_source, key)) for key in keys) or "no event"
+def _corrections(cls: type[DomainEvent]) -> str:
+    keys = CORRECTED_BY[cls.routing_key()]
+    return ", ".join(_link(key, type_of(cls.event_source, key)) for key in keys) or "no event"
 
 
-def _section(fact: type[Fact], schema: Schema, subscribers: list[Subscribed]) -> Iterator[str]:
-    file = f"{fact.type()}.json"
-    yield f"## {fact.type()}"
+def _section(
+    cls: type[DomainEvent], schema: Schema, subscribers: list[HandlerInfo]
+) -> Iterator[str]:
+    file = f"{cls.type()}.json"
+    yield f"## {cls.type()}"
     yield ""
     yield schema["description"]
     yield ""
-    yield f"- corrected or taken back by {_corrections(fact)}"
-    yield f"- exchange `{fact.event_source}.events`, routing key `{fact.routing_key()}`"
-    yield f"- subject `{fact.event_subject}`, schema [{file}](events/{file})"
+    yield f"- corrected or taken back by {_corrections(cls)}"
+    yield f"- exchange `{cls.event_source}.events`, routing key `{cls.routing_key()}`"
+    yield f"- subject `{cls.event_subject}`, schema [{file}](events/{file})"
     for each in subscribers:
         yield f"- {each.service} reads {', '.join(f'`{name}`' for name in each.field_names)}"
     if not subscribers:
@@ -106,7 +112,7 @@ def _section(fact: type[Fact], schema: Schema, subscribers: list[Subscribed]) ->
         yield f"| `{name}` | {describe(field)} | {required} |"
     yield ""
     yield "```json"
-    data = orjson.loads(next(bodies(fact)))["data"]
+    data = orjson.loads(next(bodies(cls)))["data"]
     yield orjson.dumps(data, option=orjson.OPT_INDENT_2).decode()
     yield "```"
 

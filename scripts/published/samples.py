@@ -9,7 +9,7 @@ from uuid import UUID
 import orjson
 
 from infra.context import Context
-from infra.events.event import Fact, as_published
+from infra.events.event import DomainEvent, as_published
 from infra.events.feed_table import with_position
 from infra.events.outbox import encode
 from scripts.published import schema
@@ -28,21 +28,21 @@ FORMATTED_VALUES = {
 }
 
 
-def bodies(fact: type[Fact]) -> Iterator[bytes]:
+def bodies(event_class: type[DomainEvent]) -> Iterator[bytes]:
     """Yield sample event bodies for an event type.
 
     The first body has all fields. The second has only the required fields. Each further body
     differs from the first in one field.
     """
-    data = schema.of(fact)
-    names = [field.name for field in dataclasses.fields(fact)]  # type: ignore[arg-type]
+    data = schema.of(event_class)
+    names = [field.name for field in dataclasses.fields(event_class)]  # type: ignore[arg-type]
     choices = {name: values(data["properties"][as_published(name)]) for name in names}
     first = {name: options[0] for name, options in choices.items()}
-    yield _body(fact(**first), CONTEXT)
-    yield _body(fact(**first), Context(), data["properties"].keys() - data["required"])
+    yield _body(event_class(**first), CONTEXT)
+    yield _body(event_class(**first), Context(), data["properties"].keys() - data["required"])
     for name, options in choices.items():
         for value in options[1:]:
-            yield _body(fact(**{**first, name: value}), CONTEXT)
+            yield _body(event_class(**{**first, name: value}), CONTEXT)
 
 
 def values(field: Schema) -> list[Any]:
@@ -66,9 +66,9 @@ def values(field: Schema) -> list[Any]:
     return [{name: values(each)[0] for name, each in field["properties"].items()}]
 
 
-def _body(fact: Fact, context: Context, omitted: Collection[str] = ()) -> bytes:
-    body = encode(fact, EVENT_ID, INSTANT, context)
-    event = orjson.loads(with_position(body, MAX_INTEGER, EPOCH))
+def _body(event: DomainEvent, context: Context, omitted: Collection[str] = ()) -> bytes:
+    body = encode(event, EVENT_ID, INSTANT, context)
+    envelope = orjson.loads(with_position(body, MAX_INTEGER, EPOCH))
     for name in omitted:
-        event["data"].pop(name, None)
-    return orjson.dumps(event)
+        envelope["data"].pop(name, None)
+    return orjson.dumps(envelope)

@@ -8,8 +8,8 @@ from apispec import APISpec
 from apispec.ext.marshmallow.openapi import OpenAPIConverter
 from marshmallow import fields
 
-from infra.events.event import Fact, as_published
-from infra.validation.fields import Code, Day, Id
+from infra.events.event import DomainEvent, as_published
+from infra.validation.fields import Code, Id, IsoDate
 from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import schema_of
 
@@ -30,18 +30,18 @@ LIMITS = {"enum", "format", "examples", "minimum"}
 # The schemas of OpenAPI 3.1 are JSON Schema 2020-12.
 CONVERTER = OpenAPIConverter("3.1.0", lambda _: None, APISpec("events", "1", "3.1.0"))
 CONVERTER.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
-CONVERTER.map_to_openapi_type(Day, "string", "date")  # type: ignore[no-untyped-call]
+CONVERTER.map_to_openapi_type(IsoDate, "string", "date")  # type: ignore[no-untyped-call]
 CONVERTER.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
 
-def of(fact: type[Fact]) -> Schema:
+def of(event_class: type[DomainEvent]) -> Schema:
     return {
         "$schema": DIALECT,
-        "$id": f"urn:samtal:{fact.type()}",
-        "title": fact.type(),
-        "description": " ".join((fact.__doc__ or "").split()),
-        "x-subject": fact.event_subject,
-        **_object(schema_of(fact), fact.type()),
+        "$id": f"urn:samtal:{event_class.type()}",
+        "title": event_class.type(),
+        "description": " ".join((event_class.__doc__ or "").split()),
+        "x-subject": event_class.event_subject,
+        **_object(schema_of(event_class), event_class.type()),
     }
 
 

@@ -14,8 +14,8 @@
 - `proposals/events.py`: ProposalAnswered, ProposalAuthorsAlerted, ProposalReceived
 """
 
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 
 
-class CampaignFact(Fact, source="campaign"):
+class CampaignEvent(DomainEvent, source="campaign"):
     """Base class for the events that the campaign service publishes."""

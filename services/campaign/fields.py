@@ -23,8 +23,8 @@ MAX_TOPICS = 20
 class ImpersonalText(Text):
     """A text field that rejects contact details and personal identity numbers."""
 
-    def __init__(self, low: int = 1, high: int = 200, **kwargs: Any) -> None:
-        super().__init__(low, high, **kwargs)
+    def __init__(self, min_length: int = 1, max_length: int = 200, **kwargs: Any) -> None:
+        super().__init__(min_length, max_length, **kwargs)
         self.validators.append(_check_impersonal)
 
 
@@ -40,7 +40,7 @@ class TopicWord(Text):
     def __init__(
         self, pattern: str = WORDS, error: str = "Write a word or a few, in letters."
     ) -> None:
-        super().__init__(high=MAX_TOPIC_LENGTH)
+        super().__init__(max_length=MAX_TOPIC_LENGTH)
         self.validators.append(validate.Regexp(pattern, error=error))
 
 

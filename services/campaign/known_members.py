@@ -13,7 +13,7 @@ from sqlalchemy import String, bindparam, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import AdvisoryLock, Base, Instant, advisory_lock, insert_ignore, upsert_all
+from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore, upsert_all
 from infra.domain.organisation.departures import (
     Changes,
     Departure,
@@ -27,7 +27,7 @@ from infra.domain.organisation.departures import (
 from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
-from infra.errors import Forbidden, based_on_copy, unknown_member
+from infra.errors import Forbidden, retry_if_stale, unknown_member
 from infra.events.event import Event
 from infra.security.caller import Caller
 
@@ -49,7 +49,7 @@ class MemberUnit(Base):
     since: Mapped[date]
     revision: Mapped[int] = mapped_column(server_default="0")
     unit: Mapped[str] = mapped_column(String(64))
-    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class MemberConfirmation(Base):
@@ -58,7 +58,7 @@ class MemberConfirmation(Base):
     __tablename__ = "member_confirmation"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
-    confirmed_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+    confirmed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
 class ImposedAddress(Base):
@@ -67,7 +67,7 @@ class ImposedAddress(Base):
     __tablename__ = "imposed_address"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
-    changed_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
 class FormerMember(Base):
@@ -315,7 +315,7 @@ class CurrentMember(NamedTuple):
     def require_confirmed_unit(self) -> str:
         unit = self.require_unit()
         if self.confirmed_at is None:
-            raise based_on_copy(
+            raise retry_if_stale(
                 Forbidden(
                     "Your membership is not confirmed yet. Ask your branch to confirm it.",
                     code="membership_unconfirmed",
@@ -341,7 +341,7 @@ def signed_in_member(session: Session, caller: Caller) -> CurrentMember:
     """Return the member who is calling. Raises Forbidden unless they are a current member."""
     member = find_current_member(session, caller.require_person().member_id)
     if member is None:
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden(
                 "You have left the party. Join again to use these pages.", code="membership_ended"
             )

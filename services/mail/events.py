@@ -6,8 +6,8 @@
 - `messages/returns.py`: AddressBounced
 """
 
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 
 
-class MailFact(Fact, source="mail"):
+class MailEvent(DomainEvent, source="mail"):
     """Base class for the events that the mail service publishes."""

@@ -23,8 +23,8 @@
 - `welcome/mentorships.py`: MentorAlerted, MentorshipEnded, MentorshipStarted, MentorshipVoided
 """
 
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 
 
-class MembershipFact(Fact, source="membership"):
+class MembershipEvent(DomainEvent, source="membership"):
     """Base class for the membership service's events."""

@@ -6,12 +6,12 @@
 
 from typing import Annotated
 
-from infra.events.event import Fact
-from infra.validation.fields import Count, Text
+from infra.events.event import DomainEvent
+from infra.validation.fields import StrictInt, Text
 
 GoalKey = Annotated[str, Text(1, 60, metadata={"examples": ["members_recruited", "conversations"]})]
-Year = Annotated[int, Count(2000, 2100)]
+Year = Annotated[int, StrictInt(2000, 2100)]
 
 
-class MetricsFact(Fact, source="metrics"):
+class MetricsEvent(DomainEvent, source="metrics"):
     """An event published by the metrics service."""

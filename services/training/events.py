@@ -7,8 +7,8 @@
   ObligationOverdue, ObligationReopened
 """
 
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 
 
-class TrainingFact(Fact, source="training"):
+class TrainingEvent(DomainEvent, source="training"):
     """Base class for the events that the training service publishes."""

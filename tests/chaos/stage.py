@@ -174,7 +174,7 @@ class Stage:
         reports = [self.get(name, "/freshness") for name in SERVICES]
         behind = [s["behind_events"] for report in reports for s in report["sources"]]
         # Events that are waiting for a retry have not been handled yet.
-        tried_again = [report["kept"] - report["set_aside"] for report in reports]
+        tried_again = [report["dead_letters"] - report["exhausted"] for report in reports]
         is_rebuilding = reports[SERVICES.index("metrics")]["lost"]
         return not is_rebuilding and all(n == 0 for n in behind + tried_again)
 

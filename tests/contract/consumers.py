@@ -4,23 +4,25 @@ from collections.abc import Iterator, Mapping
 
 from marshmallow import Schema, ValidationError
 
-from infra.events.event import Fact, decode
+from infra.events.event import DomainEvent, decode
 from infra.events.fast_validation import loader_of
-from samtal.feeds.subscriptions import Subscribed
+from samtal.feeds.subscriptions import HandlerInfo
 from scripts.published import schema
 from scripts.published.samples import bodies
 
 
-def wrong(subscribed: Subscribed, facts: Mapping[str, type[Fact]]) -> Iterator[str]:
+def wrong(subscribed: HandlerInfo, event_classes: Mapping[str, type[DomainEvent]]) -> Iterator[str]:
     """Yield a message for each mismatch between a subscription and the published event."""
     who = f"{subscribed.service}.{subscribed.method}"
-    fact = facts.get(subscribed.event_type)
-    if fact is None:
+    event_class = event_classes.get(subscribed.event_type)
+    if event_class is None:
         yield f"{who} subscribes to {subscribed.event_type}, which nobody publishes"
         return
     where = f"{who}, {subscribed.event_type}"
-    yield from (f"{where}: {each}" for each in _unmatched(subscribed.schema, schema.of(fact)))
-    yield from (f"{where}: {each}" for each in _refused(subscribed, fact))
+    yield from (
+        f"{where}: {each}" for each in _unmatched(subscribed.schema, schema.of(event_class))
+    )
+    yield from (f"{where}: {each}" for each in _refused(subscribed, event_class))
 
 
 def _unmatched(reads: Schema, published: schema.Schema) -> Iterator[str]:
@@ -33,8 +35,8 @@ def _unmatched(reads: Schema, published: schema.Schema) -> Iterator[str]:
             yield f"{key} is required, but may be left out"
 
 
-def _refused(subscribed: Subscribed, fact: type[Fact]) -> Iterator[str]:
-    for body in bodies(fact):
+def _refused(subscribed: HandlerInfo, event_class: type[DomainEvent]) -> Iterator[str]:
+    for body in bodies(event_class):
         data = decode(body).data
         try:
             loaded = subscribed.schema.load(data)

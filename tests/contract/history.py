@@ -11,11 +11,11 @@ import orjson
 
 from infra import clock
 from infra.events.feed_table import Entry
-from samtal.feeds.catalogue import facts
+from samtal.feeds.catalogue import all_event_classes
 from scripts.published import schema
 from scripts.published.samples import EPOCH, values
 
-FACTS = {fact.type(): fact for fact in facts()}
+EVENT_CLASSES = {event_class.type(): event_class for event_class in all_event_classes()}
 
 (
     MOVER, RETURNER, REINSTATED, ERASED, ERASED_TWIN, FIRST, SECOND, THIRD,
@@ -46,7 +46,7 @@ class History:
         source, _, name = name.rpartition(".")
         source = source or "membership"
         event_type = f"{source}.{name}.v1"
-        document = schema.of(FACTS[event_type])
+        document = schema.of(EVENT_CLASSES[event_type])
         fields = document["properties"]
         data = {key: self._sample(key, fields[key]) for key in document["required"]}
         data |= {key: value for key, value in given.items() if key in fields and value is not None}

@@ -58,7 +58,7 @@ class Installation:
         event.listen(database.engine, "before_cursor_execute", self._count, named=True)
         cls = service_class(name)
         service = worker_factory(cls, database=database, units=Units(), caller=CALLER)
-        service.settings.plays_demo = False
+        service.settings.is_demo = False
         if name == "membership":
             service.tree = VersionCache(load_tree)
             service.vaults.open.return_value = service.vaults.open_in.return_value = VAULT

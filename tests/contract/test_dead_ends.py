@@ -12,7 +12,7 @@ import pytest
 from infra.config import SERVICES
 from infra.http import openapi
 from infra.security.scopes import CONNECTION_SCOPES, FIXED_ORDER, PUBLIC_ONLY
-from samtal.feeds.catalogue import public_facts
+from samtal.feeds.catalogue import public_event_classes
 from samtal.installation.run import service_class
 from scripts.published import documents
 from tests.contract.api import Schema, types
@@ -77,8 +77,8 @@ def test_field_name_has_one_type_in_all_services() -> None:
 def test_every_public_id_can_be_listed_and_fetched() -> None:
     """`test_connection_scopes_open_every_public_operation` checks the operations' scopes."""
     fields, events = [(name, field) for _, name, field in public_fields()], documents.schemas()
-    for fact in public_facts():
-        fields += events[fact.type()]["properties"].items()
+    for event_class in public_event_classes():
+        fields += events[event_class.type()]["properties"].items()
     ids = {name.replace("_ids", "_id") for name, field in fields if "uuid" in shape_of(field)}
     for service in SERVICES:
         paths = {path for path, methods in reference(service)["paths"].items() if "get" in methods}

@@ -120,7 +120,7 @@ def store_seats(service: str, session: Session) -> None:
         for member_id in members:
             activities.sign_up(session, activity, member_id=member_id)
     else:
-        units.copy(session, training.UNITS)
+        units.apply_unit_events(session, training.UNITS)
         tree = load_tree(session)
         course = training.course(session, tree)
         planned = training.plan(session, tree, course, id=history.COURSE_SESSION, **values)

@@ -22,7 +22,7 @@ from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
-from samtal.feeds.catalogue import facts
+from samtal.feeds.catalogue import all_event_classes
 from scripts.published import documents
 from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import record_offer
@@ -685,7 +685,7 @@ def drive_bounce(given: Given) -> None:
     member_id = UUID(given.membership.known_member())
     with (
         closing(database_of(given.api.system.running["mail"], "mail")) as database,
-        context.working_on(context.of_request("mail", None, None)),
+        context.use_context(context.from_request("mail", None, None)),
         database.transaction() as session,
     ):
         delivery = stored_delivery(session, stored_message(session, "welcome"), member_id)
@@ -923,7 +923,7 @@ def real_event(api: Api, service: str, body: bytes) -> Body:
 
 
 def test_contract_lists_every_declared_event_type() -> None:
-    declared = {fact.type() for fact in facts()}
+    declared = {event_class.type() for event_class in all_event_classes()}
     assert declared == set(EVENTS), "List each event type with its fields in EVENTS."
 
 

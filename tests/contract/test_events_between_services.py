@@ -12,16 +12,16 @@ import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
-from infra.events.event import Event, Fact, decode
+from infra.events.event import DomainEvent, Event, decode
 from infra.service import subscribe
-from infra.validation.fields import Code, Count, Day, Text, UnitCode, Word
-from samtal.feeds.catalogue import facts
-from samtal.feeds.subscriptions import Subscribed, of_class, subscriptions
+from infra.validation.fields import ChoiceField, Code, IsoDate, StrictInt, Text, UnitCode
+from samtal.feeds.catalogue import all_event_classes
+from samtal.feeds.subscriptions import HandlerInfo, of_class, subscriptions
 from scripts.published import schema
 from scripts.published.samples import bodies
 from tests.contract.consumers import wrong
 
-FACTS = {fact.type(): fact for fact in facts()}
+EVENT_CLASSES = {event_class.type(): event_class for event_class in all_event_classes()}
 SUBSCRIPTIONS = subscriptions()
 
 
@@ -34,8 +34,8 @@ def checker(document: schema.Schema) -> Draft202012Validator:
 @pytest.mark.parametrize(
     "subscribed", SUBSCRIPTIONS, ids=lambda each: f"{each.service}-{each.event_type}"
 )
-def test_subscriber_schema_accepts_published_event(subscribed: Subscribed) -> None:
-    assert list(wrong(subscribed, FACTS)) == []
+def test_subscriber_schema_accepts_published_event(subscribed: HandlerInfo) -> None:
+    assert list(wrong(subscribed, EVENT_CLASSES)) == []
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -46,8 +46,10 @@ def test_events_module_lists_every_published_event_with_its_module(service: str)
         for path, names in re.findall(r"- `(\S+)\.py`:([^-]+)", docstring)
         for name in names.split(",")
     }
-    published = [fact for fact in FACTS.values() if fact.event_source == service]
-    assert listed == {(fact.__module__, fact.__name__) for fact in published}
+    published = [
+        event_class for event_class in EVENT_CLASSES.values() if event_class.event_source == service
+    ]
+    assert listed == {(event_class.__module__, event_class.__name__) for event_class in published}
 
 
 def test_subscriptions_are_discovered_in_every_service() -> None:
@@ -76,40 +78,42 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
     assert ("membership", "obligation_met") in found
 
 
-@pytest.mark.parametrize("fact", FACTS.values(), ids=FACTS)
-def test_every_optional_field_is_sampled_both_present_and_absent(fact: type[Fact]) -> None:
-    document = schema.of(fact)
+@pytest.mark.parametrize("event_class", EVENT_CLASSES.values(), ids=EVENT_CLASSES)
+def test_every_optional_field_is_sampled_both_present_and_absent(
+    event_class: type[DomainEvent],
+) -> None:
+    document = schema.of(event_class)
     envelope, data = checker(schema.envelope()), checker(document)
-    samples = list(bodies(fact))
+    samples = list(bodies(event_class))
     for body in samples:
         whole = orjson.loads(body)
         envelope.validate(whole)
         data.validate(whole["data"])
-        assert decode(body).type == fact.type()
+        assert decode(body).type == event_class.type()
     seen = [set(orjson.loads(body)["data"]) for body in samples]
     assert set.union(*seen) == set(document["properties"])
     assert set.intersection(*seen) == set(document["required"])
 
 
-class SampleFact(Fact, source="sample"):
+class SampleEvent(DomainEvent, source="sample"):
     """The base class for the sample service's events."""
 
 
 @dataclass(frozen=True)
-class ThingHappened(SampleFact, subject="thing/{thing_id}"):
+class ThingHappened(SampleEvent, subject="thing/{thing_id}"):
     """A sample event."""
 
     thing_id: UUID
     unit: UnitCode
-    kind: Annotated[str, Word("good", "bad")]
-    count: Annotated[int, Count(0, 9)]
+    kind: Annotated[str, ChoiceField("good", "bad")]
+    count: Annotated[int, StrictInt(0, 9)]
     on: date
     note: Annotated[str, Text(1, 80, metadata={"examples": ["a note"]})] | None = None
 
 
-def subscribed(*fields: Any) -> Subscribed:
+def subscribed(*fields: Any) -> HandlerInfo:
     """Return a subscription to `ThingHappened` that reads fields of (name, type[, default])."""
-    return Subscribed("some", "hear", ThingHappened.type(), make_dataclass("Read", fields))
+    return HandlerInfo("some", "hear", ThingHappened.type(), make_dataclass("Read", fields))
 
 
 def test_compatible_consumer_schema_passes_check() -> None:
@@ -132,9 +136,9 @@ def test_compatible_consumer_schema_passes_check() -> None:
         (("note", str | None), "note is required, but may be left out"),
         (("unit", UUID), "Not a valid UUID"),
         (("on", int), "Not a whole number"),
-        (("on", Annotated[date, Day(date(2000, 1, 1))]), "Use 2000-01-01 or a later day"),
-        (("count", Annotated[int, Count(1)]), "Must be greater than or equal to 1"),
-        (("count", Annotated[int, Count(0, 8)]), "Must be greater than or equal to 0 and less"),
+        (("on", Annotated[date, IsoDate(date(2000, 1, 1))]), "Use 2000-01-01 or a later day"),
+        (("count", Annotated[int, StrictInt(1)]), "Must be greater than or equal to 1"),
+        (("count", Annotated[int, StrictInt(0, 8)]), "Must be greater than or equal to 0 and less"),
         (("kind", Literal["good"]), "Must be one of: good"),
         (("kind", Annotated[str, Text(1, 3)]), "Length must be between 1 and 3"),
         (("note", Annotated[str, Text(1, 40)] | None, None), "Length must be between 1 and 40"),

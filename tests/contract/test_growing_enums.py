@@ -4,7 +4,7 @@ from copy import deepcopy
 from typing import Any
 
 from infra.events.event import decode
-from samtal.feeds.catalogue import facts
+from samtal.feeds.catalogue import all_event_classes
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import documents
 from scripts.published.compatibility import breaking_changes
@@ -30,7 +30,10 @@ def test_adding_enum_value_is_not_a_breaking_change() -> None:
 
 
 def test_every_subscriber_schema_accepts_unknown_enum_values() -> None:
-    schemas, by_type = documents.schemas(), {fact.type(): fact for fact in facts()}
+    schemas, by_type = (
+        documents.schemas(),
+        {event_class.type(): event_class for event_class in all_event_classes()},
+    )
     errors = {}
     for each in subscriptions():
         data = decode(next(bodies(by_type[each.event_type]))).data

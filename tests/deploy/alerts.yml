@@ -16,7 +16,7 @@ tests:
       - {series: 'samtal_outbox_age_seconds{service="campaign"}', values: "29x40"}
       - {series: 'samtal_feed_lag_seconds{subscription="metrics", source="campaign"}', values: "0 80 0 0 4.9x36"}
       - {series: 'samtal_dead_letters{subscription="metrics", state="retried"}', values: "0 0 3 0x37"}
-      - {series: 'samtal_dead_letters{subscription="metrics", state="set_aside"}', values: "0x40"}
+      - {series: 'samtal_dead_letters{subscription="metrics", state="exhausted"}', values: "0x40"}
       - {series: 'samtal_events_handled_total{subscription="metrics", seen="fresh"}', values: "0+10x40"}
       - {series: 'samtal_http_request_seconds_count{service="campaign", route="/", status="503"}', values: "0+5x40"}
       - {series: 'samtal_http_request_seconds_count{service="campaign", route="/", status="500"}', values: "7x40"}
@@ -26,18 +26,18 @@ tests:
       - {series: 'rabbitmq_detailed_queue_messages{queue="metrics.subscription"}', values: "500000x60"}
     alert_rule_test:
       - {eval_time: 10m, alertname: ServiceDown}
-      - {eval_time: 10m, alertname: ServiceAway}
-      - {eval_time: 10m, alertname: DatabaseAway}
+      - {eval_time: 10m, alertname: ServiceAbsent}
+      - {eval_time: 10m, alertname: DatabaseDown}
       - {eval_time: 10m, alertname: OutboxOld}
       - {eval_time: 10m, alertname: EventsLate}
       - {eval_time: 1m, alertname: EventsLate}
-      - {eval_time: 10m, alertname: BoardStandsStill}
+      - {eval_time: 10m, alertname: CountersStalled}
       - {eval_time: 10m, alertname: EventsLost}
       - {eval_time: 10m, alertname: DeadLetters}
       - {eval_time: 45s, alertname: DeadLetters}
       - {eval_time: 10m, alertname: RequestsFail}
-      - {eval_time: 10m, alertname: LoopBlocked}
-      - {eval_time: 15m, alertname: SubscriberStandsStill}
+      - {eval_time: 10m, alertname: EventLoopBlocked}
+      - {eval_time: 15m, alertname: SubscriberBacklog}
 
   - name: campaign publishes only what metrics ignores
     interval: 15s
@@ -46,7 +46,7 @@ tests:
       - {series: 'samtal_feed_lag_seconds{subscription="metrics", source="campaign"}', values: "0x40"}
       - {series: 'samtal_events_handled_total{subscription="metrics", seen="fresh"}', values: "500x40"}
     alert_rule_test:
-      - {eval_time: 10m, alertname: BoardStandsStill}
+      - {eval_time: 10m, alertname: CountersStalled}
 
   - name: metrics catches up after an outage
     interval: 15s
@@ -54,7 +54,7 @@ tests:
       - {series: 'samtal_feed_lag_seconds{subscription="metrics", source="campaign"}', values: "3600x40"}
       - {series: 'samtal_events_handled_total{subscription="metrics", seen="fresh"}', values: "500+900x40"}
     alert_rule_test:
-      - {eval_time: 10m, alertname: BoardStandsStill}
+      - {eval_time: 10m, alertname: CountersStalled}
 
   - name: metrics stands still, and waits for longer and longer
     interval: 15s
@@ -64,14 +64,14 @@ tests:
       - {series: 'samtal_events_handled_total{subscription="metrics", seen="fresh"}', values: "500x40"}
     alert_rule_test:
       - eval_time: 2m
-        alertname: BoardStandsStill
+        alertname: CountersStalled
       - eval_time: 2m15s
-        alertname: BoardStandsStill
+        alertname: CountersStalled
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: Events of campaign wait, and the goal board counts nothing
-              runbook: docs/operating/runbook.md#boardstandsstill
+              runbook: docs/operating/runbook.md#countersstalled
 
   # A container that is stopped takes its name along: from then on there are no targets of it.
   - name: the only replica of metrics is stopped
@@ -86,14 +86,14 @@ tests:
       - {series: 'samtal_database_up{service="metrics"}', values: "1 1 stale"}
     alert_rule_test:
       - {eval_time: 5m, alertname: ServiceDown}
-      - {eval_time: 1m15s, alertname: ServiceAway}
+      - {eval_time: 1m15s, alertname: ServiceAbsent}
       - eval_time: 1m30s
-        alertname: ServiceAway
+        alertname: ServiceAbsent
         exp_alerts:
           - exp_labels: {severity: critical, service: metrics}
             exp_annotations:
               summary: No replica of metrics answers
-              runbook: docs/operating/runbook.md#serviceaway
+              runbook: docs/operating/runbook.md#serviceabsent
 
   # Nobody counts what never happened: the series is there from the first 500 on.
   - name: a route fails for the first time, on the second replica
@@ -119,8 +119,8 @@ tests:
       - {series: 'samtal_outbox_age_seconds{service="campaign"}', values: "31x40"}
       - {series: 'samtal_feed_lag_seconds{subscription="metrics", source="campaign", instance="a"}', values: "6x40"}
       - {series: 'samtal_feed_lag_seconds{subscription="metrics", source="campaign", instance="b"}', values: "6x40"}
-      - {series: 'samtal_dead_letters{subscription="metrics", state="set_aside", instance="a"}', values: "2x40"}
-      - {series: 'samtal_dead_letters{subscription="metrics", state="set_aside", instance="b"}', values: "2x40"}
+      - {series: 'samtal_dead_letters{subscription="metrics", state="exhausted", instance="a"}', values: "2x40"}
+      - {series: 'samtal_dead_letters{subscription="metrics", state="exhausted", instance="b"}', values: "2x40"}
       - {series: 'samtal_dead_letters{subscription="metrics", state="retried", instance="a"}', values: "1x40"}
       - {series: 'samtal_lost_events{subscription="access"}', values: "2x40"}
       - {series: 'samtal_http_request_seconds_count{service="campaign", route="/", status="500"}', values: "_ _ 1x38"}
@@ -138,12 +138,12 @@ tests:
           - exp_labels: {severity: critical, job: samtal, instance: a}
             exp_annotations: {summary: a does not answer, runbook: docs/operating/runbook.md#servicedown}
       - eval_time: 2m
-        alertname: DatabaseAway
+        alertname: DatabaseDown
         exp_alerts:
           - exp_labels: {severity: critical, service: campaign}
             exp_annotations:
               summary: campaign does not reach its database
-              runbook: docs/operating/runbook.md#databaseaway
+              runbook: docs/operating/runbook.md#databasedown
       - eval_time: 15s
         alertname: OutboxOld
         exp_alerts:
@@ -178,19 +178,19 @@ tests:
         exp_alerts: *failed
       - {eval_time: 6m, alertname: RequestsFail}
       - eval_time: 8m
-        alertname: LoopBlocked
+        alertname: EventLoopBlocked
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: a lets everybody wait 950ms
-              runbook: docs/operating/runbook.md#loopblocked
+              runbook: docs/operating/runbook.md#eventloopblocked
       - eval_time: 12m
-        alertname: SubscriberStandsStill
+        alertname: SubscriberBacklog
         exp_alerts:
           - exp_labels: {severity: warning, queue: atlas}
             exp_annotations:
               summary: 100001 events wait for atlas, which will lose the oldest
-              runbook: docs/operating/runbook.md#subscriberstandsstill
+              runbook: docs/operating/runbook.md#subscriberbacklog
 
   - name: the mail server is down
     interval: 1m

@@ -25,7 +25,7 @@ pytestmark = pytest.mark.servers("nginx", "openssl", "pebble")
 def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(certificate, "FOLDER", tmp_path)
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path / "var"))
-    monkeypatch.setenv("SAMTAL_PUBLIC_ADDRESS", "https://localhost")
+    monkeypatch.setenv("SAMTAL_PUBLIC_URL", "https://localhost")
 
 
 @contextmanager
@@ -97,7 +97,7 @@ def tomorrow(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
 def test_own_certificate_may_have_a_wildcard(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("SAMTAL_PUBLIC_ADDRESS", "https://samtal.party.example")
+    monkeypatch.setenv("SAMTAL_PUBLIC_URL", "https://samtal.party.example")
     own = self_signed(tmp_path / "own.pem", "DNS:*.party.example")
     assert run(own).exit_code == 0
     assert (tmp_path / "site.pem").read_bytes() == own.read_bytes()

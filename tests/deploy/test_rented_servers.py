@@ -236,7 +236,7 @@ def call_as_subscriber(running: Running, servers: Rented) -> None:
     arguments = ("add", "atlas", "--trusted", "--events", "campaign.conversation_logged")
     compose = {
         "SAMTAL_EXTERNAL_SERVERS": "rabbitmq",
-        "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example",
+        "SAMTAL_PUBLIC_URL": "https://samtal.example",
         "SAMTAL_BROKER_PORT": "5672",
     }
     output = samtal(["subscriber", *arguments], running.log.parent, {**running.env, **compose})

@@ -151,7 +151,7 @@ class Platform:
 
     def kept(self) -> int:
         """Return the number of failed events that the metrics service has stored."""
-        return int(self.get("metrics", "/freshness")["kept"])
+        return int(self.get("metrics", "/freshness")["dead_letters"])
 
     def close(self) -> None:
         """Stop all services and proxies."""

@@ -43,9 +43,9 @@ class VirtualHost:
         return self.running.log.read_text(encoding="utf-8").split("\n")[:-1]
 
     def refusals(self) -> list[dict[str, Any]]:
-        """Return the process's `service_refused` log entries."""
+        """Return the process's `declaration_refused` log entries."""
         lines = [json.loads(line) for line in self.said() if line.startswith("{")]
-        return [line for line in lines if line["event"] == "service_refused"]
+        return [line for line in lines if line["event"] == "declaration_refused"]
 
 
 @pytest.fixture(scope="module")

@@ -6,15 +6,15 @@ from uuid import uuid4
 
 from infra.database import Database
 from infra.events import feed_table, outbox
-from infra.events.event import Event, Fact, decode
+from infra.events.event import DomainEvent, Event, decode
 
 
-class SampleFact(Fact, source="sample"):
+class SampleEvent(DomainEvent, source="sample"):
     """The base class for the sample service's events."""
 
 
 @dataclass(frozen=True)
-class ThingHappened(SampleFact, subject="thing/{number}"):
+class ThingHappened(SampleEvent, subject="thing/{number}"):
     """A sample event, identified by `number`."""
 
     number: int
@@ -22,7 +22,7 @@ class ThingHappened(SampleFact, subject="thing/{number}"):
 
 
 @dataclass(frozen=True)
-class ThingUntold(SampleFact, subject="thing/{number}", anonymous=True):
+class ThingUntold(SampleEvent, subject="thing/{number}", anonymous=True):
     """A sample anonymous event."""
 
     number: int

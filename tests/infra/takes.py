@@ -64,7 +64,7 @@ def bodies(database: Database, *numbers: int) -> list[bytes]:
         return [entry.body for entry in feed_table.read(session, 0, 5000).entries]
 
 
-def make_due(database: Database) -> None:
+def schedule_retry(database: Database) -> None:
     """Make all scheduled retries due now."""
     with database.transaction() as session:
         session.execute(

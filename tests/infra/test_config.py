@@ -20,7 +20,7 @@ REAL = {
 }
 
 SINGLE_SIGN_ON = {
-    "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example/",
+    "SAMTAL_PUBLIC_URL": "https://samtal.example/",
     "SAMTAL_OIDC_ISSUER": "https://id.example/party",
     "SAMTAL_OIDC_CLIENT_ID": "samtal",
     "SAMTAL_OIDC_MEMBER_CLAIM": "member",
@@ -108,10 +108,10 @@ def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_pat
         ({"SAMTAL_TOKEN_KEY_FILE": "/nowhere"}, "SAMTAL_TOKEN_KEY_FILE"),
         ({"SAMTAL_YOUNG_AGE": "young"}, "SAMTAL_YOUNG_AGE"),
         ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_ISSUER": "http://id.example"}, "SAMTAL_OIDC_ISSUER"),
-        ({**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_ADDRESS": ""}, "SAMTAL_PUBLIC_ADDRESS"),
+        ({**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_URL": ""}, "SAMTAL_PUBLIC_URL"),
         (
-            {**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example/start"},
-            "SAMTAL_PUBLIC_ADDRESS",
+            {**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_URL": "https://samtal.example/start"},
+            "SAMTAL_PUBLIC_URL",
         ),
         ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_CLIENT_ID": ""}, "SAMTAL_OIDC_CLIENT_ID"),
         ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_CLIENT_SECRET": ""}, "SAMTAL_OIDC_CLIENT_SECRET_FILE"),
@@ -144,7 +144,7 @@ def test_openid_client_is_loaded_from_its_settings(monkeypatch: pytest.MonkeyPat
     for name, value in SINGLE_SIGN_ON.items():
         monkeypatch.setenv(name, value)
     settings = config.load()
-    assert settings.public_address == "https://samtal.example"
+    assert settings.public_base_url == "https://samtal.example"
     assert settings.openid_client is not None
     assert settings.openid_client.issuer == "https://id.example/party"
     assert "secret=" not in repr(settings.openid_client)

@@ -8,7 +8,7 @@ from infra.mail_settings import read_mail_settings
 @pytest.fixture(autouse=True)
 def _complete_settings(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SAMTAL_MAIL_FROM", "Partiet Å <hej@party.example>")
-    monkeypatch.setenv("SAMTAL_PUBLIC_ADDRESS", "https://samtal.party.example")
+    monkeypatch.setenv("SAMTAL_PUBLIC_URL", "https://samtal.party.example")
 
 
 def test_url_gives_server_and_decoded_login() -> None:
@@ -35,8 +35,8 @@ def test_wrong_url_is_refused_without_its_password(url: str) -> None:
         ("SAMTAL_MAIL_FROM", ""),
         ("SAMTAL_MAIL_FROM", "Partiet"),
         ("SAMTAL_MAIL_FROM", "a@party.example\nBcc: b@party.example"),
-        ("SAMTAL_PUBLIC_ADDRESS", ""),
-        ("SAMTAL_PUBLIC_ADDRESS", "http://samtal.party.example"),
+        ("SAMTAL_PUBLIC_URL", ""),
+        ("SAMTAL_PUBLIC_URL", "http://samtal.party.example"),
         ("SAMTAL_BOUNCE_ADDRESS", "studs@party.example"),
     ],
 )

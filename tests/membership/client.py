@@ -120,12 +120,12 @@ class Client(Running):
         """Return the rows' statuses. They skip the upload, which would take seconds."""
         caller = Tokens(Secrets(token_key=TOKEN_KEY)).caller(f"Bearer {token or self.token()}")
         about = context.NOTHING.of(caller.name, caller.unit, caller.person, caller.scopes)
-        with closing(database_of(self, "membership")) as database, context.working_on(about):
+        with closing(database_of(self, "membership")) as database, context.use_context(about):
             vault = Vaults(Cipher([DATA_KEY])).open(database, about.sender or "")
             with database.transaction() as session:
                 tree = load_tree(session)
-                reaches = partial(caller.reaches, tree)
-                register = RegisterImport(session, tree, vault, reaches, preview)
+                can_access = partial(caller.can_access, tree)
+                register = RegisterImport(session, tree, vault, can_access, preview)
                 outcomes = register.store([load(RegisterRow, row) for row in rows])
                 if preview:
                     session.rollback()

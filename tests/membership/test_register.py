@@ -39,7 +39,7 @@ from infra.events.outbox import OutboxRow
 from infra.security.encryption import Cipher
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.privacy.erasure import erase_member
@@ -468,7 +468,9 @@ class Register(RuleBasedStateMachine):
     def erase(self, data: st.DataObject) -> None:
         person = self.someone(data, "left")
         with self.transaction() as session:
-            assert erase_member(session, VAULT, locked(session, Member, person.id), reaches_all)[1]
+            assert erase_member(
+                session, VAULT, locked(session, Member, person.id), allow_all_units
+            )[1]
         person.status = "erased"
 
     @rule(data=st.data())
@@ -525,8 +527,8 @@ class Register(RuleBasedStateMachine):
             yield session
         with self.databases["membership"].transaction() as session:
             wanted = self.metrics.subscription.routing_keys("membership")
-            facts = select(OutboxRow).where(OutboxRow.name.in_(wanted)).order_by(OutboxRow.id)
-            for row in session.scalars(facts):
+            events = select(OutboxRow).where(OutboxRow.name.in_(wanted)).order_by(OutboxRow.id)
+            for row in session.scalars(events):
                 self.metrics.feeds["membership"].publish(row.name, json.loads(row.body)["data"])
             session.execute(delete(OutboxRow))
         self.metrics.deliver()

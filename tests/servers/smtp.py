@@ -90,7 +90,7 @@ class SmtpServer:
         return {
             "SAMTAL_SMTP_URL": f"{scheme[self.tls]}{self.host}:{self.port}",
             "SAMTAL_MAIL_FROM": "Exempelpartiet <hej@party.example>",
-            "SAMTAL_PUBLIC_ADDRESS": "https://samtal.party.example",
+            "SAMTAL_PUBLIC_URL": "https://samtal.party.example",
             **({"SSL_CERT_FILE": str(self.certificate)} if self.tls else {}),
         }
 

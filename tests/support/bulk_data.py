@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import Database
 from infra.domain.programme.vocabulary import ARENAS
 from infra.events import outbox, partitions
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 from infra.events.feed_table import FeedHead
 from infra.events.inbox import BLOCK_POSITIONS
 from services.campaign.conversations.events import ConversationLogged
@@ -79,7 +79,7 @@ def insert(server: PostgresServer, name: str, table: str, source: str, /, **valu
 
 
 def publish(
-    server: PostgresServer, name: str, sample: Fact, source: str, values: Mapping[str, str]
+    server: PostgresServer, name: str, sample: DomainEvent, source: str, values: Mapping[str, str]
 ) -> None:
     """Add a published event like `sample` to the feed, for each row of the SQL `source`.
 
@@ -99,7 +99,7 @@ def publish(
     with closing(Database(url, name)) as database, database.transaction() as session:
         feed = session.get_one(FeedHead, 1)
         before, feed.head = feed.head, feed.head + count
-        feed.room = partitions.extend(session, feed.room or 0, feed.head)
+        feed.partitioned_until = partitions.extend(session, feed.partitioned_until or 0, feed.head)
     server.execute(
         f"""INSERT INTO feed (position, event_id, name, time, body)
             SELECT {before} + row_number() OVER (), {event_id}, '{sample.routing_key()}', {NOON},

@@ -78,7 +78,7 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
     url = copied(databases, f"training_{uuid4().hex[:12]}", "training")
     database = new_database(url, "training")
     with database.transaction() as session:
-        units.copy(session, UNITS)
+        units.apply_unit_events(session, UNITS)
     yield database
     database.close()
 

@@ -233,7 +233,7 @@ def create_database(folder: Path) -> Database:
     """A migrated database in `folder`, with a few units."""
     database = new_database(f"sqlite:///{folder}/training.db", "training")
     with database.transaction() as session:
-        units.copy(session, UNITS)
+        units.apply_unit_events(session, UNITS)
     return database
 
 

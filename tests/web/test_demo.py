@@ -1,4 +1,4 @@
-"""The demo's first click, its switch of roles, and its English. No test here plays the demo."""
+"""The demo's first click, its switch of roles, and its English. No test here fills the demo."""
 
 from collections.abc import Callable, Iterator
 

@@ -1,4 +1,4 @@
-"""The demo's page "Watch an event being counted". No test here plays the demo."""
+"""The demo's page "Watch an event being counted". No test here fills the demo."""
 
 import json
 import re

@@ -30,7 +30,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     ports = dict(zip(SERVICES, others, strict=True))
     address = f"http://localhost:{ports['access']}"
     env = {
-        "SAMTAL_PUBLIC_ADDRESS": address,
+        "SAMTAL_PUBLIC_URL": address,
         "SAMTAL_OIDC_ISSUER": f"http://127.0.0.1:{port}",
         "SAMTAL_OIDC_CLIENT_ID": "samtal",
         "SAMTAL_OIDC_CLIENT_SECRET": SECRET,

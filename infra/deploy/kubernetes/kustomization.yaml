@@ -13,6 +13,6 @@ configMapGenerator:
   - name: settings
     literals:
       # The address of your Ingress. Passkeys are bound to its host name.
-      - SAMTAL_PUBLIC_ADDRESS=https://samtal.party.example
+      - SAMTAL_PUBLIC_URL=https://samtal.party.example
       - SAMTAL_MAIL_FROM=samtal@party.example
       - SAMTAL_OPERATOR_EMAIL=operator@party.example

@@ -12,7 +12,7 @@ groups:
           runbook: docs/operating/runbook.md#servicedown
 
       # A container that was stopped is no longer found by its name, and `up` says nothing of it.
-      - alert: ServiceAway
+      - alert: ServiceAbsent
         expr: >
           absent(samtal_database_up{service="membership"}) or absent(samtal_database_up{service="campaign"})
           or absent(samtal_database_up{service="training"}) or absent(samtal_database_up{service="metrics"})
@@ -21,15 +21,15 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No replica of {{ $labels.service }} answers"
-          runbook: docs/operating/runbook.md#serviceaway
+          runbook: docs/operating/runbook.md#serviceabsent
 
-      - alert: DatabaseAway
+      - alert: DatabaseDown
         expr: min by (service) (samtal_database_up) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.service }} does not reach its database"
-          runbook: docs/operating/runbook.md#databaseaway
+          runbook: docs/operating/runbook.md#databasedown
 
       - alert: OutboxOld
         expr: max by (service) (samtal_outbox_age_seconds) > 30
@@ -46,7 +46,7 @@ groups:
           summary: "{{ $labels.subscription }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}"
           runbook: docs/operating/runbook.md#eventslate
 
-      - alert: BoardStandsStill
+      - alert: CountersStalled
         expr: >
           max(samtal_feed_lag_seconds{subscription="metrics", source="campaign"}) > 60
           unless sum(increase(samtal_events_handled_total{subscription="metrics", seen="fresh"}[5m])) > 0
@@ -54,7 +54,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Events of campaign wait, and the goal board counts nothing"
-          runbook: docs/operating/runbook.md#boardstandsstill
+          runbook: docs/operating/runbook.md#countersstalled
 
       - alert: DeadLetters
         expr: sum by (subscription) (max by (subscription, state) (samtal_dead_letters)) > 0
@@ -94,22 +94,22 @@ groups:
           summary: "{{ $labels.service }} answers {{ $labels.route }} with 500"
           runbook: docs/operating/runbook.md#requestsfail
 
-      - alert: LoopBlocked
+      - alert: EventLoopBlocked
         expr: histogram_quantile(0.9, sum by (le, instance) (rate(samtal_loop_delay_seconds_bucket[5m]))) > 0.25
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lets everybody wait {{ $value | humanizeDuration }}"
-          runbook: docs/operating/runbook.md#loopblocked
+          runbook: docs/operating/runbook.md#eventloopblocked
 
       # Queues of the services have a dot in their names; every node tells of each.
-      - alert: SubscriberStandsStill
+      - alert: SubscriberBacklog
         expr: max by (queue) (rabbitmq_detailed_queue_messages{queue!~".*[.].*"}) > 100000
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} events wait for {{ $labels.queue }}, which will lose the oldest"
-          runbook: docs/operating/runbook.md#subscriberstandsstill
+          runbook: docs/operating/runbook.md#subscriberbacklog
 
       # A large mailing takes its time, so only a standstill alerts early.
       - alert: MailWaits

@@ -3,11 +3,11 @@
 from typing import Annotated
 
 from infra.domain.programme.current import PROGRAMME
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 
 LANGUAGES = tuple(PROGRAMME.languages)
 DEFAULT_LANGUAGE = PROGRAMME.language
-Language = Annotated[str, Word(*LANGUAGES)]
+Language = Annotated[str, ChoiceField(*LANGUAGES)]
 
 
 def known_language(stored: str | None) -> Language:

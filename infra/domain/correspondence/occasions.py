@@ -30,7 +30,7 @@ class SeriesDate:
     starts_at: datetime
     ends_at: datetime
     mode: Mode
-    place: Annotated[str | None, Text(high=500)]
+    place: Annotated[str | None, Text(max_length=500)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,10 +48,10 @@ class OccasionDetails:
     unit: UnitCode
     open: bool
     title: str
-    description: Annotated[str | None, Text(high=20_000)]
+    description: Annotated[str | None, Text(max_length=20_000)]
     mode: Mode
-    place: Annotated[str | None, Text(high=500)]
-    link: Annotated[str | None, Text(high=500)]
+    place: Annotated[str | None, Text(max_length=500)]
+    link: Annotated[str | None, Text(max_length=500)]
     starts_on: date | None
     starts_at: datetime | None
     ends_at: datetime | None

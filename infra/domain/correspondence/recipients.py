@@ -39,9 +39,9 @@ class Selection:
     """
 
     member_list: MailList = "all"
-    role: Annotated[str | None, Text(high=40)] = None
-    interest: Annotated[str | None, Text(high=50)] = None
-    competence: Annotated[str | None, Text(high=50)] = None
+    role: Annotated[str | None, Text(max_length=40)] = None
+    interest: Annotated[str | None, Text(max_length=50)] = None
+    competence: Annotated[str | None, Text(max_length=50)] = None
 
     @property
     def is_by_role(self) -> bool:
@@ -169,11 +169,11 @@ class Recipient:
     person_id: UUID
     unit: UnitCode
     first_name: str | None
-    email: Annotated[str, Text(high=320)]
+    email: Annotated[str, Text(max_length=320)]
     address_id: UUID
     language: Language = DEFAULT_LANGUAGE
     housemate_ids: list[UUID] = field(default_factory=list)
-    reply_to: Annotated[str | None, Text(high=320)] = None
+    reply_to: Annotated[str | None, Text(max_length=320)] = None
     invitation_token: str | None = None
     subscription_token: str | None = None
     opted_out_at: datetime | None = None
@@ -258,7 +258,7 @@ class SignerLetter:
     title: str
     path: str
     code: str | None
-    outcome: Annotated[str | None, Text(high=5000)]
+    outcome: Annotated[str | None, Text(max_length=5000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -281,13 +281,13 @@ class Question:
     the board's answer to a consultation's result.
     """
 
-    title: Annotated[str, Text(high=5000)]
+    title: Annotated[str, Text(max_length=5000)]
     unit: UnitCode
     units: list[UnitCode]
     opens_at: datetime
     closes_at: datetime
     is_over: bool
-    board_answer: Annotated[str | None, Text(high=5000)] = None
+    board_answer: Annotated[str | None, Text(max_length=5000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -301,7 +301,7 @@ class AnswerLink:
     """A personal link with which one member answers a consultation or survey."""
 
     member_id: UUID
-    path: Annotated[str, Text(high=1000)]
+    path: Annotated[str, Text(max_length=1000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -353,7 +353,7 @@ class NoticeLetter:
     change: MembershipChange
     changed_at: datetime
     left_on: date | None
-    contacts: Annotated[str, Text(high=2000)]
+    contacts: Annotated[str, Text(max_length=2000)]
 
 
 @dataclass(frozen=True, kw_only=True)

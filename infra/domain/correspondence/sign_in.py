@@ -14,7 +14,7 @@ from infra.validation.fields import Text, UnitCode
 
 @dataclass(frozen=True, kw_only=True)
 class AddressRequest:
-    email: Annotated[str, Text(high=320)]
+    email: Annotated[str, Text(max_length=320)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -32,7 +32,7 @@ class AddressOwners:
     mailbox. The hash (`blind_index`) is returned even if no member has the address.
     """
 
-    email: Annotated[str | None, Text(high=320)]
+    email: Annotated[str | None, Text(max_length=320)]
     blind_index: str
     owners: list[AddressOwner]
 
@@ -44,7 +44,7 @@ MAX_CLAIM_LENGTH = 100
 class SingleSignOnMemberRequest:
     """Asks which member is signing in. `claim` is the single sign-on provider's id for the user."""
 
-    claim: Annotated[str, Text(high=MAX_CLAIM_LENGTH)]
+    claim: Annotated[str, Text(max_length=MAX_CLAIM_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -111,9 +111,9 @@ class SecretMessage:
     id: UUID
     kind: Literal["sign_in_code", "role_invitation"]
     owner: AddressOwner | None = None
-    email: Annotated[str | None, Text(high=320)] = None
+    email: Annotated[str | None, Text(max_length=320)] = None
     language: Language = DEFAULT_LANGUAGE
-    secret: Annotated[str, Text(high=500)]
+    secret: Annotated[str, Text(max_length=500)]
     expires_at: datetime
     role: str | None = None
     unit: UnitCode | None = None

@@ -129,7 +129,7 @@ class Seats:
     `free` is None if the seats are unlimited. `place` is None for an online session.
     """
 
-    place: Annotated[str | None, Text(high=500)]
+    place: Annotated[str | None, Text(max_length=500)]
     starts_on: date
     free: int | None
 

@@ -145,20 +145,22 @@ def load_tree(session: Session) -> Tree:
     return Tree(Node(*row) for row in session.execute(select(*columns, Unit.valid_from)))
 
 
-def changed(session: Session) -> None:
+def bump_tree_version(session: Session) -> None:
     """Give the tree a new version. This blocks other changes to the tree until the commit."""
     # A counter would repeat itself after a failover, and caches would then keep the lost tree.
     session.execute(update(TreeVersion).values(version=secrets.randbits(53)))
     session.info[TREE_CHANGED] = True
 
 
-def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit | None, Unit]]:
+def apply_unit_events(
+    session: Session, events: Iterable[Event[UnitData]]
+) -> list[tuple[Unit | None, Unit]]:
     """Apply `unit_registered` and `unit_changed` events, ignoring outdated versions.
 
     Returns an `(old_unit, new_unit)` pair for each change. `old_unit` is None for a newly
     registered unit.
     """
-    changed(session)
+    bump_tree_version(session)
     received = [Unit(**vars(event.data)) for event in events]
     codes = {unit.code for unit in received}
     rows = session.scalars(select(Unit).where(Unit.code.in_(codes)).with_for_update())
@@ -183,7 +185,7 @@ def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
 
     For example, if A merges into B, but B's merge into C was handled first, `into` becomes C.
     """
-    changed(session)
+    bump_tree_version(session)
     session.execute(update(Unit).where(Unit.code == merge.code).values(successor=merge.into))
     closed = select(Unit.code, Unit.successor).where(~Unit.open, Unit.code != merge.code)
     successors, into = dict(session.execute(closed).all()), merge.into

@@ -50,7 +50,7 @@ class BylineRequest:
 class Byline:
     """An activity leader's name and public offices as one text, or null for a former member."""
 
-    text: Annotated[str | None, Text(high=20_000)]
+    text: Annotated[str | None, Text(max_length=20_000)]
 
 
 @dataclass(frozen=True, kw_only=True)

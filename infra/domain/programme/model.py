@@ -15,7 +15,7 @@ from infra.domain.programme.vocabulary import (
     TRAINING_OBLIGATIONS,
     WELCOME_CALL,
 )
-from infra.validation.fields import Count, Text, UnitCode
+from infra.validation.fields import StrictInt, Text, UnitCode
 
 Languages = Context[Sequence[str]]
 """The languages of the programme that is being read."""
@@ -58,7 +58,7 @@ GOAL_KEY = validate.Regexp(
     r"(?=.{1,40}\Z)[a-z][a-z0-9]*(_[a-z0-9]+)*\Z",
     error="Not a key. Use at most 40 letters from a to z and digits, such as members_2030.",
 )
-Year = Annotated[int, Count(1900, 2200)]
+Year = Annotated[int, StrictInt(1900, 2200)]
 
 
 def one_of(*words: str) -> validate.OneOf:
@@ -119,9 +119,9 @@ class Features:
 class Fees:
     """What follows when a membership fee expires. Both periods run from the last day paid for."""
 
-    grace_days: Annotated[int, Count(0, 365)] = 60
+    grace_days: Annotated[int, StrictInt(0, 365)] = 60
     """The number of days during which nobody is called about the fee."""
-    lapse_months: Annotated[int, Count(1, 60)] = 12
+    lapse_months: Annotated[int, StrictInt(1, 60)] = 12
     """The number of months after which the membership has lapsed, and an officer may end it."""
 
     def __post_init__(self) -> None:
@@ -162,9 +162,9 @@ class Role:
 
 @dataclass(frozen=True, kw_only=True)
 class Obligation:
-    within_days: Annotated[int, Count(1, 365)] | None = None
+    within_days: Annotated[int, StrictInt(1, 365)] | None = None
     """The number of days within which a new member must get a welcome call."""
-    within_months: Annotated[int, Count(1, 120)] | None = None
+    within_months: Annotated[int, StrictInt(1, 120)] | None = None
     """The months within which a new member must be offered the training of this obligation."""
 
 
@@ -176,12 +176,12 @@ class Retention:
     the call lists and the rules for former officers look back that far.
     """
 
-    former_members_days: Annotated[int, Count(365, 36_500)] = 730
-    prospects_days: Annotated[int, Count(30, 36_500)] = 365
-    calls_days: Annotated[int, Count(365, 36_500)] = 730
-    proposals_days: Annotated[int, Count(30, 36_500)] = 730
-    access_log_days: Annotated[int, Count(365, 36_500)] = 730
-    audit_log_days: Annotated[int, Count(365, 36_500)] = 1825
+    former_members_days: Annotated[int, StrictInt(365, 36_500)] = 730
+    prospects_days: Annotated[int, StrictInt(30, 36_500)] = 365
+    calls_days: Annotated[int, StrictInt(365, 36_500)] = 730
+    proposals_days: Annotated[int, StrictInt(30, 36_500)] = 730
+    access_log_days: Annotated[int, StrictInt(365, 36_500)] = 730
+    audit_log_days: Annotated[int, StrictInt(365, 36_500)] = 1825
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -263,9 +263,9 @@ class Decisions:
 
     languages: list[str]
     """The programme's languages, of which the first is the default."""
-    minimum_age: Annotated[int, Count(1, 30)] = 16
+    minimum_age: Annotated[int, StrictInt(1, 30)] = 16
     """The age from which people can join by themselves. The default is that of GDPR article 8."""
-    board_answer_days: Annotated[int, Count(1, 365)] = 21
+    board_answer_days: Annotated[int, StrictInt(1, 365)] = 21
     """The number of days within which a board must answer the result of its consultation."""
     country: Country
     elections: Elections | None = None
@@ -309,8 +309,8 @@ class Template:
     kind: str
     title: Translated
     material: Translated
-    months: list[Annotated[list[Annotated[int, Count(1, 12)]], validate.Length(equal=2)]] = field(
-        default_factory=list
+    months: list[Annotated[list[Annotated[int, StrictInt(1, 12)]], validate.Length(equal=2)]] = (
+        field(default_factory=list)
     )
     """The periods in which the annual plan schedules this activity, as [first, last] months."""
     members_may_host: bool = False

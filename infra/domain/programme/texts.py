@@ -8,7 +8,7 @@ from marshmallow import ValidationError
 from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import Text
 
-Texts = Mapping[str, Annotated[str, Text(high=10_000)]]
+Texts = Mapping[str, Annotated[str, Text(max_length=10_000)]]
 """A text in each of the programme's languages, by the language's code."""
 
 

@@ -4,7 +4,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.formats import json
-from infra.http import Created, Raw, route
+from infra.http import Created, RawResponse, route
 from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases
@@ -82,11 +82,13 @@ class ConnectionEntrypoints(AccessBase):
     @route("POST", "/oauth/token", None, polled=True)
     def issue_connection_token(
         self, session: Session, headers: schemas.ClientHeaders, parameters: dict[str, str]
-    ) -> Raw:
+    ) -> RawResponse:
         """Issue an OAuth 2 access token to another system, given its client id and secret."""
         check_can_sign(self.settings.secrets)
         reply = oauth.grant_token(session, self.tokens, headers.authorization, parameters)
-        return Raw(json.dumps(reply.body), "application/json", reply.status, headers=reply.headers)
+        return RawResponse(
+            json.dumps(reply.body), "application/json", reply.status, headers=reply.headers
+        )
 
     @job(5)
     def sync_suspensions(self) -> bool:

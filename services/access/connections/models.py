@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.validation import fields
-from services.access.events import AccessFact
+from services.access.events import AccessEvent
 
 Change = Literal["created", "changed", "secret_replaced", "suspended", "revoked"]
 
@@ -21,7 +21,7 @@ class Owned:
     """
 
     owner_id: Mapped[UUID | None]
-    suspended_at: Mapped[datetime | None] = mapped_column(Instant)
+    suspended_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     is_suspension_final: Mapped[bool] = mapped_column(default=False)
 
 
@@ -36,12 +36,12 @@ class Connection(Owned, Base):
     """The event types that the connected system may read, separated by spaces."""
     unit: Mapped[str] = mapped_column(String(64))
     secret_digest: Mapped[bytes] = mapped_column(LargeBinary)
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    last_used_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    last_used_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConnectionChanged(AccessFact, subject="connection/{name}"):
+class ConnectionChanged(AccessEvent, subject="connection/{name}"):
     """An external system's access to Samtal was granted, changed, suspended or revoked.
 
     `actor_id` is the member who made the change. It is omitted for the operator's changes and for
@@ -57,7 +57,7 @@ class ConnectionChanged(AccessFact, subject="connection/{name}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConnectionTokensRevoked(AccessFact, subject="connection/{name}"):
+class ConnectionTokensRevoked(AccessEvent, subject="connection/{name}"):
     """All tokens issued to the external system `name` before `revoked_at` were revoked."""
 
     name: Annotated[str, fields.Text(1, 64, metadata={"examples": ["fee_system"]})]

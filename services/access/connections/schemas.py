@@ -8,7 +8,7 @@ from marshmallow.validate import Length, NoneOf, OneOf, Regexp
 from infra.events.public import PUBLIC_EVENTS
 from infra.security.scopes import CONNECTION_SCOPES
 from infra.security.system_names import NAME, RESERVED_NAMES
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, Text, UnitCode
 
 IS_NAME = Regexp(
     rf"^{NAME.pattern}\Z", error="Use small letters, digits and _. Begin with a letter."
@@ -22,7 +22,7 @@ IS_EVENT_TYPE = OneOf(
 )
 
 EventTypes = Annotated[list[Annotated[str, Text(1, 100), IS_EVENT_TYPE]], Length(max=200)]
-Scopes = Annotated[list[Annotated[str, Word(*CONNECTION_SCOPES)]], Length(max=50)]
+Scopes = Annotated[list[Annotated[str, ChoiceField(*CONNECTION_SCOPES)]], Length(max=50)]
 Secret = Annotated[str, Text(32, 200), IS_SECRET]
 
 

@@ -161,7 +161,7 @@ def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) ->
     advisory_lock(session, AdvisoryLock.CONNECTIONS)
     check_manager(session, caller)
     _check_may_grant(caller, scopes)
-    caller.require_confirmation()
+    caller.require_recent_auth()
 
 
 def _get_changeable(session: Session, caller: Caller, name: str) -> Connection:

@@ -7,8 +7,8 @@ from infra.database.paging import Page
 from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, NotFound, based_on_copy, invalid
-from infra.http import Raw, route
+from infra.errors import Conflict, NotFound, invalid, retry_if_stale
+from infra.http import RawResponse, route
 from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
 from infra.validation.schema import from_attributes
@@ -35,7 +35,7 @@ class InvitationEntrypoints(AccessBase):
     ) -> Page[schemas.Holder]:
         """List the roles in a unit and the units below, and whether each holder can sign in."""
         check_caller(session, self.caller)
-        return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
+        return list_holders(session, tree, query, is_demo=self.settings.is_demo)
 
     @route("POST", "/invitations", "membership:appoint", guard="audited")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
@@ -52,12 +52,12 @@ class InvitationEntrypoints(AccessBase):
             check_caller(session, self.caller)
             tree = self.units.tree(session)
             roles = held_roles(session, tree, body.member_id)
-            if not any(self.caller.reaches(tree, held_role.unit) for held_role in roles):
-                raise based_on_copy(
+            if not any(self.caller.can_access(tree, held_role.unit) for held_role in roles):
+                raise retry_if_stale(
                     invalid("member_id", "The member holds no role in your units. Appoint first.")
                 )
             for held_role in roles:
-                self.caller.must_reach(tree, held_role.unit)
+                self.caller.require_access(tree, held_role.unit)
             if is_shared:
                 text = "Another member could use the invitation. Enter an address of their own."
                 raise Conflict("email_address_shared", text, {"member_id": [text]})
@@ -103,7 +103,9 @@ class InvitationEntrypoints(AccessBase):
         )
 
     @route("POST", "/invitations/accept", None, response=SignedIn)
-    def accept_invitation(self, headers: BrowserHeaders, body: schemas.AcceptRequest) -> Raw:
+    def accept_invitation(
+        self, headers: BrowserHeaders, body: schemas.AcceptRequest
+    ) -> RawResponse:
         """Accept an invitation: register a passkey, and sign in with it.
 
         The new passkey replaces the member's passkeys for the same unit and the units below it.

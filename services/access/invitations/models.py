@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.validation.fields import UnitCode
-from services.access.events import AccessFact
+from services.access.events import AccessEvent
 
 Cause = Literal["appointment", "reset", "setup"]
 State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]
@@ -32,13 +32,13 @@ class Invitation(Base):
     state: Mapped[State] = mapped_column(String(20))
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     address_id: Mapped[UUID | None]
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    due_at: Mapped[datetime] = mapped_column(Instant)
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    due_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
-class InvitationIssued(AccessFact, subject="member/{member_id}"):
+class InvitationIssued(AccessEvent, subject="member/{member_id}"):
     """A member was invited to register a passkey for their roles in `unit` and below.
 
     If the `cause` is `reset` or `setup`, the member's passkeys and sessions were also revoked.

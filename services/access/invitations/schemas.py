@@ -5,12 +5,12 @@ from uuid import UUID
 
 from infra.domain.organisation.held_roles import StartedData
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.validation.fields import QueryFlag, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, QueryBool, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.access.invitations.models import State
 from services.access.sign_in.passkeys import PasskeyOptions, PasskeySignInRequest
 
-RoleName = Annotated[str, Word(*OFFICER_ROLES)]
+RoleName = Annotated[str, ChoiceField(*OFFICER_ROLES)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,7 +39,7 @@ class SetupInvitation(InvitationResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationToken:
-    token: Annotated[str, Text(high=100)]
+    token: Annotated[str, Text(max_length=100)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,10 +64,10 @@ class HoldersQuery(UnitPageQuery):
     `children` selects the roles one level down. `leaders` selects roles that may appoint officers.
     """
 
-    own: QueryFlag | None = None
-    children: QueryFlag | None = None
-    leaders: QueryFlag | None = None
-    role: Annotated[str | None, Word(*OFFICER_ROLES)] = None
+    own: QueryBool | None = None
+    children: QueryBool | None = None
+    leaders: QueryBool | None = None
+    role: Annotated[str | None, ChoiceField(*OFFICER_ROLES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.job_records import take_first
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_within, matches
+from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.organisation.held_roles import RoleData
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.tree import Tree
@@ -58,10 +58,10 @@ def list_holders(
     statement = select(KnownRole).where(
         KnownRole.is_held(),
         is_within(KnownRole.unit, tree, query.unit),
-        agrees(KnownRole.unit == query.unit, query.own),
-        agrees(KnownRole.unit.in_(tree.children(query.unit)), query.children),
-        agrees(KnownRole.role.in_(LEADERS), query.leaders),
-        *matches(KnownRole, query, "role"),
+        bool_filter(KnownRole.unit == query.unit, query.own),
+        bool_filter(KnownRole.unit.in_(tree.children(query.unit)), query.children),
+        bool_filter(KnownRole.role.in_(LEADERS), query.leaders),
+        *equality_filters(KnownRole, query, "role"),
     )
     roles = page(session, statement, (KnownRole.role_id,), query, ascending=True)
     holders = describe_holders(session, tree, [*roles.items])
@@ -73,14 +73,14 @@ def list_holders(
 def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> list[Holder]:
     ids = {held_role.member_id for held_role in roles}
     passkeys = select(Passkey.member_id, Passkey.reach).where(Passkey.member_id.in_(ids))
-    reaches = {tuple(row) for row in session.execute(passkeys)}
+    can_access = {tuple(row) for row in session.execute(passkeys)}
     query = select(Invitation).where(Invitation.member_id.in_(ids), is_open())
     invitations = {each.member_id: each for each in session.scalars(query)}
     holders = []
     for held_role in roles:
         invitation, until = invitations.get(held_role.member_id), None
         state: State = "uninvited"
-        if any((held_role.member_id, unit) in reaches for unit in tree.path(held_role.unit)):
+        if any((held_role.member_id, unit) in can_access for unit in tree.path(held_role.unit)):
             state = "passkey"
         elif invitation and opens(tree, invitation.unit, held_role.unit):
             state = invitation.state

@@ -10,17 +10,17 @@ from sqlalchemy import ColumnElement, LargeBinary, Select, String, select, updat
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Instant
+from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_within, matches
+from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.error_codes import ConflictCode
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
 from infra.security.link_tokens import digest, new_token
-from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode
+from infra.validation.fields import NewId, QueryBool, StrictInt, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.text_fields import Label
 
@@ -44,11 +44,11 @@ class CanvassLink(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     unit: Mapped[str] = mapped_column(String(64))
-    until: Mapped[datetime] = mapped_column(Instant)
+    until: Mapped[datetime] = mapped_column(UtcDateTime)
     devices: Mapped[int]
     opened: Mapped[int]
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    revoked_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     label: Mapped[str | None] = mapped_column(String(100))
     activity_id: Mapped[UUID | None]
     creator: Mapped[str | None] = mapped_column(String(64))
@@ -88,7 +88,7 @@ class CanvassLinkRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     until: datetime
-    devices: Annotated[int, Count(1, MAX_DEVICES)] = 1
+    devices: Annotated[int, StrictInt(1, MAX_DEVICES)] = 1
     label: Annotated[str | None, Label()] = None
     activity_id: UUID | None = None
 
@@ -113,15 +113,15 @@ class CanvassLinkResponse(CanvassLinkRequest):
 class CanvassLinksQuery(UnitPageQuery):
     """Filters for listing canvass links. `open` selects them by whether they still grant access."""
 
-    open: QueryFlag | None = None
-    creator: Annotated[str | None, Text(high=64)] = None
+    open: QueryBool | None = None
+    creator: Annotated[str | None, Text(max_length=64)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceRequest:
     """The token of a volunteers' sign-in link, and the random `id` of the device that opens it."""
 
-    token: Annotated[str, Text(high=100)]
+    token: Annotated[str, Text(max_length=100)]
     id: UUID
 
 
@@ -218,7 +218,7 @@ def list_links(session: Session, tree: Tree, query: CanvassLinksQuery) -> Page[C
     """Return a page of the links of a unit and its descendants, newest first."""
     statement = select(CanvassLink).where(is_within(CanvassLink.unit, tree, query.unit))
     statement = statement.where(
-        agrees(gives_access(), query.open), *matches(CanvassLink, query, "creator")
+        bool_filter(gives_access(), query.open), *equality_filters(CanvassLink, query, "creator")
     )
     return page(session, statement, (CanvassLink.created_at, CanvassLink.id), query)
 

@@ -10,7 +10,7 @@ from sqlalchemy import LargeBinary, delete, insert, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.domain.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
 from infra.domain.texts import ADDRESSES
 from infra.errors import Forbidden, NotFound
@@ -30,12 +30,12 @@ class ConsultationLink(Base):
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     consultation_id: Mapped[UUID]
     member_id: Mapped[UUID | None]
-    created_at: Mapped[datetime] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
 class LinkTokenRequest:
-    token: Annotated[str, Text(high=100)]
+    token: Annotated[str, Text(max_length=100)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -43,7 +43,7 @@ class AnswerTokenResponse:
     """A ten-minute token that lets the member read and answer this consultation."""
 
     consultation_id: UUID
-    token: Annotated[str, Text(high=8000)]
+    token: Annotated[str, Text(max_length=8000)]
 
 
 LIFETIME = timedelta(days=366)

@@ -13,7 +13,7 @@ from infra.domain.correspondence.recipients import (
 from infra.domain.correspondence.sign_in import Identity
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound
-from infra.http import Created, Raw, route
+from infra.http import Created, RawResponse, route
 from infra.rpc.internal import internal
 from infra.security.caller import LinkSession
 from infra.validation.schema import from_attributes
@@ -96,7 +96,7 @@ class LinkEntrypoints(AccessBase):
             return Page([canvasses.describe_canvass(tree, link) for link in links], None)
 
     @route("POST", "/me/canvasses/join", "me", response=SessionResponse)
-    def join_canvass(self, body: JoinCanvassRequest) -> Raw:
+    def join_canvass(self, body: JoinCanvassRequest) -> RawResponse:
         """Let a signed-in member's phone join a canvass without scanning the volunteers' link.
 
         Sets a volunteer's session cookie, which does not identify the member. A member can add
@@ -125,7 +125,9 @@ class LinkEntrypoints(AccessBase):
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
     @route("POST", "/sessions", None, response=phones.SessionResponse)
-    def open_phone_session(self, headers: BrowserHeaders, body: phones.SessionRequest) -> Raw:
+    def open_phone_session(
+        self, headers: BrowserHeaders, body: phones.SessionRequest
+    ) -> RawResponse:
         """Sign a volunteer's device in, and set its cookie.
 
         `token` is from a canvass link, or is a pairing code from a device that is already signed
@@ -183,7 +185,7 @@ class LinkEntrypoints(AccessBase):
     @route("POST", "/leave", None, response=EmptyRequest)
     def close_phone_session(
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
-    ) -> Raw:
+    ) -> RawResponse:
         """End the session of this device."""
         phones.close_session(session, self._phone_secret(headers))
         return with_cookie(body, phones.COOKIE.header(self.settings, "", clock.now()))

@@ -10,14 +10,14 @@ from sqlalchemy import LargeBinary, String, case, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import get_row, is_within
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
 from infra.ids import new_id
 from infra.security.link_tokens import digest, new_token
-from infra.validation.fields import Text, Word
+from infra.validation.fields import ChoiceField, Text
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.access.links.canvasses import CanvassLink, DeviceRequest, find_link
@@ -41,9 +41,9 @@ class DeviceSession(Base):
     link_id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     subject: Mapped[str] = mapped_column(String(64))
-    opened_at: Mapped[datetime] = mapped_column(Instant)
-    used_at: Mapped[datetime] = mapped_column(Instant)
-    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+    opened_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    used_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    revoked_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 class Code(Base):
@@ -57,7 +57,7 @@ class Code(Base):
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     link_id: Mapped[UUID]
     subject: Mapped[str] = mapped_column(String(64))
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
     used_by: Mapped[UUID | None]
 
 
@@ -86,7 +86,7 @@ class TokenResponse(SessionResponse):
     door-knocking reports that were made before the session expired.
     """
 
-    token: Annotated[str, Text(high=8000)]
+    token: Annotated[str, Text(max_length=8000)]
     now: datetime
     ended: bool
 
@@ -111,7 +111,7 @@ class DeviceResponse:
     until: datetime
     opened_at: datetime
     used_at: datetime
-    state: Annotated[str, Word("open", "ended", "revoked")]
+    state: Annotated[str, ChoiceField("open", "ended", "revoked")]
 
 
 @dataclass(frozen=True, kw_only=True)

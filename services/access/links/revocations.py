@@ -14,7 +14,7 @@ from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.validation.fields import UnitCode
-from services.access.events import AccessFact
+from services.access.events import AccessEvent
 from services.access.links.canvasses import CanvassLink, end_links_of
 from services.access.links.consultations import revoke_links
 from services.access.roles.holders import held_roles
@@ -23,7 +23,7 @@ from services.access.sessions.use_cases import lock_member
 
 
 @dataclass(frozen=True, kw_only=True)
-class TokensRevoked(AccessFact, subject="member/{member_id}"):
+class TokensRevoked(AccessEvent, subject="member/{member_id}"):
     """A member's tokens were revoked, as their e-mail address, role or passkeys became invalid.
 
     Secret links that they created as an officer, such as for door-knocking, were revoked too,

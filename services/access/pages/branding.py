@@ -82,7 +82,7 @@ class OrganisationRequest:
 
     name: Annotated[str, Text(1, 60)] | None = None
     colour: Annotated[str, check_colour]
-    logo: Annotated[str, Text(high=MAX_LOGO_LENGTH), check_logo] | None = None
+    logo: Annotated[str, Text(max_length=MAX_LOGO_LENGTH), check_logo] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -91,7 +91,7 @@ class OrganisationResponse:
 
     name: str | None
     colour: str
-    logo: Annotated[str, Text(high=MAX_LOGO_LENGTH)] | None
+    logo: Annotated[str, Text(max_length=MAX_LOGO_LENGTH)] | None
 
 
 def read_organisation(session: Session) -> OrganisationResponse:

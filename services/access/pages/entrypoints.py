@@ -11,7 +11,7 @@ from infra.database.paging import Page
 from infra.domain.correspondence.party import GET_PARTY, Party, PartyRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound, Unavailable
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.rpc.internal import internal
 from infra.service import Service
 from services.access.pages import covers, files, status, unit_search
@@ -32,16 +32,16 @@ from services.access.sessions.use_cases import check_caller
 
 class PageEntrypoints(Service):
     @classmethod
-    def find_page(cls, path: str, settings: Config) -> Raw:
-        return files.find_page(path, settings.map_tiles, is_demo=settings.plays_demo)
+    def find_page(cls, path: str, settings: Config) -> RawResponse:
+        return files.find_page(path, settings.map_tiles, is_demo=settings.is_demo)
 
     @route("GET", "/web/<path:name>", None, polled=True)
-    def page_file(self, name: str) -> Raw:
+    def page_file(self, name: str) -> RawResponse:
         """A file of the web application."""
-        return files.find_file(name, is_demo=self.settings.plays_demo)
+        return files.find_file(name, is_demo=self.settings.is_demo)
 
     @route("GET", "/covers/<path:name>", None, polled=True)
-    def get_cover(self, name: str) -> Raw:
+    def get_cover(self, name: str) -> RawResponse:
         """A generated cover, as an SVG for a page or as a PNG for a link preview."""
         match = covers.FILE_NAME.fullmatch(name)
         if match is None or match["icon"] not in covers.read_icons():
@@ -49,12 +49,12 @@ class PageEntrypoints(Service):
         icon, variant = match["icon"], int(match["variant"])
         if match["layout"]:
             svg = covers.draw_svg(f"#{match['colour']}", icon, match["layout"], variant)
-            return Raw.tagged(svg.encode(), "image/svg+xml", covers.HEADERS, compress=True)
+            return RawResponse.tagged(svg.encode(), "image/svg+xml", covers.HEADERS, compress=True)
         # A PNG is costly to draw, so it has the party's colour, whichever colour the URL names.
         with self.database.read_only() as session:
             colour = session.scalar(select(Organisation.colour)) or DEFAULT_COLOUR
         png = covers.draw_preview(colour, covers.ground_of(icon, variant), variant)
-        return Raw.tagged(png, "image/png", covers.HEADERS)
+        return RawResponse.tagged(png, "image/png", covers.HEADERS)
 
     @route("GET", "/branches", None)
     def list_branches(self, tree: Tree) -> Page[Branch]:
@@ -80,19 +80,19 @@ class PageEntrypoints(Service):
         return unit_search.describe_unit(tree, code)
 
     @route("GET", "/organisation", None, response=OrganisationResponse)
-    def get_organisation(self, session: Session) -> Raw:
+    def get_organisation(self, session: Session) -> RawResponse:
         """Get the organisation's name, colour and logo. No token is needed."""
         body = as_json(read_organisation(session), OrganisationResponse)
         # The ETag saves every page from loading the logo again.
-        return Raw.tagged(body, "application/json")
+        return RawResponse.tagged(body, "application/json")
 
     @route("GET", "/logo", None, polled=True)
-    def get_logo(self, session: Session) -> Raw:
+    def get_logo(self, session: Session) -> RawResponse:
         """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
         logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
         if logo is None:
             return files.find_file("frame/icon.svg")
-        return Raw.tagged(b64decode(logo[2]), f"image/{logo[1]}")
+        return RawResponse.tagged(b64decode(logo[2]), f"image/{logo[1]}")
 
     @route(
         "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY
@@ -117,7 +117,7 @@ class PageEntrypoints(Service):
         The status is 503 if the database is down, or if the background monitor `samtal watch`
         reports a failed check or has stopped reporting.
         """
-        if not status.read_status(session, is_demo=self.settings.plays_demo).is_well:
+        if not status.read_status(session, is_demo=self.settings.is_demo).is_well:
             raise Unavailable(
                 "A check has failed, or `samtal watch` is not running. Run: samtal doctor"
             )
@@ -127,14 +127,14 @@ class PageEntrypoints(Service):
     def get_status(self, session: Session) -> InstallationStatus:
         """Report the state of each part of the installation, such as its database and backups."""
         self.authorise_unit(session, ROOT)
-        return status.read_status(session, is_demo=self.settings.plays_demo)
+        return status.read_status(session, is_demo=self.settings.is_demo)
 
     @route("PUT", "/status", "ops", polled=True, guard="none")
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
         """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)
         status.save_report(session, body)
-        return status.read_status(session, is_demo=self.settings.plays_demo)
+        return status.read_status(session, is_demo=self.settings.is_demo)
 
     @internal(GET_PARTY, "access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:

@@ -12,7 +12,7 @@ from typing import cast
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 from infra.errors import NotFound
-from infra.http import Raw
+from infra.http import RawResponse
 from infra.map_tiles import MapTiles
 from services.access.pages.preloads import find_screen, list_modules, list_styles
 from services.access.pages.programme import MAP, programme_tag
@@ -51,7 +51,7 @@ MAIN_MODULE = "frame/main.js"
 
 
 @cache
-def read_files(is_demo: bool = False) -> dict[str, Raw]:
+def read_files(is_demo: bool = False) -> dict[str, RawResponse]:
     """Return the web application's files as responses, by their path in `web/`.
 
     With `is_demo`, the folder `demo/` is included, and each HTML page is marked as a demo.
@@ -66,15 +66,17 @@ def read_files(is_demo: bool = False) -> dict[str, Raw]:
             if path.suffix == ".html":
                 tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
                 body = body.replace(b"<title>", tags + (DEMO_TAG if is_demo else b"") + b"<title>")
-            files[name] = Raw.tagged(body, CONTENT_TYPES[path.suffix], HEADERS, compress=True)
+            files[name] = RawResponse.tagged(
+                body, CONTENT_TYPES[path.suffix], HEADERS, compress=True
+            )
     if MAP.is_file():
-        files[MAP.name] = Raw.tagged(
+        files[MAP.name] = RawResponse.tagged(
             MAP.read_bytes(), CONTENT_TYPES[".json"], HEADERS, compress=True
         )
     return files | {WORKER: _build_worker(files)}
 
 
-def find_file(name: str, *, is_demo: bool = False) -> Raw:
+def find_file(name: str, *, is_demo: bool = False) -> RawResponse:
     """Return a file of the web application, or raise NotFound.
 
     If the name starts with `@<current version>/`, browsers may cache the file indefinitely.
@@ -88,7 +90,7 @@ def find_file(name: str, *, is_demo: bool = False) -> Raw:
     return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
 
 
-def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Raw:
+def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> RawResponse:
     """Return the HTML page for a URL path whose first segment is a route in `web/routes.js`.
 
     Any other path gets the same page with status 404, and the page then links to the start page.
@@ -104,7 +106,7 @@ def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Ra
     return replace(_build_frame(None, None, is_demo), status=404, tag=None)
 
 
-def text_of(file: Raw) -> str:
+def text_of(file: RawResponse) -> str:
     return cast("bytes", file.body).decode()
 
 
@@ -133,7 +135,7 @@ def _fill_in(source: str) -> str:
     return source
 
 
-def _version_of(files: Iterable[Raw]) -> str:
+def _version_of(files: Iterable[RawResponse]) -> str:
     return hashlib.sha256(" ".join(str(file.tag) for file in files).encode()).hexdigest()[:16]
 
 
@@ -143,17 +145,19 @@ def current_version(is_demo: bool) -> str:
     return _version_of(read_files(is_demo).values())
 
 
-def _build_worker(files: dict[str, Raw]) -> Raw:
+def _build_worker(files: dict[str, RawResponse]) -> RawResponse:
     """Build the volunteer's service worker. Its version changes with the files that it caches."""
     source = text_of(files[WORKER])
     names = {WORKER, VOLUNTEER_PAGE, *re.findall(r'"/web/([^"]+)"', source)}
     version = _version_of(files[name] for name in sorted(names))
     headers = {**HEADERS, "Service-Worker-Allowed": ADDRESSES["volunteer"]}
-    return Raw.tagged(source.replace("{version}", version).encode(), CONTENT_TYPES[".js"], headers)
+    return RawResponse.tagged(
+        source.replace("{version}", version).encode(), CONTENT_TYPES[".js"], headers
+    )
 
 
 @cache
-def _build_frame(screen: str | None, tiles: MapTiles | None, is_demo: bool) -> Raw:
+def _build_frame(screen: str | None, tiles: MapTiles | None, is_demo: bool) -> RawResponse:
     """Build the HTML page that can load any screen, and that preloads the module `screen`.
 
     The page's only external content can be map tiles.
@@ -176,4 +180,4 @@ def _build_frame(screen: str | None, tiles: MapTiles | None, is_demo: bool) -> R
     page = text_of(files["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
     page = page.replace('"/web/', f'"/web/@{current_version(is_demo)}/')
     headers = {**HEADERS, "Content-Security-Policy": policy}
-    return Raw.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)
+    return RawResponse.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)

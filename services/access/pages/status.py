@@ -9,7 +9,7 @@ from sqlalchemy import JSON, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.domain.tree import ROOT
 from infra.formats import json
 from infra.validation.fields import Text
@@ -32,7 +32,7 @@ class StatusReport(Base):
     __tablename__ = "status_report"
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    checked_at: Mapped[datetime] = mapped_column(Instant)
+    checked_at: Mapped[datetime] = mapped_column(UtcDateTime)
     report: Mapped[dict[str, Any]] = mapped_column(JSON)
 
 
@@ -41,7 +41,7 @@ class PartProblem:
     """A failed check. `text` is for the operator, in English, and has the remedy."""
 
     check: str
-    text: Annotated[str, Text(high=MAX_PROBLEM_LENGTH)]
+    text: Annotated[str, Text(max_length=MAX_PROBLEM_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -5,8 +5,8 @@ from typing import Annotated
 
 from infra.domain.texts.sorting import name_key
 from infra.domain.tree import KINDS, ROOT, Tree
-from infra.errors import NotFound, based_on_copy
-from infra.validation.fields import Text, UnitCode, Word
+from infra.errors import NotFound, retry_if_stale
+from infra.validation.fields import ChoiceField, Text, UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,7 +30,7 @@ class PlacedUnit:
 
     code: UnitCode
     name: str
-    kind: Annotated[str, Word(*KINDS)]
+    kind: Annotated[str, ChoiceField(*KINDS)]
     parent_name: str | None
     ancestors: list[UnitCode]
 
@@ -41,7 +41,7 @@ MAX_HITS = 50
 def describe_unit(tree: Tree, code: str) -> PlacedUnit:
     unit = tree.get(code)
     if unit is None:
-        raise based_on_copy(NotFound("There is no such unit."))
+        raise retry_if_stale(NotFound("There is no such unit."))
     parent = tree.get(unit.parent or "")
     return PlacedUnit(
         code=unit.code,

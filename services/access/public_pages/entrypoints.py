@@ -13,7 +13,7 @@ from infra.domain.public_pages import (
 )
 from infra.domain.texts import ADDRESSES
 from infra.errors import NotFound, Problem
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.rpc.call import Call, Request, Response
 from infra.rpc.client import RpcClient
 from infra.service import Service, Shared
@@ -37,42 +37,48 @@ class PageHeaders:
 
 
 class PublicPageEntrypoints(Service):
-    page_cache = Shared(lambda _: PageCache[Raw]())
+    page_cache = Shared(lambda _: PageCache[RawResponse]())
     page_rpc = RpcClient(CALL_TIMEOUT_SECONDS)
 
     def invalidate_caches(self) -> None:
         self.page_cache.clear()
 
     @route("GET", ADDRESSES["meet"], None, polled=True)
-    def show_branch_choice(self, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+    def show_branch_choice(
+        self, headers: PageHeaders, parameters: Mapping[str, str]
+    ) -> RawResponse:
         """The page on which a visitor chooses a branch."""
         return self._serve("meet", "", headers, parameters)
 
     @route("GET", f"{ADDRESSES['meet']}/<path:name>", None, polled=True)
-    def show_branch(self, name: str, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+    def show_branch(
+        self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
+    ) -> RawResponse:
         """The page of a branch, or of an open activity if its id follows the unit's code."""
         return self._serve("meet", name, headers, parameters)
 
     @route("GET", f"{ADDRESSES['petition']}/<path:name>", None, polled=True)
-    def show_petition(self, name: str, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+    def show_petition(
+        self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
+    ) -> RawResponse:
         """The page of a petition."""
         return self._serve("petition", name, headers, parameters)
 
     @route("GET", ADDRESSES["join"], None, polled=True)
-    def show_joining(self, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+    def show_joining(self, headers: PageHeaders, parameters: Mapping[str, str]) -> RawResponse:
         """The form for joining."""
         return self._serve("join", "", headers, parameters)
 
     @route("GET", f"{ADDRESSES['join']}/<path:name>", None, polled=True)
     def show_joining_in_branch(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
-    ) -> Raw:
+    ) -> RawResponse:
         """The form for joining, with a branch chosen."""
         return self._serve("join", name, headers, parameters)
 
     def _serve(
         self, address: str, path: str, headers: PageHeaders, parameters: Mapping[str, str]
-    ) -> Raw:
+    ) -> RawResponse:
         chosen = parameters.get("lang")
         languages = choose_language(chosen, headers.languages), choose_preview_language(chosen)
         with self.database.read_only() as session:
@@ -81,10 +87,10 @@ class PublicPageEntrypoints(Service):
             return self.page_cache.get((key, languages), partial(self._render, key, *languages))
         return self.page_cache.get((MISSING, languages), partial(self._render, MISSING, *languages))
 
-    def _render(self, key: PageKey, language: str, preview_language: str) -> Raw:
+    def _render(self, key: PageKey, language: str, preview_language: str) -> RawResponse:
         with self.database.read_only() as session:
             tree, organisation = self.unit_tree(session), read_organisation(session)
-        is_demo = self.settings.plays_demo
+        is_demo = self.settings.is_demo
         renderer = Renderer(
             wording=Wording(language, is_demo=is_demo),
             preview_wording=Wording(preview_language, is_demo=is_demo),
@@ -100,7 +106,9 @@ class PublicPageEntrypoints(Service):
         digest = b64encode(sha256(html.style.encode()).digest()).decode()
         policy = files.POLICY.replace("style-src 'self'", f"style-src 'self' 'sha256-{digest}'")
         headers = {**files.HEADERS, "Content-Security-Policy": policy, "Vary": "Accept-Language"}
-        page = Raw.tagged(html.text.encode(), files.CONTENT_TYPES[".html"], headers, compress=True)
+        page = RawResponse.tagged(
+            html.text.encode(), files.CONTENT_TYPES[".html"], headers, compress=True
+        )
         return page if html.status == 200 else replace(page, status=html.status, tag=None)
 
     def _ask(self, call: Call[Request, Response], request: Request) -> Response | None:

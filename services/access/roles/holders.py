@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.domain.organisation.held_roles import VOIDED_EVENT, RoleData, RolePeriod
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
@@ -25,7 +25,7 @@ class KnownRole(RolePeriod, Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     role: Mapped[str] = mapped_column(String(40))
-    changed_at: Mapped[datetime] = mapped_column(Instant)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     @classmethod
     def is_held(cls) -> ColumnElement[bool]:

@@ -10,7 +10,7 @@ from infra import clock
 from infra.api.results import as_json
 from infra.config import Config
 from infra.errors import Forbidden
-from infra.http import Raw
+from infra.http import RawResponse
 from infra.validation.fields import Text
 
 
@@ -69,14 +69,14 @@ class Cookie:
         return self.name if settings.embedded else f"{self.name}_compose"
 
 
-def with_cookie(response: object, header: dict[str, str]) -> Raw:
+def with_cookie(response: object, header: dict[str, str]) -> RawResponse:
     """Build the JSON response to a request that sets a cookie."""
-    return Raw(as_json(response, type(response)), "application/json", headers=header)
+    return RawResponse(as_json(response, type(response)), "application/json", headers=header)
 
 
 def _is_secure(settings: Config) -> bool:
     """Whether cookies get the Secure flag. Only embedded mode and the demo can do without."""
-    return not (settings.embedded or settings.plays_demo) or settings.site.startswith("https://")
+    return not (settings.embedded or settings.is_demo) or settings.site.startswith("https://")
 
 
 # The order matters, because a User-Agent header also names the browsers and systems that are listed

@@ -8,7 +8,7 @@ from infra.database.paging import Page
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import ROOT, Tree
 from infra.errors import NotFound
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service
 from infra.service.job import job
@@ -76,7 +76,9 @@ class SessionEntrypoints(Service):
         )
 
     @route("POST", "/sign-out", None, response=EmptyRequest)
-    def sign_out(self, session: Session, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
+    def sign_out(
+        self, session: Session, headers: BrowserHeaders, body: EmptyRequest
+    ) -> RawResponse:
         """End the session of this browser."""
         headers.check_site()
         use_cases.end_browser_session(session, self.settings, headers)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.config import Config
-from infra.database import Base, BigKey, Database, Instant, advisory_lock_by_hash
+from infra.database import Base, BigKey, Database, UtcDateTime, advisory_lock_by_hash
 from infra.errors import TooManyRequests
 
 
@@ -24,7 +24,7 @@ class Attempt(Base):
 
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.domain.retention import RETENTION
 
 Method = Literal["code", "passkey", "single_sign_on", "demo"]
@@ -33,9 +33,9 @@ class PersonSession(Base):
     passkey_id: Mapped[UUID | None]
     device: Mapped[str | None] = mapped_column(String(40))
     is_own_device: Mapped[bool]
-    opened_at: Mapped[datetime] = mapped_column(Instant)
-    used_at: Mapped[datetime] = mapped_column(Instant)
-    ends_at: Mapped[datetime] = mapped_column(Instant)
+    opened_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    used_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    ends_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     @property
     def expires_at(self) -> datetime:

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import KINDS
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, Text, UnitCode
 from services.access.sessions.models import Method
 
 
@@ -44,10 +44,10 @@ class PersonTokenRequest:
 class HeldRoleResponse:
     """A member's role. If `is_open` is false, this session does not grant its permissions."""
 
-    role: Annotated[str, Word(*OFFICER_ROLES)]
+    role: Annotated[str, ChoiceField(*OFFICER_ROLES)]
     unit: UnitCode
     unit_name: str
-    unit_kind: Annotated[str, Word(*KINDS)]
+    unit_kind: Annotated[str, ChoiceField(*KINDS)]
     is_open: bool
 
 
@@ -59,7 +59,7 @@ class PersonToken:
     The session expires at `ends_at`, unless it is used before. `now` is the server's time.
     """
 
-    token: Annotated[str, Text(high=8000)]
+    token: Annotated[str, Text(max_length=8000)]
     member_id: UUID
     method: Method
     is_own_device: bool

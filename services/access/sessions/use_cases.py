@@ -78,7 +78,7 @@ def find_session(session: Session, settings: Config, headers: BrowserHeaders) ->
     """Lock and return the browser's session. Raises Unauthorized if it has none."""
     has_cookie = PersonSession.digest == digest(COOKIE.read(settings, headers))
     own = session.scalar(select(PersonSession).where(has_cookie, is_open()).with_for_update())
-    if own is None or (own.method == "demo" and not settings.plays_demo):
+    if own is None or (own.method == "demo" and not settings.is_demo):
         raise Unauthorized(NOT_SIGNED_IN)
     return own
 

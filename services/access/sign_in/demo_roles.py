@@ -13,7 +13,7 @@ from infra.config import DEMO_FILE
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS, OFFICER_ROLES
 from infra.domain.tree import ROOT, Tree
 from infra.security.loopback import HostHeader
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 from services.access.roles.holders import holder_ids
 from services.access.sessions.browsers import BrowserHeaders
 
@@ -64,8 +64,8 @@ class DemoRolesResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoSignInRequest:
-    role: Annotated[str, Word(*dict.fromkeys(role for role, _ in DEMO_ROLES))]
-    unit: Annotated[str, Word(*dict.fromkeys(unit for _, unit in DEMO_ROLES))]
+    role: Annotated[str, ChoiceField(*dict.fromkeys(role for role, _ in DEMO_ROLES))]
+    unit: Annotated[str, ChoiceField(*dict.fromkeys(unit for _, unit in DEMO_ROLES))]
 
 
 @dataclass(frozen=True, kw_only=True)

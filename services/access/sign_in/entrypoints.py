@@ -13,7 +13,7 @@ from infra.domain.mailed_codes import wrong_code
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events import outbox
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.security.caller import Person
 from infra.security.link_tokens import new_token
 from infra.security.loopback import is_local_demo
@@ -56,7 +56,7 @@ class SignInEntrypoints(AccessBase):
             return MailStatus(is_stopped=True)
 
     @route("POST", "/sign-in/code", None, response=MailStatus)
-    def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
+    def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> RawResponse:
         """Mail a sign-in code of twelve digits, which is valid for 30 minutes.
 
         The response is the same if no member has the e-mail address. A client may ask 60 times in
@@ -78,7 +78,9 @@ class SignInEntrypoints(AccessBase):
         return with_cookie(status, codes.COOKIE.header(self.settings, cookie, message.expires_at))
 
     @route("POST", "/sign-in/code/verify", None, response=codes.VerifyResponse)
-    def verify_sign_in_code(self, headers: BrowserHeaders, body: codes.VerifyRequest) -> Raw:
+    def verify_sign_in_code(
+        self, headers: BrowserHeaders, body: codes.VerifyRequest
+    ) -> RawResponse:
         """Sign in with a mailed code, which grants the member's own pages but no officer role.
 
         A client may try 300 times in ten minutes. Further requests get status 429.
@@ -115,7 +117,7 @@ class SignInEntrypoints(AccessBase):
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
 
     @route("POST", "/sign-in/joining", None, response=SignedIn)
-    def sign_in_after_joining(self, headers: BrowserHeaders, body: JoinerRequest) -> Raw:
+    def sign_in_after_joining(self, headers: BrowserHeaders, body: JoinerRequest) -> RawResponse:
         """Sign in a new member who has just joined with `POST /membership/joining/confirm`.
 
         This works once. The session gives access to the member's own pages, but grants no role.
@@ -147,7 +149,7 @@ class SignInEntrypoints(AccessBase):
     @route("POST", "/sign-in/passkey", None, response=SignedIn)
     def sign_in_with_passkey(
         self, session: Session, headers: BrowserHeaders, body: passkeys.PasskeySignInRequest
-    ) -> Raw:
+    ) -> RawResponse:
         """Sign in with a passkey for 12 hours. It counts as recent authentication for 5 minutes."""
         headers.check_site()
         key = passkeys.authenticate(session, self.settings.site, body.credential)
@@ -166,7 +168,7 @@ class SignInEntrypoints(AccessBase):
     def begin_own_passkey(self, body: EmptyRequest) -> passkeys.PasskeyOptions:
         """Get the options for `navigator.credentials.create`. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         name = next((each.name for each in self.get_identities([member_id], named=True)), None)
         with self.database.transaction() as session:
             self._reach_of_new_passkey(session)
@@ -215,7 +217,7 @@ class SignInEntrypoints(AccessBase):
     @route("POST", "/sign-in/begin", None, response=single_sign_on.ProviderResponse)
     def begin_sign_in(
         self, headers: BrowserHeaders, body: single_sign_on.SingleSignOnRequest
-    ) -> Raw:
+    ) -> RawResponse:
         """Start a single sign-on. Returns the URL of the provider's page.
 
         A client can begin 300 times in ten minutes. Further requests get status 429.
@@ -235,7 +237,7 @@ class SignInEntrypoints(AccessBase):
         return with_cookie(single_sign_on.ProviderResponse(url=url), header)
 
     @route("GET", "/sign-in/callback", None)
-    def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
+    def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> RawResponse:
         """Handle the provider's callback, and redirect to the start page with the result.
 
         The session grants all the member's roles, for 12 hours.
@@ -263,7 +265,7 @@ class SignInEntrypoints(AccessBase):
     @route("POST", "/demo-roles/sign-in", None, response=demo_roles.DemoSignInResponse)
     def sign_in_as_demo_role(
         self, headers: demo_roles.DemoHeaders, body: demo_roles.DemoSignInRequest
-    ) -> Raw:
+    ) -> RawResponse:
         """Sign out, then sign in as the invented member who holds the chosen role in the demo.
 
         For the role `volunteer`, the response instead has the token of a door-knocking link.
@@ -309,7 +311,7 @@ class SignInEntrypoints(AccessBase):
 
     def _lock_confirmed(self, session: Session) -> Person:
         person = self.caller.require_person()
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         lock_member(session, person.member_id)
         check_caller(session, self.caller)
         return person
@@ -375,8 +377,8 @@ class SignInEntrypoints(AccessBase):
             return next((each for each in ids if not held_roles(session, tree, each)), None)
 
 
-def _redirect_to_start(fragment: str, headers: dict[str, str]) -> Raw:
-    return Raw(b"", "text/plain", 303, headers=headers | {"Location": f"/start#{fragment}"})
+def _redirect_to_start(fragment: str, headers: dict[str, str]) -> RawResponse:
+    return RawResponse(b"", "text/plain", 303, headers=headers | {"Location": f"/start#{fragment}"})
 
 
 def _log_failure(error: SignInFailed) -> None:

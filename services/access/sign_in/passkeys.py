@@ -21,11 +21,11 @@ from webauthn.helpers import structs
 from webauthn.registration.verify_registration_response import VerifiedRegistration
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.validation.fields import Text, UnitCode
-from services.access.events import AccessFact
+from services.access.events import AccessEvent
 from services.access.roles.holders import KnownRole
 from services.access.sessions.limits import Limit
 from services.access.sessions.models import PersonSession
@@ -44,8 +44,8 @@ class Passkey(Base):
     public_key: Mapped[bytes] = mapped_column(LargeBinary)
     sign_count: Mapped[int] = mapped_column(BigInteger)
     device: Mapped[str | None] = mapped_column(String(40))
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    used_at: Mapped[datetime] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    used_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class Challenge(Base):
@@ -54,10 +54,10 @@ class Challenge(Base):
     __tablename__ = "challenge"
 
     value: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
-WebAuthnJson = Annotated[str, Text(high=30_000)]
+WebAuthnJson = Annotated[str, Text(max_length=30_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,7 +93,7 @@ class OwnPasskey:
 
 
 @dataclass(frozen=True, kw_only=True)
-class PasskeyRegistered(AccessFact, subject="member/{member_id}"):
+class PasskeyRegistered(AccessEvent, subject="member/{member_id}"):
     """A member registered a passkey that gives access to their roles in `unit` and below."""
 
     passkey_id: UUID

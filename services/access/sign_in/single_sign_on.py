@@ -25,7 +25,7 @@ from urllib3.exceptions import HTTPError
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.domain.correspondence.sign_in import MAX_CLAIM_LENGTH
 from infra.security.link_tokens import digest, new_token
 from infra.security.public_keys import ALGORITHMS
@@ -50,7 +50,7 @@ class SignIn(Base):
     state: Mapped[str] = mapped_column(String(64))
     nonce: Mapped[str] = mapped_column(String(64))
     verifier: Mapped[str] = mapped_column(String(128))
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
     is_own_device: Mapped[bool]
 
     @property
@@ -69,7 +69,7 @@ class SingleSignOnRequest:
 class ProviderResponse:
     """The `url` of the provider's sign-in page, which the browser should open next."""
 
-    url: Annotated[str, Text(high=8000)]
+    url: Annotated[str, Text(max_length=8000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,9 +169,9 @@ class IdentityProvider:
     request fails, and "refused" if validation fails.
     """
 
-    def __init__(self, client: OpenIdClient, public_address: str) -> None:
+    def __init__(self, client: OpenIdClient, public_base_url: str) -> None:
         self._client = client
-        self._redirect_uri = public_address + CALLBACK
+        self._redirect_uri = public_base_url + CALLBACK
 
     def probe(self) -> str | None:
         """Read the provider's metadata. Returns the reason if that fails, and otherwise None."""

@@ -188,7 +188,7 @@ class Deliverer:
                     **trace,
                     failures=values["failures"],
                     # A replay may have moved the position meanwhile, and then delivery goes on.
-                    set_aside=is_recorded and values["retry_at"] is None,
+                    exhausted=is_recorded and values["retry_at"] is None,
                     error=str(failure),
                 )
         return not values["failures"]

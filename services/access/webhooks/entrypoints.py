@@ -137,7 +137,7 @@ class WebhookEntrypoints(AccessBase):
         with self.database.read_only() as session:
             check_manager(session, self.caller)
         use_cases.check_may_follow(self.caller, request.events)
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         try:
             resolve(parse(request.url, self.deliverer.allowed), self.deliverer.allowed)
         except HostNotFound:

@@ -11,14 +11,14 @@ from marshmallow.validate import Length, OneOf, Regexp
 from infra.config import SERVICES
 from infra.events.feed import END_OF_FEED
 from infra.events.public import PUBLIC_EVENTS
-from infra.validation.fields import Count, Text, Word
+from infra.validation.fields import ChoiceField, StrictInt, Text
 from infra.validation.schema import UNSET
 
 EVENT = OneOf(
     sorted({*PUBLIC_EVENTS, *(each.partition(".")[0] for each in PUBLIC_EVENTS)}),
     error="Name a public event type, such as campaign.conversation_logged.v1, or its service.",
 )
-Source = Annotated[str, Word(*SERVICES)]
+Source = Annotated[str, ChoiceField(*SERVICES)]
 HEADER_NAME = Regexp(r"[A-Za-z0-9_-]+\Z", error="Use only letters, digits, - and _.")
 HEADER_VALUE = Regexp(r"[!-~](?:[ -~]*[!-~])?\Z", error="Use one line of ASCII, without padding.")
 RESERVED_HEADER = re.compile(
@@ -36,7 +36,7 @@ def _check_not_reserved(name: str) -> None:
 @dataclass(frozen=True, kw_only=True)
 class SecretHeader:
     name: Annotated[str, Text(), HEADER_NAME, _check_not_reserved]
-    value: Annotated[str, Text(high=4000), HEADER_VALUE] = field(repr=False)
+    value: Annotated[str, Text(max_length=4000), HEADER_VALUE] = field(repr=False)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,7 +47,7 @@ class WebhookChange:
     except those that only the operator may subscribe to.
     """
 
-    url: Annotated[str, Text(high=500)]
+    url: Annotated[str, Text(max_length=500)]
     events: Annotated[list[Annotated[str, Text(), EVENT]], Length(1, 200)]
     header: SecretHeader | None = UNSET
     """A key that the receiver requires. Leave it out to keep it, or send null to remove it."""
@@ -60,15 +60,15 @@ class WebhookRequest(WebhookChange):
 
 @dataclass(frozen=True, kw_only=True)
 class RotationRequest:
-    overlap_seconds: Annotated[int, Count(0, 366 * 86400)]
+    overlap_seconds: Annotated[int, StrictInt(0, 366 * 86400)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReplayRequest:
     """A request to resume a webhook's deliveries, optionally from the feed position `after`."""
 
-    source: Annotated[str | None, Word(*SERVICES)] = None
-    after: Annotated[int | None, Count(0, END_OF_FEED)] = None
+    source: Annotated[str | None, ChoiceField(*SERVICES)] = None
+    after: Annotated[int | None, StrictInt(0, END_OF_FEED)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,20 +8,24 @@ from dataclasses import replace
 from sqlalchemy.orm import Session
 
 from infra.events import outbox
-from services.campaign.activities.events import AnnouncedFact, SignupFact, SignupRecorded
+from services.campaign.activities.events import AnnouncedEvent, SignupEvent, SignupRecorded
 from services.campaign.activities.models import Activity
 
 PENDING = "pending_announcements"
 
 
-def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> None:
+def announce(session: Session, activity: Activity, *events: AnnouncedEvent) -> None:
     """Append the events to the outbox, or hold them until the current `one_change` block ends."""
     if PENDING not in session.info:
-        outbox.append(session, *facts)
+        outbox.append(session, *events)
         return
-    for fact in facts:
-        person_id = (fact.member_id or fact.prospect_id) if isinstance(fact, SignupFact) else None
-        session.info[PENDING][type(fact), activity.series_id or activity.id, person_id].append(fact)
+    for event in events:
+        person_id = (
+            (event.member_id or event.prospect_id) if isinstance(event, SignupEvent) else None
+        )
+        session.info[PENDING][type(event), activity.series_id or activity.id, person_id].append(
+            event
+        )
 
 
 @contextmanager
@@ -30,14 +34,14 @@ def one_change(session: Session) -> Iterator[None]:
 
     Events are grouped by type, series and person. `activity_ids` lists the group's activities.
     """
-    groups: dict[object, list[AnnouncedFact]] = defaultdict(list)
+    groups: dict[object, list[AnnouncedEvent]] = defaultdict(list)
     session.info[PENDING] = groups
     try:
         yield
     finally:
         del session.info[PENDING]
-    for facts in groups.values():
+    for events in groups.values():
         # Only the first event triggers a mail, so put dates with a seat before waiting-list dates.
-        facts.sort(key=lambda fact: isinstance(fact, SignupRecorded) and fact.waiting)
-        ids = [fact.activity_id for fact in facts] if len(facts) > 1 else None
-        outbox.append(session, *(replace(fact, activity_ids=ids) for fact in facts))
+        events.sort(key=lambda event: isinstance(event, SignupRecorded) and event.waiting)
+        ids = [event.activity_id for event in events] if len(events) > 1 else None
+        outbox.append(session, *(replace(event, activity_ids=ids) for event in events))

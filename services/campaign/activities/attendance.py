@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore
-from infra.database.changes import watch
+from infra.database.changes import track_changes
 from infra.domain.organisation.departures import departed
 from infra.errors import invalid
 from infra.events import outbox
@@ -44,8 +44,8 @@ class ProspectAttendance(Base):
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
 
 
-watch(Activity, Attendance.activity_id, "member_id")
-watch(Activity, ProspectAttendance.activity_id, "prospect_id")
+track_changes(Activity, Attendance.activity_id, "member_id")
+track_changes(Activity, ProspectAttendance.activity_id, "prospect_id")
 
 
 class JoinedProspect(Base):

@@ -33,9 +33,9 @@ from infra.domain.public_pages import (
 )
 from infra.domain.takedowns import CHAIR_SCOPE
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, based_on_copy, unknown_member
+from infra.errors import Forbidden, retry_if_stale, unknown_member
 from infra.events.event import Event
-from infra.http import Created, Raw, exports, route
+from infra.http import Created, RawResponse, exports, route
 from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
 from infra.service import Service, subscribe
@@ -194,17 +194,17 @@ class ActivityEntrypoints(Service):
             return PublicActivities(items=list_public_activities(session, tree, body))
 
     @route("GET", "/activities.csv", "campaign:calendar", public=True)
-    def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:
+    def export_activities(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as CSV."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
-        read = self.whole_list(rows, schemas.ActivitiesQuery, query)
+        read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/activities.xlsx", "campaign:calendar", public=True)
-    def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> Raw:
+    def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as an Excel file."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
-        read = self.whole_list(rows, schemas.ActivitiesQuery, query)
+        read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/activities/<uuid:activity_id>", "campaign:calendar", public=True)
@@ -221,7 +221,7 @@ class ActivityEntrypoints(Service):
             activity_id=activity.id,
             areas=list(map(UUID, activity.areas)),
         )
-        if self.caller.reaches(tree, activity.unit):
+        if self.caller.can_access(tree, activity.unit):
             return response
         return replace(response, leader_id=None, leader_answer=None)
 
@@ -445,7 +445,7 @@ class ActivityEntrypoints(Service):
         If the activity is open to the public, callers from other units can also sign up their own
         members.
         """
-        if not self._reaches_signup(session, tree, activity, body.member_id):
+        if not self._can_access_signup(session, tree, activity, body.member_id):
             raise unknown_member("member_id")
         return Created(*sign_up(session, activity, body))
 
@@ -479,9 +479,9 @@ class ActivityEntrypoints(Service):
     ) -> Signup:
         """Cancel a sign-up. The seat goes to the first person on the waiting list."""
         signup = get_signup(session, activity, signup_id)
-        if not self._reaches_signup(session, tree, activity, signup.member_id):
+        if not self._can_access_signup(session, tree, activity, signup.member_id):
             text = "The token does not reach the member's unit. Use one that does."
-            raise based_on_copy(Forbidden(text))
+            raise retry_if_stale(Forbidden(text))
         return cancel_signup(session, activity, signup_id)
 
     @route("GET", "/me/activities", "me")
@@ -606,7 +606,7 @@ class ActivityEntrypoints(Service):
     def _guest_cipher(self) -> Cipher:
         return Cipher(self.settings.secrets.data_keys)
 
-    def _reaches_signup(
+    def _can_access_signup(
         self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
     ) -> bool:
         """Return whether the caller may manage this member's sign-up for the activity.
@@ -614,11 +614,11 @@ class ActivityEntrypoints(Service):
         That needs access to the activity's unit or to the member's unit. If `member_id` is None, a
         lack of access raises Forbidden instead of returning False.
         """
-        if member_id is None or self.caller.reaches(tree, activity.unit):
-            self.caller.must_reach(tree, activity.unit)
+        if member_id is None or self.caller.can_access(tree, activity.unit):
+            self.caller.require_access(tree, activity.unit)
             return True
         unit = units_of_members(session, [member_id]).get(member_id)
-        return unit is not None and self.caller.reaches(tree, unit)
+        return unit is not None and self.caller.can_access(tree, unit)
 
 
 def _listed(tree: Tree, activity: Activity, counts: SignupCounts) -> schemas.ListedActivity:

@@ -6,8 +6,8 @@ from uuid import UUID
 from marshmallow import validate
 
 from infra.domain.correspondence.occasions import Mode
-from infra.validation.fields import Count, Text, UnitCode, Version
-from services.campaign.events import CampaignFact
+from infra.validation.fields import StrictInt, Text, UnitCode, Version
+from services.campaign.events import CampaignEvent
 
 KIND_PATTERN = "^[a-z]+(_[a-z]+)*$"
 MAX_KIND_LENGTH = 40
@@ -24,11 +24,11 @@ ActivityKind = Annotated[
     ),
     validate.Regexp(KIND_PATTERN),
 ]
-Guests = Annotated[int, Count(0, MAX_GUESTS)]
+Guests = Annotated[int, StrictInt(0, MAX_GUESTS)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AnnouncedFact(CampaignFact):
+class AnnouncedEvent(CampaignEvent):
     activity_id: UUID
     activity_ids: list[UUID] | None = None
     """The ids of all the activities that were changed together, if a series was changed.
@@ -38,7 +38,7 @@ class AnnouncedFact(CampaignFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityFact(CampaignFact):
+class ActivityEvent(CampaignEvent):
     activity_id: UUID
     unit: UnitCode
     kind: ActivityKind
@@ -51,7 +51,7 @@ class ActivityFact(CampaignFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
+class ActivityPlanned(ActivityEvent, subject="activity/{activity_id}"):
     """An activity was planned, changed, or restored after a cancellation.
 
     `held_on` is the planned day, and `open` is true if non-members are welcome. Of all events about
@@ -60,7 +60,7 @@ class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
+class ActivityHeld(ActivityEvent, subject="activity/{activity_id}"):
     """An activity was held, or its attendance was corrected afterwards.
 
     `members` and `guests` count those who came. `corrected` is true for a correction, and is
@@ -72,7 +72,7 @@ class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityReopened(ActivityFact, subject="activity/{activity_id}"):
+class ActivityReopened(ActivityEvent, subject="activity/{activity_id}"):
     """An activity was marked as held by mistake, and now counts as planned again.
 
     This reverses the original `activity_held` event, and repeats that event's `held_on`.
@@ -80,7 +80,7 @@ class ActivityReopened(ActivityFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityCancelled(ActivityFact, AnnouncedFact, subject="activity/{activity_id}"):
+class ActivityCancelled(ActivityEvent, AnnouncedEvent, subject="activity/{activity_id}"):
     """An activity was cancelled.
 
     If several activities in a series change together, each gets its own event, and `activity_ids`
@@ -89,21 +89,21 @@ class ActivityCancelled(ActivityFact, AnnouncedFact, subject="activity/{activity
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityMoved(AnnouncedFact, subject="activity/{activity_id}"):
+class ActivityMoved(AnnouncedEvent, subject="activity/{activity_id}"):
     """An activity's time, place, link or `mode` changed, or its cancellation was undone."""
 
     version: Version
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityChanged(CampaignFact, subject="activity/{activity_id}"):
+class ActivityChanged(CampaignEvent, subject="activity/{activity_id}"):
     """An activity was added, or its details, sign-ups or attendance changed. Fetch it."""
 
     activity_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
-class LeaderAsked(AnnouncedFact, subject="activity/{activity_id}"):
+class LeaderAsked(AnnouncedEvent, subject="activity/{activity_id}"):
     """A member was asked to lead an activity."""
 
     member_id: UUID
@@ -115,7 +115,7 @@ class HostAccepted(LeaderAsked, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class HostDeclined(CampaignFact, subject="member/{member_id}"):
+class HostDeclined(CampaignEvent, subject="member/{member_id}"):
     """A member's offer to host an activity on `day` was declined, or expired without an answer."""
 
     member_id: UUID
@@ -124,14 +124,14 @@ class HostDeclined(CampaignFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignupFact(AnnouncedFact):
+class SignupEvent(AnnouncedEvent):
     signup_id: UUID
     member_id: UUID | None = None
     prospect_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
+class SignupRecorded(SignupEvent, subject="activity/{activity_id}"):
     """A member or a prospect signed up for an activity, or joined its waiting list (`waiting`).
 
     Also published when a member who was wrongly recorded as having left gets a sign-up back.
@@ -141,12 +141,12 @@ class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
+class SeatAssigned(SignupEvent, subject="activity/{activity_id}"):
     """A member or a prospect on the waiting list got a seat."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeatReleased(SignupFact, subject="activity/{activity_id}"):
+class SeatReleased(SignupEvent, subject="activity/{activity_id}"):
     """A member or prospect gave up or lost their seat in an upcoming activity.
 
     Use `seat_changes`, which counts the events about the activity's sign-ups, to detect duplicates.
@@ -158,7 +158,7 @@ class SeatReleased(SignupFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
+class ActivityAttended(CampaignEvent, subject="activity/{activity_id}"):
     """A member attended a unit's activity, possibly as a guest before they joined the party."""
 
     activity_id: UUID

@@ -22,7 +22,7 @@ from services.campaign.fields import ImpersonalText
 class ActivityKindRequest:
     word: KindWord
     """The identifier of this kind of activity, which activities use in their `kind` field."""
-    label: Annotated[str, ImpersonalText(high=100)]
+    label: Annotated[str, ImpersonalText(max_length=100)]
     """The name that people see, in the default language."""
 
 

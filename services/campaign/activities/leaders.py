@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Base, upsert_all
 from infra.domain.privacy.leaders import Leader, LeadersRequest, Offer
 from infra.domain.tree import Tree
-from infra.errors import Forbidden, based_on_copy, invalid
+from infra.errors import Forbidden, invalid, retry_if_stale
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import announce
@@ -70,7 +70,7 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
         return
     stored = get_offer(session, member_id)
     if not stored.can_offer:
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden("You hold no public office here. Ask your chair to register it.")
         )
     check_topics(session, request.topics, stored.topics)
@@ -100,7 +100,7 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
     offer = get_offer(session, member_id)
     if not unit or not (tree.within(unit, activity.unit) or (offer.is_offered and offer.can_offer)):
         text = "Choose a confirmed member of the unit, or a representative who has offered to lead."
-        raise based_on_copy(invalid("leader_id", text))
+        raise retry_if_stale(invalid("leader_id", text))
 
 
 def _confirmed_unit(session: Session, member_id: UUID) -> str | None:
@@ -111,8 +111,8 @@ def _confirmed_unit(session: Session, member_id: UUID) -> str | None:
 
 def announce_request(session: Session, activity: Activity) -> None:
     if activity.leader_id:
-        fact = LeaderAsked(activity_id=activity.id, member_id=activity.leader_id)
-        announce(session, activity, fact)
+        event = LeaderAsked(activity_id=activity.id, member_id=activity.leader_id)
+        announce(session, activity, event)
 
 
 def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[Leader]:

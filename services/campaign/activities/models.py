@@ -5,7 +5,7 @@ from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text, false
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.domain.correspondence.occasions import Mode
 from infra.domain.date_checks import check_not_future
@@ -58,8 +58,8 @@ class Activity(Replayable):
     open: Mapped[bool]
     board_only: Mapped[bool] = mapped_column(server_default=false())
     closed_reason: Mapped[str | None] = mapped_column(String(200))
-    starts_at: Mapped[datetime] = mapped_column(Instant)
-    ends_at: Mapped[datetime] = mapped_column(Instant)
+    starts_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    ends_at: Mapped[datetime] = mapped_column(UtcDateTime)
     held_on: Mapped[date]
     capacity: Mapped[int | None] = mapped_column("limit")
     entry_id: Mapped[UUID | None]

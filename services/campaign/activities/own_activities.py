@@ -13,7 +13,7 @@ from infra.database.paging import Page, page
 from infra.domain.correspondence.occasions import Mode, public_path_of
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound
-from infra.validation.fields import Count, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.activities import signups
@@ -48,7 +48,7 @@ class OwnCancelRequest:
 class OwnSignup:
     id: UUID
     remote: bool
-    status: Annotated[str, Word(*SIGNUP_STATUSES)]
+    status: Annotated[str, ChoiceField(*SIGNUP_STATUSES)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -66,10 +66,10 @@ class OwnActivity:
     kind: str
     series_id: UUID | None
     title: str
-    description: Annotated[str | None, Text(high=5000)]
+    description: Annotated[str | None, Text(max_length=5000)]
     mode: Mode
     place: str | None
-    link: Annotated[str | None, Text(high=500)]
+    link: Annotated[str | None, Text(max_length=500)]
     starts_at: datetime
     ends_at: datetime
     all_day: bool
@@ -79,9 +79,9 @@ class OwnActivity:
     is_leader: bool
     partners: list[str]
     other_partners: list[str]
-    free_seats: Annotated[int | None, Count(0)]
+    free_seats: Annotated[int | None, StrictInt(0)]
     signup: OwnSignup | None
-    waiting_position: Annotated[int | None, Count(1)]
+    waiting_position: Annotated[int | None, StrictInt(1)]
     public_path: str | None
 
 

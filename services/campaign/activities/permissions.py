@@ -14,7 +14,7 @@ from services.campaign.activities.schemas import ActivityRequest
 def check_organiser(caller: Caller, tree: Tree, activity: Activity) -> None:
     if activity.board_only and activity.unit not in boards_of_caller(caller):
         raise NotFound("There is no such activity.")
-    caller.must_reach(tree, activity.unit)
+    caller.require_access(tree, activity.unit)
 
 
 def check_visible(caller: Caller, tree: Tree, activity: Activity) -> None:

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within, matches
+from infra.database.queries import equality_filters, get_row, is_within
 from infra.domain.pictures import find_pictures
 from infra.domain.tree import Tree
 from infra.errors import NotFound
@@ -98,7 +98,7 @@ def list_activities(
         is_organised_by(tree, query),
         is_seen_from(boards),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
-        *matches(Activity, query, "kind", "status", "series_id"),
+        *equality_filters(Activity, query, "kind", "status", "series_id"),
     )
     if query.stage is None:
         return page(session, statement, (Activity.held_on, Activity.id), query, ascending=True)

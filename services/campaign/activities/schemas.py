@@ -6,7 +6,7 @@ from uuid import UUID
 from marshmallow import validate
 from marshmallow.validate import Length
 
-from infra.database.changes import watch
+from infra.database.changes import track_changes
 from infra.domain.correspondence.occasions import Mode
 from infra.domain.pictures import PublicPicture
 from infra.domain.programme.current import PROGRAMME
@@ -14,14 +14,14 @@ from infra.domain.tree import ROOT
 from infra.events.changed_records import announce_changes
 from infra.ids import new_id
 from infra.validation.fields import (
-    Count,
-    Day,
+    ChoiceField,
     Id,
+    IsoDate,
     NewId,
-    QueryFlag,
+    QueryBool,
+    StrictInt,
     Text,
     UnitCode,
-    Word,
     check_distinct,
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
@@ -52,7 +52,7 @@ LAST_INSTANT = datetime(2100, 1, 1, tzinfo=UTC)
 
 KindWord = Annotated[
     str,
-    Text(high=MAX_KIND_LENGTH),
+    Text(max_length=MAX_KIND_LENGTH),
     validate.Regexp(
         KIND_PATTERN.replace("$", r"\Z"), error="Write words in small letters, a to z, joined by _."
     ),
@@ -67,24 +67,26 @@ Time = Annotated[
 # The id in a meeting's link can look like a telephone number or an e-mail address.
 Link = Annotated[
     str,
-    Text(high=500),
+    Text(max_length=500),
     validate.URL(schemes={"https"}, error="Not an https:// address."),
     validate.Regexp(r"^[^/]*//[^/@]+(/.*)?\Z", error="Write the site's name, without an @ in it."),
 ]
 
 
-Description = Annotated[str, ImpersonalText(high=5000)]
+Description = Annotated[str, ImpersonalText(max_length=5000)]
 
 
 Partners = Annotated[
-    list[Annotated[str, Word(*PROGRAMME.partners)]],
+    list[Annotated[str, ChoiceField(*PROGRAMME.partners)]],
     Length(max=len(PROGRAMME.partners)),
     check_distinct,
 ]
 
 
 OtherPartners = Annotated[
-    list[Annotated[str, ImpersonalText(high=100)]], Length(max=MAX_OTHER_PARTNERS), check_distinct
+    list[Annotated[str, ImpersonalText(max_length=100)]],
+    Length(max=MAX_OTHER_PARTNERS),
+    check_distinct,
 ]
 
 
@@ -117,7 +119,7 @@ class ActivityRequest:
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
     """Why the activity is not open to the public. Not needed if its kind is for members only."""
-    capacity: Annotated[int | None, Count(1, MAX_PLACES)] = None
+    capacity: Annotated[int | None, StrictInt(1, MAX_PLACES)] = None
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = None
     """The item in an annual plan (a list of activities to hold) that this activity fulfils."""
@@ -148,9 +150,9 @@ class ActivityResponse(ActivityRequest):
     open: bool
     board_only: bool
     """Whether the activity is a board meeting, which only the unit's board can see."""
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
-    leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
+    leader_answer: Annotated[str | None, ChoiceField(*LEADER_ANSWERS)]
     """The answer of the member asked to lead. Null for callers without access to the unit."""
     cancel_reason: str | None
     """Why it was cancelled."""
@@ -160,13 +162,13 @@ class ActivityResponse(ActivityRequest):
     """The number of guests who attended, including prospects."""
     signatures: int | None
     """The number of signatures that were collected for a petition during the activity."""
-    grade: Annotated[int | None, Count(1, 5)]
+    grade: Annotated[int | None, StrictInt(1, 5)]
     """The organising unit's rating of how the activity went, from 1 to 5."""
-    worked: Annotated[str | None, Text(high=1000)]
+    worked: Annotated[str | None, Text(max_length=1000)]
     """What worked well, according to the organisers' evaluation of the activity."""
-    improve: Annotated[str | None, Text(high=1000)]
+    improve: Annotated[str | None, Text(max_length=1000)]
     """What to do better, according to the organisers' evaluation of the activity."""
-    version: Annotated[int, Count(1)]
+    version: Annotated[int, StrictInt(1)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -187,7 +189,7 @@ announce_changes(
     ActivityResponse,
     unless=Activity.board_only,
 )
-watch(Activity, Signup.activity_id, "status", "member_id", "prospect_id")
+track_changes(Activity, Signup.activity_id, "status", "member_id", "prospect_id")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -214,12 +216,12 @@ class OpenActivity:
     unit: UnitCode
     kind: str
     title: str
-    description: Annotated[str | None, Text(high=5000)]
+    description: Annotated[str | None, Text(max_length=5000)]
     mode: Mode
     place: str | None
     series_id: UUID | None
     series_every: str | None
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     picture: PublicPicture | None
     starts_at: datetime
     ends_at: datetime
@@ -237,17 +239,17 @@ class OpenActivitiesQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class OrganiserQuery(UnitQuery):
-    own: QueryFlag = False
+    own: QueryBool = False
     """Leave out the units below `unit`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
-    stage: Annotated[str | None, Word(*STAGES)] = None
+    stage: Annotated[str | None, ChoiceField(*STAGES)] = None
     """Filters by stage. A planned activity is `upcoming` until it ends, and then `unreported`."""
     kind: KindWord | None = None
     """Only activities of this kind."""
-    status: Annotated[str | None, Word(*STATUSES)] = None
+    status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     """Only activities with this status."""
 
 
@@ -277,7 +279,7 @@ class ActivityChange:
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
     """Why the activity is not open to the public. Not needed if its kind is for members only."""
-    capacity: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
+    capacity: Annotated[int | None, StrictInt(1, MAX_PLACES)] = UNSET
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = UNSET
     """The item in an annual plan (a list of activities to hold) that this activity fulfils."""
@@ -295,7 +297,7 @@ class ActivityChange:
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
-    reason: Annotated[str, Word(*CANCEL_REASONS)]
+    reason: Annotated[str, ChoiceField(*CANCEL_REASONS)]
     """Why it is cancelled. With `mistake`, the activity is omitted from lists by `stage`."""
 
 
@@ -309,19 +311,19 @@ class AttendanceRequest:
     """The ids of prospects to add to the attendees."""
     absent: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
     """The ids of members and prospects to remove from the attendees."""
-    guests: Annotated[int | None, Count(0, MAX_GUESTS)] = None
+    guests: Annotated[int | None, StrictInt(0, MAX_GUESTS)] = None
     """The total number of guests, including prospects. It replaces the previous number."""
-    signatures: Annotated[int | None, Count(0, MAX_SIGNATURES)] = None
+    signatures: Annotated[int | None, StrictInt(0, MAX_SIGNATURES)] = None
     """The number of signatures collected, if the activity is a petition."""
-    held_on: Annotated[date | None, Day(FIRST_DAY)] = None
+    held_on: Annotated[date | None, IsoDate(FIRST_DAY)] = None
     """The day on which a multi-day activity counts as held. Defaults to its first day."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityEvaluationRequest:
-    grade: Annotated[int | None, Count(1, 5)]
-    worked: Annotated[str | None, ImpersonalText(high=1000)] = None
-    improve: Annotated[str | None, ImpersonalText(high=1000)] = None
+    grade: Annotated[int | None, StrictInt(1, 5)]
+    worked: Annotated[str | None, ImpersonalText(max_length=1000)] = None
+    improve: Annotated[str | None, ImpersonalText(max_length=1000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -17,7 +17,7 @@ from infra.domain.pictures import delete_picture
 from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
-from infra.validation.fields import Count
+from infra.validation.fields import StrictInt
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.models import Activity
@@ -44,7 +44,7 @@ class SeriesRequest(ActivityRequest):
     """
 
     every: Interval
-    count: Annotated[int, Count(2, MAX_DATES)]
+    count: Annotated[int, StrictInt(2, MAX_DATES)]
 
 
 class Hours(NamedTuple):

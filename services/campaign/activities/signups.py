@@ -13,10 +13,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
-from infra.database.queries import matches
-from infra.errors import Conflict, Invalid, NotFound, based_on_copy, invalid
+from infra.database.queries import equality_filters
+from infra.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, Word
+from infra.validation.fields import ChoiceField, NewId, StrictInt
 from infra.validation.query_strings import Paging
 from services.campaign.activities.announcements import announce, one_change
 from services.campaign.activities.boards import is_hidden_from_member
@@ -59,16 +59,16 @@ class SignupRequest:
 class SignupResponse:
     id: UUID
     activity_id: UUID
-    number: Annotated[int, Count(1)]
+    number: Annotated[int, StrictInt(1)]
     member_id: UUID | None
     prospect_id: UUID | None
     remote: bool
-    status: Annotated[str, Word(*SIGNUP_STATUSES)]
+    status: Annotated[str, ChoiceField(*SIGNUP_STATUSES)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SignupsQuery(Paging):
-    status: Annotated[str | None, Word(*SIGNUP_STATUSES)] = None
+    status: Annotated[str | None, ChoiceField(*SIGNUP_STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -115,8 +115,8 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
 
 
 def announce_signup(session: Session, activity: Activity, signup: Signup) -> None:
-    fact = SignupRecorded(**_count_change(activity, signup), waiting=signup.status == "waiting")
-    announce(session, activity, fact)
+    event = SignupRecorded(**_count_change(activity, signup), waiting=signup.status == "waiting")
+    announce(session, activity, event)
 
 
 def announce_release(
@@ -242,9 +242,9 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
     if signup.member_id is not None and has_left(session, signup.member_id):
-        raise based_on_copy(invalid("member_id", "The member has left. Only members can sign up."))
+        raise retry_if_stale(invalid("member_id", "The member has left. Only members can sign up."))
     if signup.member_id is not None and is_hidden_from_member(session, activity, signup.member_id):
-        raise based_on_copy(
+        raise retry_if_stale(
             invalid("member_id", "The meeting is for the board. Choose one of its members.")
         )
     is_same_person = Signup.member_id == signup.member_id
@@ -335,7 +335,7 @@ def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID
 
 def list_signups(session: Session, activity: Activity, query: SignupsQuery) -> Page[Signup]:
     statement = select(Signup).where(
-        Signup.activity_id == activity.id, *matches(Signup, query, "status")
+        Signup.activity_id == activity.id, *equality_filters(Signup, query, "status")
     )
     return page(session, statement, (Signup.number, Signup.id), query, ascending=True)
 

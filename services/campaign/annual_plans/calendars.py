@@ -10,7 +10,7 @@ from sqlalchemy import LargeBinary, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Instant
+from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
@@ -49,8 +49,8 @@ class CalendarToken(Replayable):
     unit: Mapped[str] = mapped_column(String(64))
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     creator: Mapped[UUID | None]
-    made_at: Mapped[datetime] = mapped_column(Instant)
-    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+    made_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    revoked_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     def revoke(self) -> None:
         self.revoked_at = self.revoked_at or clock.now()
@@ -83,7 +83,7 @@ class CalendarTokenMade(CalendarTokenResponse):
     The token is revealed only once, so `address` is null if the request is a retry.
     """
 
-    address: Annotated[str | None, Text(high=500)]
+    address: Annotated[str | None, Text(max_length=500)]
 
 
 @dataclass(frozen=True, kw_only=True)

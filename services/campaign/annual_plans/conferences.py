@@ -15,12 +15,12 @@ from infra.database import Base, insert_ignore
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from services.campaign.activities.models import STATUSES, Activity, ConferenceYear
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import publish_activity
 from services.campaign.annual_plans.models import AnnualPlan
-from services.campaign.events import CampaignFact
+from services.campaign.events import CampaignEvent
 
 MAX_UNITS = 400
 INVITED_KINDS = ("branch", "district")
@@ -56,14 +56,14 @@ class ConferenceResponse:
     year: int
     activity_id: UUID
     held_on: date
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     present: list[UnitCode]
     absent: list[UnitCode]
     annual_plans: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConferenceAttended(CampaignFact, subject="activity/{activity_id}"):
+class ConferenceAttended(CampaignEvent, subject="activity/{activity_id}"):
     """A branch or a district attended the yearly conference. Published once per unit."""
 
     activity_id: UUID

@@ -9,9 +9,9 @@ from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import based_on_copy, invalid
+from infra.errors import invalid, retry_if_stale
 from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, Raw, route
+from infra.http import Created, RawResponse, route
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.token_revocations import check_may_create_link_token
@@ -74,7 +74,7 @@ def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> N
     A draft is visible to callers in the plan's unit, in a unit above it, or directly below it.
     """
     if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
-        caller.must_reach(tree, plan.unit)
+        caller.require_access(tree, plan.unit)
 
 
 def check_template_visible(caller: Caller, tree: Tree, template: Template) -> None:
@@ -353,7 +353,7 @@ class AnnualPlanEntrypoints(Service):
     ) -> ConferenceAttendanceResponse:
         """Record which branches and districts attended the party's yearly conference."""
         for unit in body.units:
-            self.caller.must_reach(tree, unit)
+            self.caller.require_access(tree, unit)
         activity = conferences.attend_conference(
             session, tree, activity_id, body.units, by_party=self.caller.unit == ROOT
         )
@@ -375,20 +375,20 @@ class AnnualPlanEntrypoints(Service):
         takes_link_token=True,
         checks_itself=("unit",),
     )
-    def get_unit_calendar(self, code: str, query: CalendarQuery) -> Raw:
+    def get_unit_calendar(self, code: str, query: CalendarQuery) -> RawResponse:
         """Get a unit's calendar in iCalendar format."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             if query.token is None:
-                self.caller.must_reach(tree, code)
+                self.caller.require_access(tree, code)
             else:
                 check_token(session, query.token, code)
             name = tree.check_known(code, "code").name
             occasions = calendars.calendar_entries(
-                session, tree, code, self.settings.public_address
+                session, tree, code, self.settings.public_base_url
             )
         text = render(code, name, clock.today(), occasions)
-        return Raw.tagged(text, CONTENT_TYPE)
+        return RawResponse.tagged(text, CONTENT_TYPE)
 
     @route("POST", "/units/<code>/calendar", "campaign:write", guard="routine")
     def create_calendar_token(
@@ -427,10 +427,10 @@ class AnnualPlanEntrypoints(Service):
 
     def _viewing_unit(self, tree: Tree, plan: AnnualPlan, unit: str | None) -> str | None:
         """Return the unit whose version of an annual plan to show, or None to show the original."""
-        if unit is None and not self.caller.reaches(tree, plan.unit):
+        if unit is None and not self.caller.can_access(tree, plan.unit):
             unit = self.caller.unit
         if unit is not None and not tree.within(unit, plan.unit):
-            raise based_on_copy(
+            raise retry_if_stale(
                 invalid(
                     "unit",
                     "The annual plan does not include the unit. Use its own unit, or one below it.",

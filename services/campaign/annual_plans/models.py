@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import Tree
 from infra.errors import invalid
@@ -29,8 +29,8 @@ class AnnualPlan(Replayable):
     phases: Mapped[list[dict[str, str]]] = mapped_column(JSON)
     conference_id: Mapped[UUID | None]
     previous_id: Mapped[UUID | None]
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    published_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    published_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
@@ -66,8 +66,8 @@ class AnnualPlanEntry(Replayable):
     to_on: Mapped[date]
     units: Mapped[list[str]] = mapped_column(JSON)
     unit_kind: Mapped[str | None] = mapped_column(String(20))
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     def applies_to(self, tree: Tree, unit: str) -> bool:
         node = tree.get(unit)
@@ -98,4 +98,4 @@ class AnnualPlanAdaptation(Base):
     to_on: Mapped[date | None]
     dropped: Mapped[bool]
     version: Mapped[int]
-    changed_at: Mapped[datetime] = mapped_column(Instant)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime)

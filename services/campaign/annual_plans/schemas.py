@@ -7,12 +7,12 @@ from marshmallow.validate import Length
 
 from infra.ids import new_id
 from infra.validation.fields import (
-    Count,
-    Day,
+    ChoiceField,
+    IsoDate,
     NewId,
+    StrictInt,
     Text,
     UnitCode,
-    Word,
     check_distinct,
 )
 from infra.validation.schema import UNSET
@@ -34,9 +34,9 @@ LEVELS = ("party", "district", "branch", "association", "club")
 class AnnualPlanPhase:
     """A named period within an annual plan. The end date `to` is inclusive."""
 
-    name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH)]
-    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
-    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")]
+    name: Annotated[str, ImpersonalText(max_length=MAX_PHASE_LENGTH)]
+    from_on: Annotated[date, IsoDate(FIRST_DAY, data_key="from")]
+    to_on: Annotated[date, IsoDate(FIRST_DAY, data_key="to")]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,8 +44,8 @@ class AnnualPlanRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     title: Annotated[str, ImpersonalText()]
-    starts_on: Annotated[date, Day(FIRST_DAY)]
-    ends_on: Annotated[date, Day(FIRST_DAY)]
+    starts_on: Annotated[date, IsoDate(FIRST_DAY)]
+    ends_on: Annotated[date, IsoDate(FIRST_DAY)]
     phases: Annotated[list[AnnualPlanPhase], Length(max=MAX_PHASES)] = field(default_factory=list)
     conference_id: UUID | None = None
 
@@ -71,7 +71,7 @@ class PublishRequest:
 class NextAnnualPlanRequest:
     id: NewId = field(default_factory=new_id)
     title: Annotated[str, ImpersonalText()]
-    years: Annotated[int, Count(1, 4)]
+    years: Annotated[int, StrictInt(1, 4)]
     conference_id: UUID | None = None
 
 
@@ -79,13 +79,13 @@ class NextAnnualPlanRequest:
 class EntryRequest:
     id: NewId = field(default_factory=new_id)
     template_id: UUID
-    version: Annotated[int | None, Count(1, MAX_VERSIONS)] = None
+    version: Annotated[int | None, StrictInt(1, MAX_VERSIONS)] = None
     title: Annotated[str, ImpersonalText()]
-    phase: Annotated[str | None, Text(high=MAX_PHASE_LENGTH)] = None
-    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
-    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")]
+    phase: Annotated[str | None, Text(max_length=MAX_PHASE_LENGTH)] = None
+    from_on: Annotated[date, IsoDate(FIRST_DAY, data_key="from")]
+    to_on: Annotated[date, IsoDate(FIRST_DAY, data_key="to")]
     units: Annotated[list[UnitCode], Length(1, MAX_UNITS), check_distinct]
-    unit_kind: Annotated[str | None, Word(*LEVELS)] = None
+    unit_kind: Annotated[str | None, ChoiceField(*LEVELS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -112,7 +112,7 @@ class EntryPlanned(EntryResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryWhole(EntryPlanned):
-    material: Annotated[str | None, Text(high=MAX_MATERIAL_LENGTH)]
+    material: Annotated[str | None, Text(max_length=MAX_MATERIAL_LENGTH)]
     links: list[LinkToMaterial]
 
 
@@ -126,9 +126,9 @@ class EntryChange:
     """A partial update of a plan entry. `version` selects a version of the entry's template."""
 
     title: Annotated[str, ImpersonalText()] = UNSET
-    version: Annotated[int, Count(1, MAX_VERSIONS)] = UNSET
-    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")] = UNSET
-    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")] = UNSET
+    version: Annotated[int, StrictInt(1, MAX_VERSIONS)] = UNSET
+    from_on: Annotated[date, IsoDate(FIRST_DAY, data_key="from")] = UNSET
+    to_on: Annotated[date, IsoDate(FIRST_DAY, data_key="to")] = UNSET
     withdrawn: bool = UNSET
 
 
@@ -137,10 +137,10 @@ class AdaptationRequest:
     """A unit's local changes to an annual plan entry. Omitted fields keep the plan's values."""
 
     title: Annotated[str | None, ImpersonalText()] = None
-    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    material: Annotated[str | None, ImpersonalText(max_length=MAX_MATERIAL_LENGTH)] = None
     links: Annotated[list[LinkToMaterial] | None, Length(max=MAX_LINKS)] = None
-    from_on: Annotated[date | None, Day(FIRST_DAY, data_key="from")] = None
-    to_on: Annotated[date | None, Day(FIRST_DAY, data_key="to")] = None
+    from_on: Annotated[date | None, IsoDate(FIRST_DAY, data_key="from")] = None
+    to_on: Annotated[date | None, IsoDate(FIRST_DAY, data_key="to")] = None
     dropped: bool = False
 
 

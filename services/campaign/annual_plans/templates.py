@@ -23,22 +23,22 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import agrees, is_related, matches
+from infra.database.queries import bool_filter, equality_filters, is_related
 from infra.domain.date_checks import check_not_future
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.takedowns import REMOVED
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid
+from infra.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale
 from infra.ids import new_id
 from infra.validation.fields import (
-    Count,
-    Day,
+    IsoDate,
     NewId,
-    QueryCount,
-    QueryFlag,
+    QueryBool,
+    QueryInt,
+    StrictInt,
     UnitCode,
 )
 from infra.validation.query_strings import Paging, UnitPageQuery
@@ -70,8 +70,8 @@ class Template(Replayable):
     unit: Mapped[str] = mapped_column(String(64))
     kind: Mapped[str | None] = mapped_column(String(MAX_KIND_LENGTH))
     version: Mapped[int]
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    shared_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    shared_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     members_may_host: Mapped[bool] = mapped_column(server_default=false())
 
     def set_hosting(self, *, is_allowed: bool) -> None:
@@ -92,7 +92,7 @@ class Template(Replayable):
 
     def must_be_visible_to(self, tree: Tree, unit: str) -> None:
         if unit != ROOT and not self.is_visible_to(tree, unit):
-            raise based_on_copy(
+            raise retry_if_stale(
                 Forbidden("The template is not shared with the unit. Ask its owner to share it.")
             )
 
@@ -118,7 +118,7 @@ class TemplateVersion(Replayable):
     material: Mapped[str | None] = mapped_column(Text)
     links: Mapped[list[dict[str, str]]] = mapped_column(JSON)
     has_material: Mapped[bool]
-    created_at: Mapped[datetime] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class TemplateReview(Base):
@@ -132,7 +132,7 @@ class TemplateReview(Base):
     grade: Mapped[int]
     text: Mapped[str | None] = mapped_column(String(2000))
     tried_on: Mapped[date]
-    reviewed_at: Mapped[datetime] = mapped_column(Instant)
+    reviewed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -146,7 +146,7 @@ class LinkToMaterial:
 class VersionRequest:
     id: NewId = field(default_factory=new_id)
     title: Annotated[str, ImpersonalText()]
-    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    material: Annotated[str | None, ImpersonalText(max_length=MAX_MATERIAL_LENGTH)] = None
     """Instructions for holding the activity."""
     links: Annotated[list[LinkToMaterial], Length(max=MAX_LINKS)] = field(default_factory=list)
     """Links to further material."""
@@ -233,13 +233,13 @@ class TemplateListed(Usage):
 class TemplatesQuery(UnitPageQuery):
     kind: KindWord | None = None
     """Only templates for this kind of activity."""
-    shared: QueryFlag | None = None
+    shared: QueryBool | None = None
     """Whether the template is shared with all units."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateQuery:
-    version: Annotated[int | None, QueryCount(1, MAX_VERSIONS)] = None
+    version: Annotated[int | None, QueryInt(1, MAX_VERSIONS)] = None
     """The version to read. The default is the latest."""
 
 
@@ -251,10 +251,10 @@ class ShareRequest:
 @dataclass(frozen=True, kw_only=True)
 class ReviewRequest:
     unit: UnitCode
-    version: Annotated[int | None, Count(1, MAX_VERSIONS)] = None
-    grade: Annotated[int, Count(1, 5)]
-    text: Annotated[str | None, ImpersonalText(high=2000)] = None
-    tried_on: Annotated[date, Day(FIRST_DAY)]
+    version: Annotated[int | None, StrictInt(1, MAX_VERSIONS)] = None
+    grade: Annotated[int, StrictInt(1, 5)]
+    text: Annotated[str | None, ImpersonalText(max_length=2000)] = None
+    tried_on: Annotated[date, IsoDate(FIRST_DAY)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -378,7 +378,7 @@ def list_templates(session: Session, tree: Tree, query: TemplatesQuery) -> Page[
     is_visible = is_shared | is_related(Template.unit, tree, query.unit)
     statement = select(*columns).join(TemplateVersion, is_latest)
     statement = statement.where(
-        is_visible, agrees(is_shared, query.shared), *matches(Template, query, "kind")
+        is_visible, bool_filter(is_shared, query.shared), *equality_filters(Template, query, "kind")
     )
     return page_of_rows(session, statement, (Template.created_at, Template.id), query)
 

@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, digest_of
 from infra.domain.tree import Tree
-from infra.errors import Conflict, based_on_copy, invalid
+from infra.errors import Conflict, invalid, retry_if_stale
 from infra.ids import new_id
 from infra.validation.schema import provided_fields
 from services.campaign.activities.models import Activity
@@ -175,7 +175,7 @@ def _check_new_entry(
     for index, unit in enumerate(entry.units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
         if not tree.within(unit, plan.unit):
-            raise based_on_copy(
+            raise retry_if_stale(
                 invalid(
                     f"units.{index}",
                     "The annual plan does not include the unit. Use its own unit, or one below it.",

@@ -11,7 +11,7 @@ from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.database.job_records import take_batch
 from infra.domain.tree import Tree
-from infra.errors import Conflict, based_on_copy, invalid
+from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import from_attributes
@@ -105,7 +105,7 @@ def _prepare(
     """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
-        raise based_on_copy(invalid("assignee", "The member has left. Choose another volunteer."))
+        raise retry_if_stale(invalid("assignee", "The member has left. Choose another volunteer."))
     open_assignment = select(AreaAssignment).where(
         AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
     )

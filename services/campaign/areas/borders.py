@@ -11,8 +11,8 @@ from shapely import Polygon
 
 from infra.domain.programme.current import PROGRAMME
 from infra.errors import invalid
-from infra.turns import give_way
-from infra.validation.fields import Word
+from infra.green_threads import cooperative_yield
+from infra.validation.fields import ChoiceField
 from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
 from services.campaign.areas.schemas import GeoPolygon
 
@@ -53,7 +53,7 @@ def _check_list(coordinates: object) -> None:
 class DistrictGeometry:
     """A GeoJSON geometry. Points are (east, north), in degrees or the country's map projection."""
 
-    type: Annotated[str, Word("Polygon", "MultiPolygon")]
+    type: Annotated[str, ChoiceField("Polygon", "MultiPolygon")]
     coordinates: Annotated[Any, fields.Raw(validate=_check_list, metadata=NESTED_LISTS)]
 
 
@@ -92,7 +92,7 @@ def _list_of(value: Any, min_length: int) -> list[Any]:
 
 def _read_point(value: Any) -> list[float]:
     """Validate a point and return it without its altitude. The range check also rejects NaN."""
-    give_way()
+    cooperative_yield()
     point = _list_of(value, 2)[:2]
     if not all(type(number) in (int, float) and abs(number) < 1e9 for number in point):
         raise invalid(FIELD, MALFORMED)
@@ -131,7 +131,7 @@ def _simplify(part: Polygon) -> Any:
 
 
 def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
-    give_way()
+    cooperative_yield()
     points = shapely.get_coordinates(ring)
     starts = range(0, len(points) - 1, STRETCH_POINTS)
     lines = [shapely.LineString(points[start : start + STRETCH_POINTS + 1]) for start in starts]
@@ -142,7 +142,7 @@ def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
 
 def _repair(part: Polygon) -> list[Polygon]:
     """Split a polygon into valid polygons with rounded coordinates, and drop the tiny ones."""
-    give_way()
+    cooperative_yield()
     if not part.is_valid and _count_crossings(part) > MAX_CROSSINGS:
         raise invalid(FIELD, "A border crosses itself many times. Draw the area by hand.")
     valid = shapely.make_valid(part, method="structure", keep_collapsed=False)

@@ -14,7 +14,7 @@ from infra import clock
 from infra.database import Base
 from infra.domain.tree import Tree
 from infra.errors import Invalid, invalid
-from infra.validation.fields import Count, UnitCode
+from infra.validation.fields import StrictInt, UnitCode
 from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import DistrictCode, GeoPolygon
@@ -22,7 +22,7 @@ from services.campaign.areas.use_cases import lock_unit
 from services.campaign.fields import ImpersonalText
 
 MAX_DISTRICTS = 2000
-Voters = Annotated[int, Count(0, 1_000_000)]
+Voters = Annotated[int, StrictInt(0, 1_000_000)]
 
 
 class ElectionDistrict(Base):
@@ -41,7 +41,7 @@ class ElectionDistrict(Base):
 @dataclass(frozen=True, kw_only=True)
 class NamedDistrict:
     code: DistrictCode
-    name: Annotated[str, ImpersonalText(high=180)]
+    name: Annotated[str, ImpersonalText(max_length=180)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -83,7 +83,7 @@ class ElectionResultsRequest:
     """The results of the election named in `election`, for each of a unit's election districts."""
 
     unit: UnitCode
-    election: Annotated[str, ImpersonalText(high=100)]
+    election: Annotated[str, ImpersonalText(max_length=100)]
     results: Annotated[list[DistrictResult], Length(1, MAX_DISTRICTS)]
 
 

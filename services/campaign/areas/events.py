@@ -3,18 +3,18 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Count, UnitCode, Word
-from services.campaign.events import CampaignFact
+from infra.validation.fields import ChoiceField, StrictInt, UnitCode
+from services.campaign.events import CampaignEvent
 
 MODES = ("visits", "tally")
 END_REASONS = ("released", "expired")
-Mode = Annotated[str, Word(*MODES)]
-Round = Annotated[int, Count(1)]
-EndReason = Annotated[str, Word(*END_REASONS)]
+Mode = Annotated[str, ChoiceField(*MODES)]
+Round = Annotated[int, StrictInt(1)]
+EndReason = Annotated[str, ChoiceField(*END_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AssignmentFact(CampaignFact):
+class AssignmentEvent(CampaignEvent):
     area_id: UUID
     unit: UnitCode
     assignment_id: UUID
@@ -23,7 +23,7 @@ class AssignmentFact(CampaignFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
+class AreaAssigned(AssignmentEvent, subject="area/{area_id}"):
     """A door-knocking area was assigned to a volunteer.
 
     The assignment expires at `until`, unless the area is released earlier. `round` numbers the
@@ -34,7 +34,7 @@ class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AreaReleased(AssignmentFact, subject="area/{area_id}"):
+class AreaReleased(AssignmentEvent, subject="area/{area_id}"):
     """A door-knocking area is free again, because its assignment was released or expired."""
 
     reason: EndReason

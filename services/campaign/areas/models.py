@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import JSON, Double, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from services.campaign.known_members import lock_merges
 
@@ -62,7 +62,7 @@ class Area(Replayable):
     entrances: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
     exclusive: Mapped[bool]
     round: Mapped[int]
-    created_at: Mapped[datetime] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
     campaign_id: Mapped[UUID | None]
     mode: Mapped[str] = mapped_column(String(10), server_default="tally")
     district: Mapped[str | None] = mapped_column(String(32))
@@ -92,9 +92,9 @@ class AreaAssignment(Replayable):
     assignee: Mapped[str] = mapped_column(String(64))
     mode: Mapped[str] = mapped_column(String(10))
     round: Mapped[int]
-    assigned_at: Mapped[datetime] = mapped_column(Instant)
-    until: Mapped[datetime] = mapped_column(Instant)
-    ended_at: Mapped[datetime | None] = mapped_column(Instant)
+    assigned_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    until: Mapped[datetime] = mapped_column(UtcDateTime)
+    ended_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     end_reason: Mapped[str | None] = mapped_column(String(10))
     release_reason: Mapped[str | None] = mapped_column(String(20))
     activity_id: Mapped[UUID | None]
@@ -119,7 +119,7 @@ class Door(Base):
     ordinal: Mapped[int]
     round: Mapped[int]
     outcome: Mapped[str | None] = mapped_column(String(20))
-    visited_at: Mapped[datetime | None] = mapped_column(Instant)
+    visited_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 class Visit(Replayable):
@@ -134,7 +134,7 @@ class Visit(Replayable):
     door_id: Mapped[UUID] = mapped_column(ForeignKey(Door.id))
     assignment_id: Mapped[UUID] = mapped_column(ForeignKey(AreaAssignment.id))
     round: Mapped[int]
-    visited_at: Mapped[datetime] = mapped_column(Instant)
+    visited_at: Mapped[datetime] = mapped_column(UtcDateTime)
     outcome: Mapped[str] = mapped_column(String(20))
-    logged_at: Mapped[datetime] = mapped_column(Instant)
-    voided_at: Mapped[datetime | None] = mapped_column(Instant)
+    logged_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    voided_at: Mapped[datetime | None] = mapped_column(UtcDateTime)

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import is_within, matches, rows_by_id
+from infra.database.queries import equality_filters, is_within, rows_by_id
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.validation.query_strings import Paging
@@ -26,7 +26,7 @@ from services.campaign.campaigns.campaigns import Campaign
 def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResponse]:
     """Return the areas of a unit and its descendants, oldest first."""
     statement = select(Area).where(is_within(Area.unit, tree, query.unit))
-    statement = statement.where(*matches(Area, query, "district"))
+    statement = statement.where(*equality_filters(Area, query, "district"))
     if query.status is not None:
         statement = statement.where(area_status(clock.now()) == query.status)
     areas = page(session, statement, (Area.created_at, Area.id), query, ascending=True)

@@ -10,12 +10,12 @@ from marshmallow.validate import Length, Regexp
 
 from infra.ids import new_id
 from infra.validation.fields import (
-    Count,
+    ChoiceField,
     NewId,
-    QueryCount,
+    QueryInt,
+    StrictInt,
     Text,
     UnitCode,
-    Word,
 )
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
@@ -33,13 +33,15 @@ MAX_DOORS_PER_FLOOR = 50
 NOTHING_TO_KNOCK = "Send `door_count`, `entrances` or a `polygon`."
 
 DistrictCode = Annotated[
-    str, Text(high=32), Regexp(r"^[A-Za-z0-9._-]+\Z", error="Use only letters, digits and . _ -")
+    str,
+    Text(max_length=32),
+    Regexp(r"^[A-Za-z0-9._-]+\Z", error="Use only letters, digits and . _ -"),
 ]
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsQuery:
-    limit: Annotated[int, QueryCount(1, MAX_LISTED_DOORS)] = 100
+    limit: Annotated[int, QueryInt(1, MAX_LISTED_DOORS)] = 100
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,7 +50,7 @@ class DoorResponse:
 
     door: str
     round: int
-    outcome: Annotated[str | None, Word(*OUTCOMES)]
+    outcome: Annotated[str | None, ChoiceField(*OUTCOMES)]
     visited_at: datetime | None
 
 
@@ -57,7 +59,7 @@ class DoorsResponse:
     """The next doors to visit. `truncated` is true if the request's `limit` cut the list short."""
 
     area_id: UUID
-    round: Annotated[int, Count(1)]
+    round: Annotated[int, StrictInt(1)]
     doors: list[DoorResponse]
     truncated: bool
 
@@ -69,7 +71,7 @@ class RoundResponse:
     `share` is the fraction of doors visited, from 0 to 1, or null if the total is unknown.
     """
 
-    round: Annotated[int, Count(1)]
+    round: Annotated[int, StrictInt(1)]
     doors: int
     reached: int
     conversations: int
@@ -114,7 +116,7 @@ class Rings(fields.Field[list[list[Any]]]):
 
 @dataclass(frozen=True, kw_only=True)
 class GeoPolygon:
-    type: Annotated[str, Word("Polygon")]
+    type: Annotated[str, ChoiceField("Polygon")]
     coordinates: Annotated[list[list[Any]], Rings()]
 
 
@@ -127,11 +129,11 @@ class Entrance:
     the doors are unknown, send only the `label`.
     """
 
-    label: Annotated[str, ImpersonalText(high=100)]
-    floors: Annotated[int | None, Count(1, MAX_FLOORS)] = None
-    doors: Annotated[int | None, Count(1, MAX_DOORS_PER_FLOOR)] = None
+    label: Annotated[str, ImpersonalText(max_length=100)]
+    floors: Annotated[int | None, StrictInt(1, MAX_FLOORS)] = None
+    doors: Annotated[int | None, StrictInt(1, MAX_DOORS_PER_FLOOR)] = None
     doors_by_floor: Annotated[
-        list[Annotated[int, Count(0, MAX_DOORS_PER_FLOOR)]] | None, Length(1, MAX_FLOORS)
+        list[Annotated[int, StrictInt(0, MAX_DOORS_PER_FLOOR)]] | None, Length(1, MAX_FLOORS)
     ] = None
 
     def __post_init__(self) -> None:
@@ -168,11 +170,11 @@ class AreaRequest:
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
     polygon: GeoPolygon | None = None
-    door_count: Annotated[int | None, Count(1, MAX_DOOR_COUNT)] = None
+    door_count: Annotated[int | None, StrictInt(1, MAX_DOOR_COUNT)] = None
     entrances: Entrances = field(default_factory=list)
     exclusive: bool = True
     campaign_id: UUID | None = None
-    mode: Annotated[str, Word(*MODES)] = "tally"
+    mode: Annotated[str, ChoiceField(*MODES)] = "tally"
     district: DistrictCode | None = None
 
     def __post_init__(self) -> None:
@@ -191,10 +193,10 @@ class AreaChange:
 
     name: Annotated[str, ImpersonalText()] = UNSET
     polygon: GeoPolygon | None = UNSET
-    door_count: Annotated[int | None, Count(1, MAX_DOOR_COUNT)] = UNSET
+    door_count: Annotated[int | None, StrictInt(1, MAX_DOOR_COUNT)] = UNSET
     entrances: Entrances = UNSET
     campaign_id: UUID | None = UNSET
-    mode: Annotated[str, Word(*MODES)] = UNSET
+    mode: Annotated[str, ChoiceField(*MODES)] = UNSET
 
     def __post_init__(self) -> None:
         if self.entrances == [] and self.door_count is UNSET:
@@ -210,9 +212,9 @@ class AreaAssignmentRequest:
     """
 
     id: NewId = field(default_factory=new_id)
-    assignee: Annotated[str, ImpersonalText(high=64)]
+    assignee: Annotated[str, ImpersonalText(max_length=64)]
     until: datetime
-    mode: Annotated[str | None, Word(*MODES)] = None
+    mode: Annotated[str | None, ChoiceField(*MODES)] = None
     assigned_at: datetime | None = None
 
 
@@ -222,11 +224,11 @@ class AreaAssignmentResponse(AreaAssignmentRequest):
     activity_id: UUID | None
     campaign_id: UUID | None
     unit: UnitCode
-    round: Annotated[int, Count(1)]
+    round: Annotated[int, StrictInt(1)]
     assigned_at: datetime
     ended_at: datetime | None
-    end_reason: Annotated[str | None, Word(*END_REASONS)]
-    release_reason: Annotated[str | None, Word(*RELEASE_REASONS)]
+    end_reason: Annotated[str | None, ChoiceField(*END_REASONS)]
+    release_reason: Annotated[str | None, ChoiceField(*RELEASE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -237,7 +239,7 @@ class ReleaseRequest:
     """
 
     assignment_id: UUID | None = None
-    reason: Annotated[str | None, Word(*RELEASE_REASONS)] = None
+    reason: Annotated[str | None, ChoiceField(*RELEASE_REASONS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -248,11 +250,11 @@ class AreaResponse(AreaRequest):
     `door_count` and `doors_left` are null if nobody has counted the doors.
     """
 
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     doors_left: int | None
     conversations: int
-    door_count: Annotated[int | None, Count(1)]
-    round: Annotated[int, Count(1)]
+    door_count: Annotated[int | None, StrictInt(1)]
+    round: Annotated[int, StrictInt(1)]
     created_at: datetime
     assignment: AreaAssignmentResponse | None
 
@@ -264,7 +266,7 @@ class AreaDoneResponse(AreaResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class AreasQuery(UnitPageQuery):
-    status: Annotated[str | None, Word(*STATUSES)] = None
+    status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     district: DistrictCode | None = None
 
 
@@ -275,4 +277,4 @@ class ReopenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class RoundRequest:
-    round: Annotated[int, Count(2, MAX_ROUNDS)]
+    round: Annotated[int, StrictInt(2, MAX_ROUNDS)]

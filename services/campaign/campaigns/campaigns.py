@@ -11,16 +11,16 @@ from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
-from infra.database.queries import is_related, matches
+from infra.database.queries import equality_filters, is_related
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.programme.vocabulary import CAMPAIGN_METHODS
 from infra.domain.tree import Tree
-from infra.errors import Conflict, based_on_copy, invalid
+from infra.errors import Conflict, invalid, retry_if_stale
 from infra.ids import new_id
-from infra.validation.fields import Count, Day, NewId, UnitCode, Word
+from infra.validation.fields import ChoiceField, IsoDate, NewId, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, provided_fields
 from services.campaign.campaigns.topics import check_topics
@@ -31,7 +31,9 @@ MAX_TARGET = 1_000_000_000
 MAX_TEXT_LENGTH = 2000
 OwnTopics = Topics
 """The topics allowed in the campaign's conversations. An empty list allows all topics."""
-OnlineTexts = Annotated[list[Annotated[str, ImpersonalText(high=500)]], validate.Length(max=5)]
+OnlineTexts = Annotated[
+    list[Annotated[str, ImpersonalText(max_length=500)]], validate.Length(max=5)
+]
 
 
 class Campaign(Replayable):
@@ -99,7 +101,7 @@ class CampaignGoal(Base):
     campaign_id: Mapped[UUID] = mapped_column(ForeignKey("campaign.id"), primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     target: Mapped[int]
-    set_at: Mapped[datetime] = mapped_column(Instant)
+    set_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -108,24 +110,24 @@ class CampaignRequest:
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
     """The name that volunteers see."""
-    method: Annotated[str, Word(*CAMPAIGN_METHODS)]
+    method: Annotated[str, ChoiceField(*CAMPAIGN_METHODS)]
     """How the campaign reaches voters."""
-    starts_on: Annotated[date, Day(FIRST_DAY)]
+    starts_on: Annotated[date, IsoDate(FIRST_DAY)]
     """The first day."""
-    ends_on: Annotated[date | None, Day(FIRST_DAY)] = None
+    ends_on: Annotated[date | None, IsoDate(FIRST_DAY)] = None
     """The planned last day, if there is one."""
     topics: OwnTopics = field(default_factory=list)
     """The campaign's topics."""
-    text: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)] = None
+    text: Annotated[str | None, ImpersonalText(max_length=MAX_TEXT_LENGTH)] = None
     """What volunteers are told about the campaign."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignChange:
     name: Annotated[str, ImpersonalText()] = UNSET
-    ends_on: Annotated[date | None, Day(FIRST_DAY)] = UNSET
+    ends_on: Annotated[date | None, IsoDate(FIRST_DAY)] = UNSET
     topics: OwnTopics = UNSET
-    text: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)] = UNSET
+    text: Annotated[str | None, ImpersonalText(max_length=MAX_TEXT_LENGTH)] = UNSET
     share_texts: OnlineTexts = UNSET
     arguments: OnlineTexts = UNSET
 
@@ -150,20 +152,20 @@ class OwnCampaign:
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignsQuery(UnitPageQuery):
-    method: Annotated[str | None, Word(*CAMPAIGN_METHODS)] = None
+    method: Annotated[str | None, ChoiceField(*CAMPAIGN_METHODS)] = None
     """Only campaigns with this method."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignEndRequest:
-    ended_on: Annotated[date, Day(FIRST_DAY)]
+    ended_on: Annotated[date, IsoDate(FIRST_DAY)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignGoalRequest:
     """Sets a unit's target number of conversations in a campaign. Null removes the target."""
 
-    target: Annotated[int | None, Count(1, MAX_TARGET)]
+    target: Annotated[int | None, StrictInt(1, MAX_TARGET)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -210,7 +212,7 @@ def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
     """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
-        raise based_on_copy(
+        raise retry_if_stale(
             invalid(
                 "unit", "The campaign does not include the unit. Use a unit that takes part in it."
             )
@@ -235,7 +237,7 @@ def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -
 def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
     """The campaigns of a unit and the units above and below it, latest start first."""
     statement = select(Campaign).where(
-        is_related(Campaign.unit, tree, query.unit), *matches(Campaign, query, "method")
+        is_related(Campaign.unit, tree, query.unit), *equality_filters(Campaign, query, "method")
     )
     return page(session, statement, (Campaign.starts_on, Campaign.id), query)
 
@@ -255,7 +257,7 @@ def set_campaign_goal(
 ) -> CampaignGoalResponse:
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
-        raise based_on_copy(
+        raise retry_if_stale(
             invalid(
                 "unit", "The campaign does not include the unit. Use a unit that takes part in it."
             )

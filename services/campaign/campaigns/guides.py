@@ -8,7 +8,7 @@ from sqlalchemy import JSON, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.paging import Page, page_of_items
 from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
 from infra.domain.programme.current import PROGRAMME
@@ -26,7 +26,7 @@ class Guide(Base):
     word: Mapped[str] = mapped_column(String(40), primary_key=True)
     title: Mapped[dict[str, str]] = mapped_column(JSON)
     text: Mapped[dict[str, str]] = mapped_column(JSON)
-    changed_at: Mapped[datetime] = mapped_column(Instant)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -35,7 +35,7 @@ class GuideRequest:
 
     title: Annotated[dict[str, Annotated[str, ImpersonalText()]], check_languages]
     text: Annotated[
-        dict[str, Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH)]], check_languages
+        dict[str, Annotated[str, ImpersonalText(max_length=MAX_TEXT_LENGTH)]], check_languages
     ]
 
 

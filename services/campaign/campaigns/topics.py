@@ -11,14 +11,14 @@ from sqlalchemy import String, delete, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.paging import Page, page_of_items
 from infra.domain.programme.current import PROGRAMME
 from infra.errors import Invalid, NotFound
 from infra.events import outbox
 from infra.validation.fields import Text
 from infra.validation.query_strings import Paging
-from services.campaign.events import CampaignFact
+from services.campaign.events import CampaignEvent
 from services.campaign.fields import MAX_TOPIC_LENGTH, TopicWord
 
 MAX_WORDS = 100
@@ -38,7 +38,7 @@ class Topic(Base):
     __tablename__ = "topic"
 
     word: Mapped[str] = mapped_column(String(50), primary_key=True)
-    added_at: Mapped[datetime | None] = mapped_column(Instant)
+    added_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     retired: Mapped[bool] = mapped_column(server_default=false())
 
     @property
@@ -79,7 +79,7 @@ class TopicsResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class TopicAdded(CampaignFact, subject="topic/{word}"):
+class TopicAdded(CampaignEvent, subject="topic/{word}"):
     """A topic was added to the party's topic list."""
 
     word: Annotated[str, Text(1, MAX_TOPIC_LENGTH, metadata={"examples": ["skola"]})]

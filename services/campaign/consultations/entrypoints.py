@@ -8,8 +8,8 @@ from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import GET_QUESTION, Question, QuestionRequest
 from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, NotFound, based_on_copy
-from infra.http import Created, Raw, exports, route
+from infra.errors import Forbidden, NotFound, retry_if_stale
+from infra.http import Created, RawResponse, exports, route
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
@@ -33,7 +33,7 @@ from services.campaign.proposals.outcomes import release_proposals, take_down_st
 
 def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> None:
     if not consultation.concerns(tree, caller.unit):
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden("The consultation does not include the token's unit or any below it.")
         )
 
@@ -271,7 +271,7 @@ class ConsultationEntrypoints(Service):
     @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
     def export_consultation_workbook(
         self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
-    ) -> Raw:
+    ) -> RawResponse:
         """Export a consultation's results as an Excel file."""
         return exports.table_as_workbook(results_table(show_results(session, tree, consultation)))
 

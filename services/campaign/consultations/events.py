@@ -5,16 +5,16 @@ from uuid import UUID
 
 from marshmallow import validate
 
-from infra.validation.fields import Count, UnitCode
-from services.campaign.events import CampaignFact
+from infra.validation.fields import StrictInt, UnitCode
+from services.campaign.events import CampaignEvent
 
 MAX_OPTIONS = 10
 MAX_UNITS = 400
-Option = Annotated[int, Count(0, MAX_OPTIONS - 1)]
+Option = Annotated[int, StrictInt(0, MAX_OPTIONS - 1)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}"):
+class ConsultationOpened(CampaignEvent, subject="consultation/{consultation_id}"):
     """A unit's consultation (a poll of members) opened for answers."""
 
     consultation_id: UUID
@@ -22,7 +22,7 @@ class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}")
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationWithdrawn(CampaignFact, subject="consultation/{consultation_id}"):
+class ConsultationWithdrawn(CampaignEvent, subject="consultation/{consultation_id}"):
     """A consultation was withdrawn before it closed.
 
     It accepts no more answers and has no results.
@@ -45,7 +45,7 @@ class OptionCount:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
+class ConsultationClosed(CampaignEvent, subject="consultation/{consultation_id}"):
     """A consultation (a poll of members) has closed. `results` is for the unit that asked.
 
     `results` is empty if fewer than 5 members answered, or if they reacted to statements instead of
@@ -59,7 +59,7 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
 
 
 @dataclass(frozen=True, kw_only=True)
-class BoardAnswerPublished(CampaignFact, subject="consultation/{consultation_id}"):
+class BoardAnswerPublished(CampaignEvent, subject="consultation/{consultation_id}"):
     """A unit's board published its response to the result of a consultation (a poll of members).
 
     The event does not include the text. `units` and `opened_at` identify whom to notify: members

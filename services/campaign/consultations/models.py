@@ -6,7 +6,7 @@ from sqlalchemy import JSON, TEXT, ForeignKey, String, false
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
@@ -66,12 +66,12 @@ class Consultation(Replayable):
     options: Mapped[list[str]] = mapped_column(JSON)
     units: Mapped[list[str]] = mapped_column(JSON)
     units_at_opening: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
-    opens_at: Mapped[datetime] = mapped_column(Instant)
-    closes_at: Mapped[datetime] = mapped_column(Instant)
-    extended_from: Mapped[datetime | None] = mapped_column(Instant)
+    opens_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    closes_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    extended_from: Mapped[datetime | None] = mapped_column(UtcDateTime)
     edited_on: Mapped[date | None]
-    opened_at: Mapped[datetime | None] = mapped_column(Instant)
-    closed_at: Mapped[datetime | None] = mapped_column(Instant)
+    opened_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     results: Mapped[Results | None] = mapped_column(JSON(none_as_null=True), deferred=True)
     withdrawal_reason: Mapped[str | None] = mapped_column(String(200))
     is_draft: Mapped[bool] = mapped_column(default=False, server_default=false())

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session, selectinload
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_related, is_within
+from infra.database.queries import bool_filter, is_related, is_within
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
@@ -60,7 +60,7 @@ def list_consultations(
     is_asked = is_related(AskedUnit.unit, tree, query.unit)
     asks = exists().where(AskedUnit.consultation_id == Consultation.id)
     is_local = ~asks.where(AskedUnit.unit.in_(tree.path(query.unit)))
-    statement = select(Consultation).where(asks.where(is_asked), agrees(is_local, query.local))
+    statement = select(Consultation).where(asks.where(is_asked), bool_filter(is_local, query.local))
     is_from_subtree = is_within(Consultation.unit, tree, query.unit)
     statement = statement.where(
         ~Consultation.is_draft | (is_from_subtree & Consultation.withdrawal_reason.is_(None))
@@ -68,14 +68,14 @@ def list_consultations(
     if query.unanswered is not None:
         units = [each for each in tree.subtree(query.unit) if owing_unit(tree, each) == query.unit]
         is_owed = IS_UNANSWERED & Consultation.unit.in_(units)
-        statement = statement.where(agrees(is_owed, query.unanswered))
+        statement = statement.where(bool_filter(is_owed, query.unanswered))
     now = clock.now()
     if query.status == "withdrawn":
         statement = statement.where(Consultation.withdrawal_reason.is_not(None))
     elif query.status is not None:
         statement = statement.where(
             Consultation.withdrawal_reason.is_(None),
-            agrees(Consultation.is_draft.is_(True), query.status == "draft"),
+            bool_filter(Consultation.is_draft.is_(True), query.status == "draft"),
         )
     if query.status == "planned":
         statement = statement.where(Consultation.opens_at > now)

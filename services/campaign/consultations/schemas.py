@@ -7,12 +7,12 @@ from marshmallow.validate import Length
 
 from infra.ids import new_id
 from infra.validation.fields import (
-    Count,
+    ChoiceField,
     NewId,
-    QueryFlag,
+    QueryBool,
+    StrictInt,
     Text,
     UnitCode,
-    Word,
     check_distinct,
 )
 from infra.validation.query_strings import UnitPageQuery
@@ -28,8 +28,8 @@ STATUSES = ("draft", "planned", "open", "closed", "withdrawn")
 MAX_REASON_LENGTH = 200
 
 Kind = Literal["options", "statements"]
-QuestionText = Annotated[str, ImpersonalText(high=MAX_QUESTION_LENGTH)]
-StatementText = Annotated[str, ImpersonalText(high=MAX_STATEMENT_LENGTH)]
+QuestionText = Annotated[str, ImpersonalText(max_length=MAX_QUESTION_LENGTH)]
+StatementText = Annotated[str, ImpersonalText(max_length=MAX_STATEMENT_LENGTH)]
 AskedUnits = Annotated[list[UnitCode] | None, Length(1, MAX_UNITS), check_distinct]
 Origin = Literal["board", "member", "meeting", "doors"]
 
@@ -46,7 +46,7 @@ class ConsultationRequest:
     unit: UnitCode
     question: QuestionText
     options: Annotated[
-        list[Annotated[str, ImpersonalText(high=MAX_OPTION_LENGTH)]] | None,
+        list[Annotated[str, ImpersonalText(max_length=MAX_OPTION_LENGTH)]] | None,
         Length(2, MAX_OPTIONS),
         check_distinct,
     ] = None
@@ -94,7 +94,7 @@ class WithdrawConsultationRequest:
     `reason` is visible to everyone who can read the consultation.
     """
 
-    reason: Annotated[str, ImpersonalText(high=MAX_REASON_LENGTH)]
+    reason: Annotated[str, ImpersonalText(max_length=MAX_REASON_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -106,7 +106,7 @@ class CloseConsultationRequest:
 class BoardAnswerRequest:
     """The board's answer to a result. It is mailed to members, and shown to volunteers."""
 
-    text: Annotated[str, ImpersonalText(high=MAX_BOARD_ANSWER_LENGTH)]
+    text: Annotated[str, ImpersonalText(max_length=MAX_BOARD_ANSWER_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -173,11 +173,11 @@ class StatementResult:
 class ConsultationContent:
     """What every view of a consultation shows. `answer_due_on` is set at the close."""
 
-    question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
+    question: Annotated[str, Text(max_length=MAX_QUESTION_LENGTH)]
     kind: Kind
     options: list[str]
     statements: list[StatementResponse]
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     withdrawal_reason: str | None
     answer_due_on: date | None
     board_answer: BoardAnswer | None
@@ -208,7 +208,7 @@ class ConsultationAnswerRequest:
     A ballot answers at least 7 statements, or all of them if there are fewer.
     """
 
-    option: Annotated[int | None, Count(0, MAX_OPTIONS - 1)] = None
+    option: Annotated[int | None, StrictInt(0, MAX_OPTIONS - 1)] = None
     ballot: Annotated[list[StatementAnswer] | None, Length(max=MAX_STATEMENTS)] = None
 
 
@@ -251,9 +251,9 @@ class ConsultationsQuery(UnitPageQuery):
     `unanswered` selects the results to which the board of `unit` itself owes an answer.
     """
 
-    local: QueryFlag | None = None
-    unanswered: QueryFlag | None = None
-    status: Annotated[str | None, Word(*STATUSES)] = None
+    local: QueryBool | None = None
+    unanswered: QueryBool | None = None
+    status: Annotated[str | None, ChoiceField(*STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

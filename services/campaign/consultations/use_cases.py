@@ -10,7 +10,7 @@ from infra.database.idempotent_create import create_one
 from infra.domain.organisation.units import load_tree
 from infra.domain.takedowns import REMOVED
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid, unknown_member
+from infra.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_member
 from infra.events import outbox
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import delete_ballots
@@ -121,7 +121,7 @@ def _ask_units(session: Session, tree: Tree, consultation: Consultation, units: 
     for index, unit in enumerate(units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
         if not tree.within(unit, consultation.unit):
-            raise based_on_copy(
+            raise retry_if_stale(
                 invalid(f"units.{index}", "Choose the consultation's `unit` or a unit below it.")
             )
     consultation.units = units
@@ -234,14 +234,14 @@ def _check_respondent(
             f"The consultation is {consultation.status}, and accepts no answers.",
         )
     if not consultation.admits(member.confirmed_at):
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden(
                 "The consultation asks only those who were confirmed when it opened.",
                 code="not_asked",
             )
         )
     if not consultation.asks(tree, unit_recorded_at(session, member.id, consultation.opening)):
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden(
                 "The consultation does not ask the unit you had when it opened.", code="not_asked"
             )
@@ -259,7 +259,7 @@ def resolve_respondent(session: Session, member_id: UUID) -> CurrentMember:
     """Return the member after merges. Raises Forbidden if they have left, or Invalid if unknown."""
     member = find_current_member(session, member_id)
     if member is None:
-        raise based_on_copy(Forbidden(FORMER_MEMBER, code="membership_ended"))
+        raise retry_if_stale(Forbidden(FORMER_MEMBER, code="membership_ended"))
     if member.id == member_id and member.unit is None:
         raise unknown_member("member_id")
     return member

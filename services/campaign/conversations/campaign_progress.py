@@ -14,7 +14,7 @@ from infra.database.queries import is_within
 from infra.domain.organisation.units import Unit
 from infra.domain.tree import Node, Tree
 from infra.errors import Conflict
-from infra.validation.fields import Count, QueryCount, UnitCode
+from infra.validation.fields import QueryInt, StrictInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
@@ -39,7 +39,7 @@ class CampaignChildResponse:
 
     unit: UnitCode
     name: str
-    target: Annotated[int | None, Count(1)]
+    target: Annotated[int | None, StrictInt(1)]
     conversations: int
     share: float | None
 
@@ -54,7 +54,7 @@ class CampaignProgressResponse(CampaignChildResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class SilentQuery(UnitQuery):
-    days: Annotated[int, QueryCount(1, MAX_INACTIVE_DAYS)] = 14
+    days: Annotated[int, QueryInt(1, MAX_INACTIVE_DAYS)] = 14
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,11 +6,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.api.arguments import UNLOCKED, check_related
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.job_records import take_unless_failed
 from infra.database.paging import Page
 from infra.domain.tree import Tree
-from infra.http import Created, Raw, batch, exports, route
+from infra.http import Created, RawResponse, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.service import Service
 from infra.service.job import job
@@ -111,15 +111,15 @@ class ConversationEntrypoints(Service):
         return conversation
 
     @route("GET", "/conversations.csv", "campaign:read", public=True)
-    def export_conversations(self, query: schemas.ExportQuery) -> Raw:
+    def export_conversations(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as CSV."""
-        read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
+        read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/conversations.xlsx", "campaign:read", public=True)
-    def export_conversation_workbook(self, query: schemas.ExportQuery) -> Raw:
+    def export_conversation_workbook(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as an Excel file."""
-        read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
+        read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
     @route(
@@ -204,7 +204,7 @@ class ConversationEntrypoints(Service):
 
         Reports that are logged or voided today do not affect the counts until tomorrow.
         """
-        return list_topic_months(session, tree, query, is_demo=self.settings.plays_demo)
+        return list_topic_months(session, tree, query, is_demo=self.settings.is_demo)
 
     @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
     def get_campaign_progress(
@@ -299,7 +299,7 @@ class ConversationEntrypoints(Service):
 
     def _log(
         self, session: Session, tree: Tree, reports: list[schemas.ConversationRequest]
-    ) -> list[Outcome[Conversation]]:
+    ) -> list[CreateResult[Conversation]]:
         if is_volunteer(self.caller):
             reports = [replace(report, logged_by=self.caller.subject) for report in reports]
         limits = DailyLimits(session, self.caller, Conversation, reports)
@@ -310,13 +310,13 @@ class ConversationEntrypoints(Service):
 
         def store(
             part: LoadedItems[schemas.ConversationRequest],
-        ) -> list[Outcome[Conversation]]:
+        ) -> list[CreateResult[Conversation]]:
             with self.database.transaction() as session:
                 tree = self.units.tree(session)
-                part.check(lambda report: self.caller.must_reach(tree, report.unit))
+                part.check(lambda report: self.caller.require_access(tree, report.unit))
                 part.check(self._check_reporter)
-                outcomes = self._log(session, tree, part.good)
-                dropped.update(schemas.dropped_by_id(part.good, outcomes))
+                outcomes = self._log(session, tree, part.valid)
+                dropped.update(schemas.dropped_by_id(part.valid, outcomes))
             return outcomes
 
         response = batch.store_items(schemas.ConversationRequest, items, store, self.event_wait)

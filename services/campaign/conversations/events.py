@@ -4,16 +4,16 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.domain.programme.vocabulary import ARENAS
-from infra.validation.fields import Count, UnitCode, Word
-from services.campaign.events import CampaignFact
+from infra.validation.fields import ChoiceField, StrictInt, UnitCode
+from services.campaign.events import CampaignEvent
 
 MAX_COUNT = 500
-Arena = Annotated[str, Word(*ARENAS)]
-ConversationCount = Annotated[int, Count(1, MAX_COUNT)]
+Arena = Annotated[str, ChoiceField(*ARENAS)]
+ConversationCount = Annotated[int, StrictInt(1, MAX_COUNT)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationFact(CampaignFact):
+class ConversationEvent(CampaignEvent):
     conversation_id: UUID
     unit: UnitCode
     arena: Arena
@@ -24,17 +24,17 @@ class ConversationFact(CampaignFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationLogged(ConversationFact, subject="conversation/{conversation_id}"):
+class ConversationLogged(ConversationEvent, subject="conversation/{conversation_id}"):
     """A volunteer reported `count` conversations, held on one day in one unit."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationVoided(ConversationFact, subject="conversation/{conversation_id}"):
+class ConversationVoided(ConversationEvent, subject="conversation/{conversation_id}"):
     """A conversation report was voided. The fields repeat the report's values."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationChanged(CampaignFact, subject="conversation/{conversation_id}"):
+class ConversationChanged(CampaignEvent, subject="conversation/{conversation_id}"):
     """A conversation report was voided, or its workplace or reporter changed. Fetch it.
 
     A new report is announced only by `conversation_logged`, so a copy needs both events.

@@ -5,7 +5,7 @@ from sqlalchemy import JSON, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
 
@@ -41,8 +41,8 @@ class Conversation(Replayable):
     topics: Mapped[list[str]] = mapped_column(JSON)
     logged_by: Mapped[str | None] = mapped_column(String(64))
     workplace: Mapped[str | None] = mapped_column(String(200))
-    logged_at: Mapped[datetime] = mapped_column(Instant)
-    voided_at: Mapped[datetime | None] = mapped_column(Instant)
+    logged_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    voided_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     void_reason: Mapped[str | None] = mapped_column(String(20))
     corrects: Mapped[UUID | None]
     logger_changed: Mapped[bool | None]

@@ -13,7 +13,7 @@ from infra.database.paging import Page, page
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.validation.fields import Count, Day, NewId
+from infra.validation.fields import IsoDate, NewId, StrictInt
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.conversations.events import Arena
@@ -37,8 +37,8 @@ class OwnConversationRequest:
 
     id: NewId = field(default_factory=new_id)
     arena: Arena
-    held_on: Annotated[date, Day(FIRST_DAY)]
-    count: Annotated[int, Count(1, MAX_PER_DAY)] = 1
+    held_on: Annotated[date, IsoDate(FIRST_DAY)]
+    count: Annotated[int, StrictInt(1, MAX_PER_DAY)] = 1
     topics: Topics = field(default_factory=list)
     campaign_id: UUID | None = None
 
@@ -50,7 +50,7 @@ class OwnConversation:
     id: UUID
     arena: Arena
     held_on: date
-    count: Annotated[int, Count(1)]
+    count: Annotated[int, StrictInt(1)]
     can_void: bool
 
 

@@ -5,7 +5,7 @@ from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import is_within, matches
+from infra.database.queries import equality_filters, is_within
 from infra.domain.tree import Tree
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationsQuery
@@ -45,5 +45,5 @@ def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[boo
     return [
         is_within(Conversation.unit, tree, query.unit),
         Conversation.held_on.between(query.first_day or date.min, query.last_day or date.max),
-        *matches(Conversation, query, "arena", "campaign_id", "workplace"),
+        *equality_filters(Conversation, query, "arena", "campaign_id", "workplace"),
     ]

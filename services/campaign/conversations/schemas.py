@@ -4,17 +4,17 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.domain.programme.vocabulary import ARENAS
 from infra.events.changed_records import announce_changes
 from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import (
-    Count,
-    Day,
+    ChoiceField,
+    IsoDate,
     NewId,
+    StrictInt,
     UnitCode,
-    Word,
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -27,15 +27,15 @@ from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 class ConversationFields:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
-    arena: Annotated[str, Word(*ARENAS)]
+    arena: Annotated[str, ChoiceField(*ARENAS)]
     """Where the conversations took place."""
-    held_on: Annotated[date, Day(FIRST_DAY)]
+    held_on: Annotated[date, IsoDate(FIRST_DAY)]
     """The day of the conversations."""
-    count: Annotated[int, Count(1, MAX_COUNT)] = 1
+    count: Annotated[int, StrictInt(1, MAX_COUNT)] = 1
     """The number of conversations."""
     campaign_id: UUID | None = None
     """The campaign that the conversations count towards. It must be running on that day."""
-    logged_by: Annotated[str | None, ImpersonalText(high=64)] = None
+    logged_by: Annotated[str | None, ImpersonalText(max_length=64)] = None
     """A reference to the volunteer, such as a member's id. Never contact details."""
     workplace: Annotated[str | None, ImpersonalText()] = None
     """The name of a workplace on the party's list."""
@@ -107,7 +107,7 @@ class ConversationReportsResponse(BatchResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class VoidRequest:
-    reason: Annotated[str | None, Word(*VOID_REASONS)] = None
+    reason: Annotated[str | None, ChoiceField(*VOID_REASONS)] = None
     """Why the report no longer counts."""
 
 
@@ -121,7 +121,7 @@ class CorrectionRequest(ConversationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ExportQuery(DaysQuery, UnitQuery):
-    arena: Annotated[str | None, Word(*ARENAS)] = None
+    arena: Annotated[str | None, ChoiceField(*ARENAS)] = None
     """Only reports of conversations in this kind of setting, such as `door` or `phone`."""
     campaign_id: UUID | None = None
     """Only reports in this campaign."""
@@ -139,7 +139,7 @@ def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[s
 
 
 def dropped_by_id(
-    requests: Iterable[ConversationRequest], outcomes: Iterable[Outcome[Conversation]]
+    requests: Iterable[ConversationRequest], outcomes: Iterable[CreateResult[Conversation]]
 ) -> dict[UUID, list[str]]:
     """Map each report id to the report's topics that were not counted.
 
@@ -147,7 +147,7 @@ def dropped_by_id(
     """
     dropped = {}
     for request, outcome in zip(requests, outcomes, strict=True):
-        if outcome.thing is not None and (topics := dropped_topics(request, outcome.thing)):
+        if outcome.value is not None and (topics := dropped_topics(request, outcome.value)):
             dropped[outcome.id] = topics
     return dropped
 

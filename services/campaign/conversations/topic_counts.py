@@ -15,7 +15,7 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
-from infra.validation.fields import Day
+from infra.validation.fields import IsoDate
 from infra.validation.query_strings import DaysQuery, UnitPageQuery
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.fields import FIRST_DAY
@@ -32,10 +32,12 @@ class TopicMonthsQuery(DaysQuery, UnitPageQuery):
     The default is the last twelve months.
     """
 
-    first_day: Annotated[date, Day(FIRST_DAY, data_key="from")] = field(
+    first_day: Annotated[date, IsoDate(FIRST_DAY, data_key="from")] = field(
         default_factory=_eleven_months_ago
     )
-    last_day: Annotated[date, Day(FIRST_DAY, data_key="to")] = field(default_factory=clock.today)
+    last_day: Annotated[date, IsoDate(FIRST_DAY, data_key="to")] = field(
+        default_factory=clock.today
+    )
 
 
 @dataclass(frozen=True, kw_only=True)

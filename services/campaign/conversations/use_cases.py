@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import increment_all, insert_ignore
-from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all
+from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_future
 from infra.domain.tree import Tree
@@ -45,7 +45,7 @@ def log_conversations(
     reports: Sequence[ConversationRequest],
     corrects: UUID | None = None,
     check_limits: Callable[[ConversationRequest], None] = lambda _: None,
-) -> list[Outcome[Conversation]]:
+) -> list[CreateResult[Conversation]]:
     """Store a batch of reports of conversations with voters, and return an outcome for each.
 
     When logging a correction, pass the id of the voided report as `corrects`. Topics that the party

@@ -16,7 +16,7 @@ from infra.database.queries import is_related, is_within
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, QueryInt, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import STATUSES, Activity
@@ -55,7 +55,7 @@ class WorkplaceActivity:
     id: UUID
     title: str
     starts_at: datetime
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,7 +67,7 @@ class WorkplaceResponse(WorkplaceRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ReachedQuery(UnitQuery):
-    year: Annotated[int | None, QueryCount(FIRST_DAY.year, LAST_YEAR)] = None
+    year: Annotated[int | None, QueryInt(FIRST_DAY.year, LAST_YEAR)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -80,7 +80,7 @@ class ReachedWorkplace:
 @dataclass(frozen=True, kw_only=True)
 class ReachedResponse:
     unit: UnitCode
-    year: Annotated[int, Count(FIRST_DAY.year, LAST_YEAR)]
+    year: Annotated[int, StrictInt(FIRST_DAY.year, LAST_YEAR)]
     workplaces: int
     conversations: int
     by_workplace: list[ReachedWorkplace]

@@ -10,9 +10,9 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
 from infra.domain.organisation.units import Unit
 from infra.events import outbox
-from infra.validation.fields import Count, UnitCode, Version
+from infra.validation.fields import StrictInt, UnitCode, Version
 from services.campaign.conversations.models import Conversation
-from services.campaign.events import CampaignFact
+from services.campaign.events import CampaignEvent
 
 COUNTED_KINDS = ("party", "district", "branch")
 
@@ -30,7 +30,7 @@ class YearCount(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
-class YearCounted(CampaignFact, subject="unit/{unit}"):
+class YearCounted(CampaignEvent, subject="unit/{unit}"):
     """The number of distinct volunteers and workplaces in a year's conversation reports.
 
     The counts cover a unit and the units below it. They are published for the party, districts and
@@ -38,7 +38,7 @@ class YearCounted(CampaignFact, subject="unit/{unit}"):
     """
 
     unit: UnitCode
-    year: Annotated[int, Count(1900, 9998)]
+    year: Annotated[int, StrictInt(1900, 9998)]
     volunteers: int
     workplaces: int
     version: Version

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.domain.tree import Tree
 from infra.errors import invalid
@@ -98,7 +98,7 @@ class DoorKnockingEntrypoints(Service):
         activity = session.get(Activity, body.activity_id)
         if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
-        self.caller.must_reach(tree, activity.unit)
+        self.caller.require_access(tree, activity.unit)
         return Created(*hand_out_area_of_activity(session, tree, activity, body))
 
     @route("POST", "/areas/take-back", "campaign:write", guard="routine")
@@ -116,17 +116,17 @@ class DoorKnockingEntrypoints(Service):
         """
         dropped: dict[UUID, list[str]] = {}
 
-        def store(part: LoadedItems[schemas.VisitRequest]) -> list[Outcome[Visit]]:
+        def store(part: LoadedItems[schemas.VisitRequest]) -> list[CreateResult[Visit]]:
             with self.database.transaction() as session:
                 tree = self.units.tree(session)
-                limits = DailyLimits(session, self.caller, Visit, part.good)
-                area_ids = {visit.area_id for visit in part.good}
+                limits = DailyLimits(session, self.caller, Visit, part.valid)
+                area_ids = {visit.area_id for visit in part.valid}
                 areas = area_summaries(session, area_ids, lock=True)
                 part.check(lambda visit: self._check_visit_area(tree, areas, visit))
                 outcomes = visits.log_visits(
-                    session, tree, areas, part.good, self._reporter, limits.add_visit
+                    session, tree, areas, part.valid, self._reporter, limits.add_visit
                 )
-                stored = zip(part.good, (each.thing for each in outcomes), strict=True)
+                stored = zip(part.valid, (each.value for each in outcomes), strict=True)
                 dropped.update(find_dropped_topics(session, stored))
             return outcomes
 
@@ -148,7 +148,7 @@ class DoorKnockingEntrypoints(Service):
         # receiving it as an argument.
         DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
         area = get_area_summary(session, area_id, lock=True)
-        self.caller.must_reach(tree, area.unit)
+        self.caller.require_access(tree, area.unit)
         tally, new = log_tally(session, tree, area, body)
         self._check_own(session, tally)
         dropped = find_dropped_topics(session, [(body, tally)])
@@ -240,4 +240,4 @@ class DoorKnockingEntrypoints(Service):
         """
         area = areas.get(visit.area_id)
         if area is not None:
-            self.caller.must_reach(tree, area.unit)
+            self.caller.require_access(tree, area.unit)

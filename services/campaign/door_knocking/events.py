@@ -3,11 +3,11 @@ from datetime import date
 from uuid import UUID
 
 from infra.validation.fields import UnitCode
-from services.campaign.events import CampaignFact
+from services.campaign.events import CampaignEvent
 
 
 @dataclass(frozen=True, kw_only=True)
-class VisitsFact(CampaignFact):
+class VisitsEvent(CampaignEvent):
     area_id: UUID
     unit: UnitCode
     visited_on: date
@@ -18,7 +18,7 @@ class VisitsFact(CampaignFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class VisitsLogged(VisitsFact, subject="area/{area_id}"):
+class VisitsLogged(VisitsEvent, subject="area/{area_id}"):
     """Door-knocking was logged for one day in one area, either door by door or as totals.
 
     The event has the number of doors with each outcome.
@@ -26,7 +26,7 @@ class VisitsLogged(VisitsFact, subject="area/{area_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class VisitsVoided(VisitsFact, subject="area/{area_id}"):
+class VisitsVoided(VisitsEvent, subject="area/{area_id}"):
     """Door-knocking that had been logged for one day in one area was voided.
 
     The event has the number of doors with each outcome.

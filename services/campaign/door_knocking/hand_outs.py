@@ -10,14 +10,14 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database.idempotent_create import ID_IN_USE, is_of_caller
+from infra.database.idempotent_create import ID_IN_USE, was_created_by_caller
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.validation.fields import (
-    Count,
+    ChoiceField,
+    StrictInt,
     UnitCode,
-    Word,
 )
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
@@ -71,7 +71,7 @@ class TakeBackRequest:
     """
 
     unit: UnitCode
-    assignee: Annotated[str, ImpersonalText(high=64)]
+    assignee: Annotated[str, ImpersonalText(max_length=64)]
     done_since: datetime | None = None
 
 
@@ -108,10 +108,10 @@ class HeldAreaResponse:
     assignment_id: UUID
     unit: UnitCode
     name: str
-    mode: Annotated[str, Word(*MODES)]
+    mode: Annotated[str, ChoiceField(*MODES)]
     until: datetime
-    round: Annotated[int, Count(1)]
-    door_count: Annotated[int | None, Count(1)]
+    round: Annotated[int, StrictInt(1)]
+    door_count: Annotated[int | None, StrictInt(1)]
     polygon: GeoPolygon | None
     entrances: Entrances = field(default_factory=list)
     doors: list[DoorResponse]
@@ -123,7 +123,7 @@ class HeldAreaResponse:
 class HeldAreasQuery:
     """Selects the volunteer whose areas are listed. The default is the token's subject."""
 
-    assignee: Annotated[str | None, ImpersonalText(high=64)] = None
+    assignee: Annotated[str | None, ImpersonalText(max_length=64)] = None
 
 
 def hand_out_area_of_unit(
@@ -161,7 +161,7 @@ def hand_out_area_of_activity(
 
 def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
     same_place = stored.activity_id == request.activity_id and request.unit in (None, stored.unit)
-    if not (is_of_caller(stored) and same_place and is_replay(stored, request)):
+    if not (was_created_by_caller(stored) and same_place and is_replay(stored, request)):
         raise Conflict("id_in_use", ID_IN_USE)
 
 

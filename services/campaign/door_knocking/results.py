@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
-from infra.validation.fields import Day
+from infra.validation.fields import IsoDate
 from infra.validation.query_strings import UnitQuery
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation, TopicCount
@@ -32,7 +32,7 @@ CONVERSATIONS = "conversations"
 class DoorResultsQuery(UnitQuery):
     """Selects a day's results. `on` defaults to the latest day with any door-knocking."""
 
-    on: Annotated[date | None, Day(FIRST_DAY)] = None
+    on: Annotated[date | None, IsoDate(FIRST_DAY)] = None
 
     def __post_init__(self) -> None:
         if self.on is not None and self.on > LAST_DAY:

@@ -7,7 +7,7 @@ from marshmallow import ValidationError, validate
 
 from infra import clock
 from infra.ids import new_id
-from infra.validation.fields import Count, Day, Moment, NewId, UnitCode, Word
+from infra.validation.fields import ChoiceField, IsoDate, IsoDateTime, NewId, StrictInt, UnitCode
 from services.campaign.areas.models import OUTCOMES
 from services.campaign.areas.schemas import MAX_REFERENCE_LENGTH
 from services.campaign.conversations.schemas import VoidRequest
@@ -37,14 +37,14 @@ class VisitFields:
     id: NewId = field(default_factory=new_id)
     area_id: UUID
     assignment_id: UUID | None = None
-    door: Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]
+    door: Annotated[str, ImpersonalText(max_length=MAX_REFERENCE_LENGTH)]
     visited_at: Annotated[
         datetime,
-        Moment(
+        IsoDateTime(
             validate=validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and now.")
         ),
     ]
-    outcome: Annotated[str, Word(*OUTCOMES)]
+    outcome: Annotated[str, ChoiceField(*OUTCOMES)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,7 +54,7 @@ class VisitRequest(VisitFields):
 
 @dataclass(frozen=True, kw_only=True)
 class VisitResponse(VisitFields):
-    round: Annotated[int, Count(1)]
+    round: Annotated[int, StrictInt(1)]
     voided_at: datetime | None
 
 
@@ -62,11 +62,11 @@ class VisitResponse(VisitFields):
 class TallyFields:
     id: NewId = field(default_factory=new_id)
     assignment_id: UUID | None = None
-    on: Annotated[date, Day(FIRST_DAY)]
-    no_answer: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
-    declined: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
-    return_later: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
-    conversation: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    on: Annotated[date, IsoDate(FIRST_DAY)]
+    no_answer: Annotated[int, StrictInt(0, MAX_DOORS_PER_OUTCOME)]
+    declined: Annotated[int, StrictInt(0, MAX_DOORS_PER_OUTCOME)]
+    return_later: Annotated[int, StrictInt(0, MAX_DOORS_PER_OUTCOME)]
+    conversation: Annotated[int, StrictInt(0, MAX_DOORS_PER_OUTCOME)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -83,7 +83,7 @@ class TallyRequest(TallyFields):
 class TallyResponse(TallyFields):
     area_id: UUID
     assignment_id: UUID
-    round: Annotated[int, Count(1)]
+    round: Annotated[int, StrictInt(1)]
     voided_at: datetime | None
 
 
@@ -107,8 +107,8 @@ class DeviceVoidRequest(VoidRequest):
     """
 
     unit: UnitCode
-    logged_by: Annotated[str, ImpersonalText(high=64)]
-    reported_on: Annotated[date, Day(FIRST_DAY)]
+    logged_by: Annotated[str, ImpersonalText(max_length=64)]
+    reported_on: Annotated[date, IsoDate(FIRST_DAY)]
 
     def __post_init__(self) -> None:
         if self.reported_on > clock.today():

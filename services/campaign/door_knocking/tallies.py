@@ -8,7 +8,7 @@ from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Instant
+from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one
 from infra.domain.date_checks import check_not_future
 from infra.domain.tree import Tree
@@ -47,8 +47,8 @@ class Tally(Replayable):
     declined: Mapped[int]
     return_later: Mapped[int]
     conversation: Mapped[int]
-    logged_at: Mapped[datetime] = mapped_column(Instant)
-    voided_at: Mapped[datetime | None] = mapped_column(Instant)
+    logged_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    voided_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 def log_tally(

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore, upsert_all
-from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all
+from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
 from infra.database.queries import rows_by_id
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Problem, invalid
@@ -152,7 +152,7 @@ def log_visits(
     requests: Sequence[VisitRequest],
     reporter: str | None = None,
     check_limits: Callable[[VisitRequest], None] = lambda _: None,
-) -> list[Outcome[Visit]]:
+) -> list[CreateResult[Visit]]:
     """Log visits, report their conversations and update each area's progress.
 
     The caller must hold the row locks on the areas. If `reporter` is given, a visit is accepted

@@ -9,7 +9,7 @@ from sqlalchemy import Select, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import AdvisoryLock, Base, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.database.idempotent_create import create_one, digest_of, matches_request
 from infra.database.job_records import take_batch
 from infra.domain.retention import RETENTION
@@ -42,13 +42,13 @@ class HostOffer(Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     template_id: Mapped[UUID]
-    starts_at: Mapped[datetime] = mapped_column(Instant)
-    ends_at: Mapped[datetime] = mapped_column(Instant)
+    starts_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    ends_at: Mapped[datetime] = mapped_column(UtcDateTime)
     place: Mapped[str | None] = mapped_column(String(200))
     link: Mapped[str | None] = mapped_column(String(500))
     leader_is_public: Mapped[bool]
     notice_version: Mapped[int | None]
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
     answer: Mapped[Answer | None] = mapped_column(String(10))
 
     @classmethod

@@ -5,16 +5,16 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.validation.fields import UnitCode, Word
-from services.campaign.events import CampaignFact
+from infra.validation.fields import ChoiceField, UnitCode
+from services.campaign.events import CampaignEvent
 
 MAX_IDS = 100
 ProposalIds = Annotated[list[UUID], Length(1, MAX_IDS)]
-Source = Annotated[str, Word("member", "meeting", "doors")]
+Source = Annotated[str, ChoiceField("member", "meeting", "doors")]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProposalReceived(CampaignFact, subject="unit/{unit}", anonymous=True):
+class ProposalReceived(CampaignEvent, subject="unit/{unit}", anonymous=True):
     """A unit received a policy proposal. Its id is left out to protect the author."""
 
     unit: UnitCode
@@ -22,7 +22,7 @@ class ProposalReceived(CampaignFact, subject="unit/{unit}", anonymous=True):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProposalAnswered(CampaignFact, subject="proposal/{proposal_id}"):
+class ProposalAnswered(CampaignEvent, subject="proposal/{proposal_id}"):
     """A policy proposal from `unit` was answered, declined, or put to members in a poll."""
 
     proposal_id: UUID
@@ -32,7 +32,7 @@ class ProposalAnswered(CampaignFact, subject="proposal/{proposal_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProposalAuthorsAlerted(CampaignFact, subject="unit/{unit}"):
+class ProposalAuthorsAlerted(CampaignEvent, subject="unit/{unit}"):
     """Members' proposals got an outcome, or were passed to `unit`, so their authors are mailed."""
 
     unit: UnitCode

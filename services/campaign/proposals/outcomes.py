@@ -15,7 +15,7 @@ from infra.chunks import in_chunks
 from infra.database.job_records import take_batch, take_first, take_unless_failed
 from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
-from infra.errors import Conflict, based_on_copy, invalid
+from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
@@ -53,9 +53,9 @@ def pass_proposals(
     to_pass = [each for each in proposals if each.to_unit != request.to_unit]
     for proposal in proposals:
         # After the first request, the caller's token no longer covers `to_unit`.
-        caller.must_reach(tree, proposal.to_unit if proposal in to_pass else proposal.unit)
+        caller.require_access(tree, proposal.to_unit if proposal in to_pass else proposal.unit)
         if not tree.within(proposal.to_unit, request.to_unit):
-            raise based_on_copy(invalid("to_unit", "Choose a unit above the one that has it now."))
+            raise retry_if_stale(invalid("to_unit", "Choose a unit above the one that has it now."))
     _check_waiting(to_pass)
     _separate_from_others(to_pass)
     for proposal in to_pass:
@@ -209,7 +209,7 @@ def _lock_reachable(
     """Like `_lock`, but check access, and detach duplicates whose original is not among them."""
     proposals = _lock(session, ids)
     for proposal in proposals:
-        caller.must_reach(tree, proposal.to_unit)
+        caller.require_access(tree, proposal.to_unit)
     _separate_from_others(proposals)
     return proposals
 

@@ -5,7 +5,7 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.database.queries import is_within, matches, rows_by_id
+from infra.database.queries import equality_filters, is_within, rows_by_id
 from infra.domain.correspondence.weeks import Group
 from infra.domain.privacy.schemas import Rows
 from infra.domain.tree import Tree
@@ -30,7 +30,7 @@ def _is_in_inbox() -> ColumnElement[bool]:
 def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[ProposalResponse]:
     """Return a unit's waiting proposals, oldest week first, or its handled ones, newest first."""
     is_addressed = Proposal.to_unit == query.unit
-    on_topic = select(Proposal).where(*matches(Proposal, query, "topic"))
+    on_topic = select(Proposal).where(*equality_filters(Proposal, query, "topic"))
     if query.view == "handled":
         above = set(tree.path(query.unit)) - {query.unit}
         is_passed = is_within(Proposal.unit, tree, query.unit) & Proposal.to_unit.in_(above)

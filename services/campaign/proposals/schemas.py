@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID, uuid4, uuid5
 
-from infra.validation.fields import NewId, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.consultations.schemas import MAX_STATEMENT_LENGTH
 from services.campaign.fields import MAX_TOPIC_LENGTH, ImpersonalText
@@ -23,14 +23,14 @@ class ProposalRequest:
 
     retry_id: NewId = field(default_factory=uuid4)
     """Makes a repeated request harmless. The proposal gets another id, and this is not stored."""
-    topic: Annotated[str, Text(high=MAX_TOPIC_LENGTH)]
-    text: Annotated[str, ImpersonalText(high=MAX_STATEMENT_LENGTH)]
+    topic: Annotated[str, Text(max_length=MAX_TOPIC_LENGTH)]
+    text: Annotated[str, ImpersonalText(max_length=MAX_STATEMENT_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorProposalRequest(ProposalRequest):
     unit: UnitCode
-    topic: Annotated[str, Text(low=0, high=MAX_TOPIC_LENGTH)] = ""
+    topic: Annotated[str, Text(min_length=0, max_length=MAX_TOPIC_LENGTH)] = ""
     """Empty if an officer is to choose the topic."""
 
 
@@ -44,8 +44,8 @@ class ProposalSummary:
     """A proposal and its origin. `week` is the Monday of the week in which it arrived."""
 
     id: UUID
-    topic: Annotated[str, Text(low=0, high=MAX_TOPIC_LENGTH)]
-    text: Annotated[str, Text(high=MAX_STATEMENT_LENGTH)]
+    topic: Annotated[str, Text(min_length=0, max_length=MAX_TOPIC_LENGTH)]
+    text: Annotated[str, Text(max_length=MAX_STATEMENT_LENGTH)]
     source: Source
     unit: UnitCode
     unit_name: str
@@ -63,20 +63,20 @@ class ProposalResponse(ProposalSummary):
 
     to_unit: UnitCode
     to_unit_name: str
-    status: Annotated[str, Word("waiting", "included", "answered", "declined")]
-    answer: Annotated[str | None, Text(high=MAX_ANSWER_LENGTH)]
+    status: Annotated[str, ChoiceField("waiting", "included", "answered", "declined")]
+    answer: Annotated[str | None, Text(max_length=MAX_ANSWER_LENGTH)]
     handled_on: date | None
     consultation_id: UUID | None
     statement_id: UUID | None
-    wording: Annotated[str | None, Text(high=MAX_STATEMENT_LENGTH)]
+    wording: Annotated[str | None, Text(max_length=MAX_STATEMENT_LENGTH)]
     duplicates: list[ProposalSummary]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProposalsQuery(UnitPageQuery):
-    view: Annotated[str, Word("waiting", "handled")] = "waiting"
+    view: Annotated[str, ChoiceField("waiting", "handled")] = "waiting"
     """`waiting` is the unit's inbox. `handled` has those that got an outcome or were passed up."""
-    topic: Annotated[str | None, Text(high=MAX_TOPIC_LENGTH)] = None
+    topic: Annotated[str | None, Text(max_length=MAX_TOPIC_LENGTH)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -95,13 +95,13 @@ class ProposalSelection:
 class ProposalAnswerRequest(ProposalSelection):
     """An answer to the proposals or, with `is_declined`, the reason for declining them."""
 
-    text: Annotated[str, ImpersonalText(high=MAX_ANSWER_LENGTH)]
+    text: Annotated[str, ImpersonalText(max_length=MAX_ANSWER_LENGTH)]
     is_declined: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProposalTopicRequest(ProposalSelection):
-    topic: Annotated[str, Text(high=MAX_TOPIC_LENGTH)]
+    topic: Annotated[str, Text(max_length=MAX_TOPIC_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,4 +121,4 @@ class ProposalInclusionRequest(ProposalSelection):
     """Makes each proposal a statement or, with `text`, all of them one statement in those words."""
 
     consultation_id: UUID
-    text: Annotated[str | None, ImpersonalText(high=MAX_STATEMENT_LENGTH)] = None
+    text: Annotated[str | None, ImpersonalText(max_length=MAX_STATEMENT_LENGTH)] = None

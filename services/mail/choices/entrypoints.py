@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.merges import follow_merges
 from infra.domain.texts import ADDRESSES
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.service import Service
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
@@ -48,11 +48,11 @@ class ChoiceEntrypoints(Service):
         return unsubscribe_links.unsubscribe(session, query.token)
 
     @route("GET", "/unsubscribe", None)
-    def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> Raw:
+    def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> RawResponse:
         """Redirect to the unsubscribe page. Nothing changes, because mail scanners follow links."""
         token = quote(parameters.get("token", "")[:100], safe="")
         location = f"{ADDRESSES['unsubscribe']}#k={token}"
-        return Raw(b"", "text/plain", 303, headers={"Location": location})
+        return RawResponse(b"", "text/plain", 303, headers={"Location": location})
 
     @route("POST", "/choices/lookup", None, writes=False)
     def get_choices(self, session: Session, body: LinkTokenRequest) -> ChoicesResponse:

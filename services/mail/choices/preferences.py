@@ -11,12 +11,12 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import AdvisoryLock, Base, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.domain.organisation.merges import Merge, follow_merges
 from infra.events import outbox
 from infra.validation.fields import Text, Version
 from infra.validation.schema import UNSET, from_attributes
-from services.mail.events import MailFact
+from services.mail.events import MailEvent
 
 MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings", "week")
 """The groups of messages that a person can turn off."""
@@ -33,7 +33,7 @@ class Choice(Base):
     name: Mapped[str] = mapped_column(String(20), primary_key=True)
     wanted: Mapped[bool]
     version: Mapped[int]
-    changed_at: Mapped[datetime] = mapped_column(Instant)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class MergedPerson(Merge, Base):
@@ -67,7 +67,7 @@ class Choices:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CallChoiceChanged(MailFact, subject="person/{person_id}"):
+class CallChoiceChanged(MailEvent, subject="person/{person_id}"):
     """A member or prospect asked not to be called, or agreed to be called again.
 
     The event with the highest `version` is the current one.
@@ -79,7 +79,7 @@ class CallChoiceChanged(MailFact, subject="person/{person_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MailingChoiceChanged(MailFact, subject="person/{person_id}"):
+class MailingChoiceChanged(MailEvent, subject="person/{person_id}"):
     """Mailings to a member or prospect were turned off, or on again. The latest change holds."""
 
     person_id: UUID

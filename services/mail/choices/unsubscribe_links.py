@@ -23,7 +23,7 @@ from services.mail.choices.preferences import (
     read_choices,
     save_choices,
 )
-from services.mail.events import MailFact
+from services.mail.events import MailEvent
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import housemates_of
 from services.mail.messages.kinds import KINDS
@@ -57,7 +57,7 @@ class ChoicesResponse(Choices):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsentWithdrawn(MailFact, subject="prospect/{prospect_id}"):
+class ConsentWithdrawn(MailEvent, subject="prospect/{prospect_id}"):
     """A prospect withdrew their consent by using the unsubscribe link in a mail.
 
     `address_id` is an opaque id of the e-mail address that the mail was sent to.

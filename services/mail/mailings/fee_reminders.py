@@ -42,8 +42,8 @@ class FeeReminderPreview:
     e-mail reminder, and the latest one to any of the others was sent on `lapsed_reminded_on`.
     """
 
-    subject: Annotated[str, Text(high=10_000)]
-    text: Annotated[str, Text(high=100_000)]
+    subject: Annotated[str, Text(max_length=10_000)]
+    text: Annotated[str, Text(max_length=100_000)]
     recipients: int = 0
     letters: int = 0
     unsubscribed: int = 0

@@ -14,7 +14,7 @@ from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
 
 from infra.errors import Invalid, invalid
-from infra.turns import give_way
+from infra.green_threads import cooperative_yield
 from services.mail.mailings.schemas import FileRequest
 from services.mail.sending.composing import File
 
@@ -76,7 +76,7 @@ def read_files(requests: Sequence[FileRequest]) -> list[File]:
     """Decode and check the attachments. Raises Invalid, saying which file is refused and why."""
     files: list[File] = []
     for index, request in enumerate(requests):
-        give_way()
+        cooperative_yield()
         try:
             content = b64decode(request.content, validate=True)
         except ValueError:
@@ -124,7 +124,7 @@ def _find_fault(media_type: str, content: bytes) -> str | None:
 
 
 def _contains(text: str, pattern: re.Pattern[str]) -> bool:
-    give_way()
+    cooperative_yield()
     return bool(pattern.search(text))
 
 

@@ -78,7 +78,7 @@ def _check_occasion(
     if request.member_list == "prospects" and not (request.kind == "activity" and occasion.open):
         raise invalid("member_list", "Prospects can come only to an open activity. Use `all`.")
     if not occasion.open:
-        caller.must_reach(tree, occasion.unit)
+        caller.require_access(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:
         raise Conflict(
             "occasion_over", f"The {request.kind} is over or cancelled. Choose another one."
@@ -92,7 +92,7 @@ def _check_consultation(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
 ) -> Topic:
     question = lookups.question("campaign", request.about_id)
-    caller.must_reach(tree, question.unit)
+    caller.require_access(tree, question.unit)
     if question.is_over:
         raise Conflict("occasion_over", "The consultation is over. Choose another one.")
     units = [unit for unit in question.units if tree.within(unit, request.unit)]

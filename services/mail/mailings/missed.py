@@ -15,7 +15,7 @@ from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
 from infra.domain.correspondence.recipients import MAX_IDS, PaperCopy
 from infra.domain.takedowns import check_not_removed
 from infra.errors import Conflict
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import unsubscribed
 from services.mail.lookups import Lookups
@@ -45,7 +45,7 @@ class MissedMember:
     """A member who did not get the message. In the state `unknown`, they may have got it."""
 
     id: UUID
-    state: Annotated[str, Word(*MISSED, "unknown")]
+    state: Annotated[str, ChoiceField(*MISSED, "unknown")]
     reason: Reason
 
 

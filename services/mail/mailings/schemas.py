@@ -9,7 +9,7 @@ from marshmallow.validate import Length
 from infra.domain.correspondence.recipients import MAX_IDS, MailList, Selection
 from infra.domain.programme.current import PROGRAMME
 from infra.ids import new_id
-from infra.validation.fields import NewId, QueryFlag, Text, UnitCode, Word, check_distinct
+from infra.validation.fields import ChoiceField, NewId, QueryBool, Text, UnitCode, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from services.mail.messages.deliveries import REASONS, STATES
 from services.mail.messages.kinds import SENT_BY_OFFICERS
@@ -20,8 +20,8 @@ MAX_FILES = 20
 MAX_BODY = 8_000_000
 """The request limit in bytes, which fits 5 MB of files in base64. The gateway must allow it."""
 
-Role = Annotated[str | None, Word(*PROGRAMME.roles)]
-Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
+Role = Annotated[str | None, ChoiceField(*PROGRAMME.roles)]
+Reason = Annotated[str | None, ChoiceField(*(each for words in REASONS.values() for each in words))]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,7 +73,7 @@ class FileResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PreviewRequest:
-    text: Annotated[str, Text(high=MAX_TEXT_LENGTH)]
+    text: Annotated[str, Text(max_length=MAX_TEXT_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -90,7 +90,7 @@ class Draft:
 
     unit: UnitCode
     subject: str
-    text: Annotated[str, Text(high=MAX_TEXT_LENGTH)]
+    text: Annotated[str, Text(max_length=MAX_TEXT_LENGTH)]
     files: Files = field(default_factory=list)
 
 
@@ -124,7 +124,7 @@ class InvitationRequest(Addressees):
     id: NewId = field(default_factory=new_id)
     kind: Literal["activity", "course", "consultation"]
     about_id: UUID
-    text: Annotated[str | None, Text(high=2000)] = None
+    text: Annotated[str | None, Text(max_length=2000)] = None
     files: Files = field(default_factory=list)
     send_at: datetime | None = None
 
@@ -139,7 +139,7 @@ class InvitationRequest(Addressees):
 
 @dataclass(frozen=True, kw_only=True)
 class DeliveryCount:
-    state: Annotated[str, Word(*STATES)]
+    state: Annotated[str, ChoiceField(*STATES)]
     reason: Reason
     count: int
 
@@ -157,7 +157,7 @@ class MessageResponse:
     """
 
     id: UUID
-    kind: Annotated[str, Word(*SENT_BY_OFFICERS)]
+    kind: Annotated[str, ChoiceField(*SENT_BY_OFFICERS)]
     unit: UnitCode
     member_list: MailList | None
     role: Role
@@ -165,7 +165,7 @@ class MessageResponse:
     competence: str | None
     about_id: UUID | None
     subject: str | None
-    text: Annotated[str | None, Text(high=MAX_TEXT_LENGTH)]
+    text: Annotated[str | None, Text(max_length=MAX_TEXT_LENGTH)]
     files: list[FileResponse]
     creator: UUID | None
     created_at: datetime
@@ -182,8 +182,8 @@ class MessageResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MessagesQuery(UnitPageQuery):
-    finished: QueryFlag | None = None
-    paused: QueryFlag | None = None
+    finished: QueryBool | None = None
+    paused: QueryBool | None = None
     about_id: UUID | None = None
 
 

@@ -8,7 +8,7 @@ from infra import clock
 from infra.config import Config
 from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
-from infra.database.queries import agrees
+from infra.database.queries import bool_filter
 from infra.domain.correspondence.recipients import Recipient
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData
@@ -55,7 +55,7 @@ def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
     is_hidden = message.board_only and message.unit not in boards_of_caller(caller)
     if message.kind not in SENT_BY_OFFICERS or message.unit is None or is_hidden:
         raise NotFound("There is no such message.")
-    caller.must_reach(tree, message.unit)
+    caller.require_access(tree, message.unit)
 
 
 def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
@@ -149,8 +149,8 @@ def list_messages(
         Message.kind.in_(SENT_BY_OFFICERS),
         Message.unit.in_(tree.subtree(query.unit)),
         ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
-        agrees(Message.is_prepared & ~IS_WAITING, query.finished),
-        agrees(Message.paused_at.is_not(None), query.paused),
+        bool_filter(Message.is_prepared & ~IS_WAITING, query.finished),
+        bool_filter(Message.paused_at.is_not(None), query.paused),
     )
     if query.about_id:
         statement = statement.filter_by(about_id=query.about_id)

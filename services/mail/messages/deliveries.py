@@ -22,10 +22,10 @@ from sqlalchemy import (
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.job_records import take_batch
 from infra.events import outbox
-from services.mail.events import MailFact
+from services.mail.events import MailEvent
 from services.mail.messages.kinds import CODE, KINDS, OTHER_SECRET
 from services.mail.messages.models import Message
 
@@ -96,15 +96,15 @@ class Delivery(Base):
     priority: Mapped[int]
     state: Mapped[str] = mapped_column(String(20))
     reason: Mapped[str | None] = mapped_column(String(20))
-    due_at: Mapped[datetime] = mapped_column(Instant)
+    due_at: Mapped[datetime] = mapped_column(UtcDateTime)
     attempts: Mapped[int]
     restarts: Mapped[int] = mapped_column(server_default="0")
-    sent_at: Mapped[datetime | None] = mapped_column(Instant)
+    sent_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     address_id: Mapped[UUID | None]
     offered_id: Mapped[UUID | None]
     token_digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     secret: Mapped[bytes | None] = mapped_column(LargeBinary)
-    expires_at: Mapped[datetime | None] = mapped_column(Instant)
+    expires_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     @property
     def is_for_secret(self) -> bool:
@@ -117,7 +117,7 @@ class Delivery(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CourseOffered(MailFact, subject="member/{member_id}"):
+class CourseOffered(MailEvent, subject="member/{member_id}"):
     """The mail server accepted a message that invites a member to a course."""
 
     offer_id: UUID
@@ -294,9 +294,9 @@ def interrupted_ids(session: Session) -> list[UUID]:
     return list(session.scalars(query))
 
 
-def publish_offer(session: Session, fact: type[CourseOffered], delivery: Delivery) -> None:
+def publish_offer(session: Session, event_class: type[CourseOffered], delivery: Delivery) -> None:
     if delivery.offered_id and delivery.person_id and delivery.sent_at:
-        offer = fact(
+        offer = event_class(
             # The delivery's own id stays secret, since it can be used to forge a bounce.
             offer_id=uuid5(delivery.id, "offer"),
             member_id=delivery.person_id,

@@ -7,7 +7,7 @@ from sqlalchemy import JSON, LargeBinary, String, Text, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.database import Instant
+from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.domain.correspondence.recipients import AudienceRequest
 from infra.events.feed_table import FeedHead
@@ -44,15 +44,15 @@ class Message(Replayable):
     text: Mapped[str | None] = mapped_column(Text)
     audience: Mapped[dict[str, Any] | None] = mapped_column(JSON(none_as_null=True))
     is_prepared: Mapped[bool]
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    due_at: Mapped[datetime] = mapped_column(Instant)
-    stopped_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    due_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    stopped_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     creator: Mapped[UUID | None]
     ordered_by: Mapped[str | None] = mapped_column(Text)
-    paused_at: Mapped[datetime | None] = mapped_column(Instant)
+    paused_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     board_only: Mapped[bool] = mapped_column(default=False, server_default=false())
-    send_at: Mapped[datetime | None] = mapped_column(Instant)
+    send_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))
     correlation_id: Mapped[str | None] = mapped_column(String(64))
     encoded_files: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)

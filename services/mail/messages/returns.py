@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events import outbox
-from services.mail.events import MailFact
+from services.mail.events import MailEvent
 from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publish_offer, settle
 from services.mail.messages.households import share_bounce
 
@@ -40,7 +40,7 @@ BLOCKED = re.compile(r"[45]\.(6\.\d+|7\.(?!13$)\d+|1\.[78]|2\.3|3\.4|4\.5)")
 
 
 @dataclass(frozen=True, kw_only=True)
-class AddressBounced(MailFact, subject="person/{person_id}"):
+class AddressBounced(MailEvent, subject="person/{person_id}"):
     """Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
 
     `address_id` is an opaque id of the e-mail address, which only the membership service can use.

@@ -65,7 +65,7 @@ def record_notifications(
         kinds[notice.kind] += 1
     if handled:
         log.info(
-            "notifications_read",
+            "bounce_mailbox_read",
             failures=kinds["failure"],
             complaints=kinds["complaint"],
             others=kinds["other"],

@@ -21,7 +21,7 @@ from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.texts import ADDRESSES, CATALOGUES
 from infra.formats import ical
 from infra.formats.markdown import Formatted, format_text
-from infra.turns import give_way
+from infra.green_threads import cooperative_yield
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
@@ -74,12 +74,12 @@ def encode_files(files: Iterable[File]) -> bytes:
     """Encode a message's attachments as MIME parts, to be appended to each recipient's e-mail."""
     parts = []
     for name, media_type, content in files:
-        give_way()
+        cooperative_yield()
         part = MIMEPart(POLICY)
         part.set_content(content, *media_type.split("/"), filename=name)
         if media_type.startswith("text/") and content.decode(errors="replace").encode() == content:
             part.set_param("charset", "utf-8")
-        give_way()
+        cooperative_yield()
         parts += [f"--{BOUNDARY}\r\n".encode(), part.as_bytes(), b"\r\n"]
     return b"".join(parts)
 

@@ -7,7 +7,7 @@ from sqlalchemy import delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.mail_settings import Quota
 from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY, URGENT
 
@@ -21,7 +21,7 @@ class QuotaUse(Base):
     __tablename__ = "quota_use"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    used_at: Mapped[datetime] = mapped_column(Instant)
+    used_at: Mapped[datetime] = mapped_column(UtcDateTime)
     messages: Mapped[int]
     priority: Mapped[int]
 

@@ -15,7 +15,7 @@ from sqlalchemy import JSON, ColumnElement, String, case, func, select, true, up
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import AdvisoryLock, Base, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.mail_settings import Quota
 from infra.observability import outages
 from services.mail.messages import deliveries
@@ -53,9 +53,9 @@ class SmtpRelay(Base):
     run: Mapped[list[str]] = mapped_column(JSON)
     refusals: Mapped[int]
     reply: Mapped[str] = mapped_column(String(MAX_REPLY_LENGTH))
-    started_at: Mapped[datetime] = mapped_column(Instant)
-    tried_at: Mapped[datetime] = mapped_column(Instant)
-    paused_until: Mapped[datetime | None] = mapped_column(Instant)
+    started_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    tried_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    paused_until: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     def is_in_run(self) -> ColumnElement[bool]:
         is_open = Delivery.state.in_(("waiting", deliveries.SENDING))

@@ -14,11 +14,11 @@ class StatusResponse:
     why the bounce mailbox cannot be opened. `pause` says why mailings wait, if they do.
     """
 
-    mailbox: Annotated[str | None, Text(high=4096)]
-    problem: Annotated[str | None, Text(high=1000)]
+    mailbox: Annotated[str | None, Text(max_length=4096)]
+    problem: Annotated[str | None, Text(max_length=1000)]
     pause: Pause | None
     reads_bounces: bool
-    bounce_problem: Annotated[str | None, Text(high=1000)]
+    bounce_problem: Annotated[str | None, Text(max_length=1000)]
     waiting: int
     wait_seconds: float
 

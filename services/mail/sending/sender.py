@@ -279,7 +279,7 @@ class Sender:
     def _record_sent(self, delivery_id: UUID, outcome: Outcome, content: Content) -> None:
         self._batch.outcomes[outcome] += 1
         # A message in the local mailbox has reached nobody, but the demo pretends that it has.
-        counts_as_offer = outcome == RELAYED or self.settings.plays_demo
+        counts_as_offer = outcome == RELAYED or self.settings.is_demo
         with self.database.transaction() as session:
             was_recorded = deliveries.mark_sent(session, delivery_id, outcome.reason)
             if was_recorded and counts_as_offer and content.offered_id:

@@ -60,7 +60,7 @@ class Transport(Protocol):
 
 def mailbox_path(settings: Config) -> Path | None:
     """Return the Maildir that gets all messages, or None if they go to a server."""
-    is_local = settings.mail.smtp is None or settings.plays_demo
+    is_local = settings.mail.smtp is None or settings.is_demo
     return settings.home / "mailbox" if is_local else None
 
 

@@ -24,7 +24,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.names import fill_names
 from infra.domain.texts import ADDRESSES, CATALOGUES
 from infra.errors import Invalid, NotFound
-from infra.validation.fields import Text, Word
+from infra.validation.fields import ChoiceField, Text
 
 _LINKS = {
     "introduction_link": "https://party.example/me/introduction" if PROGRAMME.introduction else "",
@@ -91,20 +91,20 @@ class TemplateRequest:
     """A mail template, which may use `{{ variables }}` and `{% if variable %}…{% endif %}`."""
 
     subject: str
-    text: Annotated[str, Text(high=10_000)]
+    text: Annotated[str, Text(max_length=10_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class Preview:
     """A template, rendered with invented values."""
 
-    subject: Annotated[str, Text(high=10_000)]
-    text: Annotated[str, Text(high=100_000)]
+    subject: Annotated[str, Text(max_length=10_000)]
+    text: Annotated[str, Text(max_length=100_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateResponse(TemplateRequest):
-    kind: Annotated[str, Word(*REPLACEABLE)]
+    kind: Annotated[str, ChoiceField(*REPLACEABLE)]
     language: Language
     variables: list[str]
     is_replaced: bool

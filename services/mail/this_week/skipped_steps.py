@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 
 STEPS = (
     "report_activities", "end_lapses", "print_report", "set_targets", "hold_meeting",
@@ -29,7 +29,7 @@ class SkippedStep(Base):
 @dataclass(frozen=True, kw_only=True)
 class StepChoice:
     unit: UnitCode
-    step: Annotated[str, Word(*STEPS)]
+    step: Annotated[str, ChoiceField(*STEPS)]
     is_skipped: bool
 
 

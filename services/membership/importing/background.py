@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import DATABASE_ERRORS, Database
-from infra.database.change_log import carrying_out
+from infra.database.change_log import on_behalf_of
 from infra.database.job_records import take_first
 from infra.domain.organisation.units import VersionCache
 from infra.domain.tree import ROOT, Tree
@@ -63,7 +63,7 @@ class ImportRunner:
                 if chunk and has_units:
                     chunk.create_units()
                 elif chunk:
-                    with carrying_out(chunk.session, "apply_import", chunk.upload):
+                    with on_behalf_of(chunk.session, "apply_import", chunk.upload):
                         chunk.apply()
         return upload is not None
 
@@ -173,7 +173,7 @@ class ImportRunner:
             else:
                 caller = upload.uploader
                 about = context.current().of(caller.name, caller.unit, caller.person, caller.scopes)
-                with context.working_on(about):
+                with context.use_context(about):
                     yield Chunk(session, tree, vault, upload)
 
     def _has_rights(self, session: Session, upload: Import) -> bool:

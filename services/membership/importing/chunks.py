@@ -17,7 +17,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_all, update_all
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.queries import is_among
 from infra.domain.organisation.units import Unit
 from infra.domain.tree import ROOT, Node, Tree
@@ -192,7 +192,7 @@ class Chunk:
             request = UnitRequest(
                 code=code, name=unit["name"], kind="association", parent=unit["parent"]
             )
-            if APPOINT_SCOPE in caller.scopes and caller.reaches(self.tree, request.parent):
+            if APPOINT_SCOPE in caller.scopes and caller.can_access(self.tree, request.parent):
                 with suppress(Problem):
                     register_unit(self.session, self.tree, request)
         self.upload.update_details(self.vault, new_units={})
@@ -259,11 +259,11 @@ class Chunk:
     ) -> tuple[list[Result], set[UUID]]:
         """Import the rows. Returns their results, and the ids of the members that they matched."""
         caller = self.upload.uploader
-        reaches = partial(caller.reaches, self.tree)
+        can_access = partial(caller.can_access, self.tree)
         answers = (self._details["choices"] or {})["answers"]
         kind = FeesImport if self.upload.is_fees_only else RegisterImport
         question = self._doubt_about_new_members()
-        register = kind(self.session, self.tree, self.vault, reaches, preview, answers, question)
+        register = kind(self.session, self.tree, self.vault, can_access, preview, answers, question)
         results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
@@ -353,8 +353,8 @@ def _with_result(content: RowContent, result: Result) -> RowContent:
     )
 
 
-def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Result:
-    member_id = outcome.id if outcome.thing else None
+def _result_of(register: RegisterImport, n: int, outcome: CreateResult[Member]) -> Result:
+    member_id = outcome.id if outcome.value else None
     if problem := outcome.problem:
         cause = problem.cause if isinstance(problem, Rejected) else CAUSES.get(type(problem))
         text = describe_errors(problem.detail, problem.errors)

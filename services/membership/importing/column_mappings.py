@@ -6,7 +6,7 @@ from typing import Annotated
 from marshmallow.validate import Length
 from sqlalchemy.orm import Session
 
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, Text, UnitCode
 from services.membership.importing.memory import recall, remember
 from services.membership.member_details.vault import Vault
 
@@ -16,7 +16,7 @@ READERS = ("addresses", "borders", "results")
 @dataclass(frozen=True, kw_only=True)
 class MappedColumn:
     header: str
-    field: Annotated[str | None, Text(high=40)]
+    field: Annotated[str | None, Text(max_length=40)]
     """What the column holds, such as `street` in an address list. Null leaves the column out."""
 
 
@@ -28,7 +28,7 @@ class ColumnMappingRequest:
     """
 
     unit: UnitCode
-    reader: Annotated[str, Word(*READERS)]
+    reader: Annotated[str, ChoiceField(*READERS)]
     columns: Annotated[list[MappedColumn], Length(max=200)]
 
 

@@ -9,7 +9,7 @@ from infra.database.queries import get_row
 from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.errors import Forbidden
 from infra.formats import csv
-from infra.http import Created, Raw, exports, route
+from infra.http import Created, RawResponse, exports, route
 from infra.security.caller import Caller
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
@@ -25,7 +25,7 @@ from services.membership.register.lists.fees import FEES_SCOPE
 
 def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
     """Raise Forbidden unless the caller may see the import, as `Import.is_visible_to` defines."""
-    is_uploader = upload.who == caller.subject and caller.reaches(tree, upload.who_unit or ROOT)
+    is_uploader = upload.who == caller.subject and caller.can_access(tree, upload.who_unit or ROOT)
     if not is_uploader and upload.who_unit != caller.unit:
         raise Forbidden("The import is another unit's. Use a token for that unit.")
     if not (is_uploader and upload.is_fees_only):
@@ -91,7 +91,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """
         if not body.is_fees_only:
             require_register_scopes(self.caller)
-        if self.settings.plays_demo:
+        if self.settings.is_demo:
             sample.check_size(body.size)
         check_open_unit(tree, body.unit)
         upload, new = use_cases.create_import(session, vault, self.caller, body)
@@ -113,7 +113,7 @@ class ImportingEntrypoints(EntrypointsBase):
     ) -> ImportResponse:
         """Upload one part of an import's file. The last part sets the status to `reading`."""
         member_import.continue_as(self.caller)
-        if self.settings.plays_demo:
+        if self.settings.is_demo:
             sample.check_content(body.content)
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
@@ -205,7 +205,7 @@ class ImportingEntrypoints(EntrypointsBase):
         headers: RequiredPurpose,
     ) -> Page[schemas.ImportRowResponse]:
         """List an import's rows in the file's order, optionally filtered by status or finding."""
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
     @route("GET", "/imports/<uuid:import_id>/rejected.csv", FEES_SCOPE)
@@ -215,9 +215,9 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         query: schemas.LanguageQuery,
         headers: RequiredPurpose,
-    ) -> Raw:
+    ) -> RawResponse:
         """Download an import's rejected rows and their errors, to correct and import again."""
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
 
         def read(cursor: str | None) -> tuple[bytes, str | None]:
             paging = Paging(limit=exports.PAGE_ROWS, cursor=cursor)
@@ -227,12 +227,12 @@ class ImportingEntrypoints(EntrypointsBase):
                     session, vault, self.caller, upload, paging, headers.purpose, query.language
                 )
 
-        return Raw.streamed(read, csv.CONTENT_TYPE)
+        return RawResponse.streamed(read, csv.CONTENT_TYPE)
 
     @route("GET", "/imports/sample.csv", FEES_SCOPE)
-    def export_import_sample(self) -> Raw:
+    def export_import_sample(self) -> RawResponse:
         """Download a sample file of invented people. It is the only file the demo imports."""
-        return Raw(sample.CONTENT, csv.CONTENT_TYPE)
+        return RawResponse(sample.CONTENT, csv.CONTENT_TYPE)
 
     @job(1)
     def read_imports(self) -> bool:

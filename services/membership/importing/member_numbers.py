@@ -92,7 +92,7 @@ class MemberNumbers:
         return holders
 
     def _reaches(self, unit: str) -> bool:
-        return self.upload.uploader.reaches(self.tree, unit)
+        return self.upload.uploader.can_access(self.tree, unit)
 
     def _may_be(self, row: dict[str, Any], personal: bytes) -> bool:
         if not (personal and "name" in row):

@@ -7,8 +7,8 @@ from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, Tex
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
-from infra.database import Base, BigKey, Instant
-from infra.database.change_log import Acted
+from infra.database import Base, BigKey, UtcDateTime
+from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden
@@ -76,7 +76,7 @@ class RowContent(TypedDict):
     later_findings: NotRequired[list[dict[str, Any]]]
 
 
-class Import(Acted, Replayable):
+class Import(ActorMixin, Replayable):
     """An uploaded file of members, and the progress of importing it.
 
     `rights` holds the uploader's permissions, with which the background job runs. `attempt`
@@ -113,9 +113,9 @@ class Import(Acted, Replayable):
     is_complete: Mapped[bool] = mapped_column(default=False)
     has_leftovers: Mapped[bool]
     is_file_erased: Mapped[bool] = mapped_column(default=False)
-    created_at: Mapped[datetime] = mapped_column(Instant)
-    applied_at: Mapped[datetime | None] = mapped_column(Instant)
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    applied_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     @classmethod
     def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:

@@ -8,7 +8,7 @@ from marshmallow.validate import Length
 from infra.domain.programme.current import PROGRAMME
 from infra.ids import new_id
 from infra.spreadsheets.errors import ProblemKind
-from infra.validation.fields import Count, NewId, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from services.membership.importing.files.reader import MAX_COLUMNS
 
@@ -41,7 +41,7 @@ class ImportRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     name: str
-    size: Annotated[int, Count(1)]
+    size: Annotated[int, StrictInt(1)]
     is_fees_only: bool = False
 
 
@@ -50,7 +50,7 @@ class FilePartRequest:
     """One part of the file in Base64: `part_bytes` bytes from `offset`, or fewer at the end."""
 
     offset: int
-    content: Annotated[str, Text(high=PART_BYTES * 4 // 3)]
+    content: Annotated[str, Text(max_length=PART_BYTES * 4 // 3)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,7 +58,7 @@ class LayoutRequest:
     """The sheet, header row and encoding of an uploaded file. Omitted values are detected."""
 
     sheet: str | None = None
-    header_row: Annotated[int | None, Count(1, 1000)] = None
+    header_row: Annotated[int | None, StrictInt(1, 1000)] = None
     encoding: Encoding | None = None
 
 
@@ -74,7 +74,7 @@ class PreviewRequest:
     """
 
     fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
-    answers: Annotated[dict[Annotated[str, Text(high=400)], str], Length(max=1000)] = field(
+    answers: Annotated[dict[Annotated[str, Text(max_length=400)], str], Length(max=1000)] = field(
         default_factory=dict
     )
 
@@ -190,7 +190,7 @@ class ImportTableResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class LanguageQuery:
-    language: Annotated[str, Word(*PROGRAMME.languages)] = PROGRAMME.language
+    language: Annotated[str, ChoiceField(*PROGRAMME.languages)] = PROGRAMME.language
     """The language of the texts."""
 
 

@@ -24,9 +24,9 @@ from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.security.link_tokens import digest
-from infra.validation.fields import NewId, NoticeVersion, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, NoticeVersion, Text, UnitCode
 from infra.validation.schema import from_attributes, not_none
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.joining.personal_links import Via, find_recruiter, lock_invited
 from services.membership.joining.proofs import ConfirmedPerson, Proof, create_proof, is_valid_proof
 from services.membership.joining.prospects.events import SubscriptionRequested
@@ -82,8 +82,8 @@ class InterestRequest:
     id: NewId = field(default_factory=new_id)
     token: LinkToken
     unit: UnitCode
-    wish: Annotated[str, Word(*WISHES)]
-    name: Annotated[str, Text(high=100)]
+    wish: Annotated[str, ChoiceField(*WISHES)]
+    name: Annotated[str, Text(max_length=100)]
     phone: Phone | None = None
     email: Email | None = None
     consent: bool
@@ -107,7 +107,7 @@ class InterestRequest:
 class InvitedSignupRequest:
     """A prospect's sign-up for an activity. `invitation_token` is in their invitation's link."""
 
-    invitation_token: Annotated[str, Text(high=100)]
+    invitation_token: Annotated[str, Text(max_length=100)]
     activity_id: UUID
     series: bool = False
 
@@ -116,7 +116,7 @@ class InvitedSignupRequest:
 class SubscriptionRequest:
     """A prospect's consent to mailings. `subscription_token` is in the link that was mailed."""
 
-    subscription_token: Annotated[str, Text(high=100)]
+    subscription_token: Annotated[str, Text(max_length=100)]
     notice_version: NoticeVersion = None
 
 
@@ -136,7 +136,7 @@ class InterestResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectSignedUp(MembershipEvent, subject="prospect/{prospect_id}"):
     """A person signed up for an activity on the public page. The sign-up is unverified.
 
     If a prospect signs up for the same activity twice, the later sign-up has the greater
@@ -151,7 +151,7 @@ class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectSignupWithdrawn(MembershipEvent, subject="prospect/{prospect_id}"):
     """A sign-up from the public page was withdrawn, and the person stays a prospect."""
 
     prospect_id: UUID
@@ -160,7 +160,7 @@ class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectWithdrawn(MembershipEvent, subject="prospect/{prospect_id}"):
     """Everything that a prospect submitted on public forms was withdrawn or discarded as spam.
 
     The person no longer counts as a prospect, and their activity sign-ups no longer apply.

@@ -21,7 +21,7 @@ from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
-Via = Annotated[str | None, Text(high=64)]
+Via = Annotated[str | None, Text(max_length=64)]
 """The token from a member's personal recruiting link. An unknown token is ignored."""
 
 LinkPurpose = Literal["invitation", "subscription"]

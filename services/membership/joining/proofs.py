@@ -15,7 +15,7 @@ from infra.domain.mailed_codes import LIFETIME, TypedCode
 from infra.validation.fields import Text
 from services.membership.member_details.vault import Vault
 
-Proof = Annotated[str | None, Text(high=100)]
+Proof = Annotated[str | None, Text(max_length=100)]
 """The `proof` of an earlier confirmation. It is ignored if wrong, old or for another address."""
 
 

@@ -8,8 +8,8 @@ from sqlalchemy import String, Text, false, func, insert, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.database import Base, BigKey, Instant, insert_all
-from infra.database.change_log import LOGS_READS, Acted
+from infra.database import Base, BigKey, UtcDateTime, insert_all
+from infra.database.change_log import LOGS_READS, ActorMixin
 from infra.database.paging import Page, page
 from infra.validation.query_strings import Paging
 
@@ -37,7 +37,7 @@ MAX_PEOPLE_A_DAY = 500
 
 
 def acting_now() -> dict[str, str | None]:
-    """Return the values of the `Acted` columns, which say who is making the current request."""
+    """Return the values of the `ActorMixin` columns, which say who makes the current request."""
     return acting_as(context.current().caller or "")
 
 
@@ -48,7 +48,7 @@ def acting_as(who: str) -> dict[str, str | None]:
     return {"who": who, "who_roles": roles, "who_unit": about.unit or None}
 
 
-class Access(Acted, Base):
+class Access(ActorMixin, Base):
     """An entry in the access log.
 
     `what` is one of ACCESS_KINDS. `counted_on` is set if the entry counts towards a daily limit.
@@ -60,7 +60,7 @@ class Access(Acted, Base):
 
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     member_id: Mapped[UUID]
-    at: Mapped[datetime] = mapped_column(Instant)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
     purpose: Mapped[str] = mapped_column(String(200))
     what: Mapped[str] = mapped_column(String(10))
     counted_on: Mapped[date | None]
@@ -72,8 +72,8 @@ class AccessLogGap(Base):
 
     __tablename__ = "access_log_gap"
 
-    ends_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
-    starts_at: Mapped[datetime] = mapped_column(Instant)
+    ends_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
+    starts_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class UncheckedReading(Base):
@@ -116,7 +116,7 @@ def log_access(
     insert_all(session, Access, [{"member_id": each, **common} for each in members])
     person = context.current().person
     if is_counted and person and person.roles and is_over_limit(session, who, clock.day_of(now)):
-        person.require_confirmation()
+        person.require_recent_auth()
 
 
 def is_over_limit(session: Session, who: str, day: date) -> bool:

@@ -6,7 +6,7 @@ from sqlalchemy import LargeBinary, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, BigKey, Instant
+from infra.database import Base, BigKey, UtcDateTime
 from infra.domain.retention import RETENTION
 from services.membership.member_details.vault import Vault
 
@@ -24,7 +24,7 @@ class FormAttempt(Base):
 
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     blind_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:

@@ -11,8 +11,8 @@ from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.database import Base, Instant, insert_ignore
-from infra.database.change_log import Acted, ChangeEntry, record_effects
+from infra.database import Base, UtcDateTime, insert_ignore
+from infra.database.change_log import ActorMixin, ChangeEntry, record_effects
 from infra.database.engine import WriteSession
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import ROOT
@@ -72,7 +72,7 @@ Effect = Literal[
 KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 
 
-class AuditEntry(Acted, Base):
+class AuditEntry(ActorMixin, Base):
     """An immutable audit log entry. The chairs of `unit` and of the units above it can read it.
 
     `member_id` is the member whom the action concerned.
@@ -81,7 +81,7 @@ class AuditEntry(Acted, Base):
     __tablename__ = "audit_entry"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    at: Mapped[datetime] = mapped_column(Instant)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
     kind: Mapped[str] = mapped_column(String(30))
     unit: Mapped[str] = mapped_column(String(64))
     member_id: Mapped[UUID | None]

@@ -20,14 +20,14 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapped_column
 
 from infra import clock, context
-from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.changes import note_changed
 from infra.database.queries import is_among
 from infra.errors import Conflict
 from infra.events import outbox
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 from infra.validation.schema import UNSET
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 
 TURNED_OFF, TURNED_ON = "turned_off", "turned_on"
@@ -44,7 +44,7 @@ class BouncedAddress(Base):
 
     person_id: Mapped[UUID] = mapped_column(primary_key=True)
     email_index: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    removed_at: Mapped[datetime | None] = mapped_column(Instant)
+    removed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 class CallChoice(Base):
@@ -69,18 +69,18 @@ class OptOut(Base):
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     channel: Mapped[str] = mapped_column(String(10), primary_key=True)
-    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 @dataclass(frozen=True, kw_only=True)
-class OptOutRecorded(MembershipFact, subject="member/{member_id}"):
+class OptOutRecorded(MembershipEvent, subject="member/{member_id}"):
     """An officer, a file or another system reported that a member wants no mail, or no calls.
 
     A choice that the member makes after `recorded_at` takes precedence.
     """
 
     member_id: UUID
-    channel: Annotated[str, Word("mail", "calls")]
+    channel: Annotated[str, ChoiceField("mail", "calls")]
     recorded_at: datetime
 
 

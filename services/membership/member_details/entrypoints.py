@@ -35,7 +35,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         """
         view = self.member_view(session, headers.purpose)
         if headers.purpose:
-            self.caller.require_confirmation()
+            self.caller.require_recent_auth()
         read = partial(queries.list_members, session, tree)
         page = list_in_union(view.vault, query, read, attrgetter("personal"))
         return Page(view.show_members(page.items, "list"), page.next)

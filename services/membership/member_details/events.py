@@ -4,14 +4,14 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.domain.programme.vocabulary import SOURCES
-from infra.validation.fields import Count, UnitCode, Word
+from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from infra.validation.partial_dates import PartialDate
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 
 DEPARTURE_REASONS = ("own_request", "unpaid", "death", "exclusion")
-Source = Annotated[str, Word(*SOURCES)]
-DepartureReason = Annotated[str, Word(*DEPARTURE_REASONS)]
-Revision = Annotated[int, Count(1)]
+Source = Annotated[str, ChoiceField(*SOURCES)]
+DepartureReason = Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
+Revision = Annotated[int, StrictInt(1)]
 """A counter that increases each time a member's membership history is corrected.
 
 Subscribers should treat that member's events with a lower revision as void.
@@ -19,7 +19,7 @@ Subscribers should treat that member's events with a lower revision as void.
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberJoined(MembershipFact, subject="member/{member_id}"):
+class MemberJoined(MembershipEvent, subject="member/{member_id}"):
     """A person joined or rejoined the party.
 
     `joined_on` is a day, a month or a year. If it is unknown, it is omitted and the member does not
@@ -53,7 +53,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberConfirmed(MembershipFact, subject="member/{member_id}"):
+class MemberConfirmed(MembershipEvent, subject="member/{member_id}"):
     """A member who joined online was verified by a payment, a welcome call or an officer."""
 
     member_id: UUID
@@ -61,7 +61,7 @@ class MemberConfirmed(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberLeft(MembershipFact, subject="member/{member_id}"):
+class MemberLeft(MembershipEvent, subject="member/{member_id}"):
     """A membership ended.
 
     A correction can publish this event again for an old membership. `rejoined` is then true if the
@@ -77,7 +77,7 @@ class MemberLeft(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberTransferred(MembershipFact, subject="member/{member_id}"):
+class MemberTransferred(MembershipEvent, subject="member/{member_id}"):
     """A member moved to another unit. This does not count as joining or leaving the party."""
 
     member_id: UUID
@@ -95,7 +95,7 @@ class UndoneTransfer:
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberMerged(MembershipFact, subject="member/{member_id}"):
+class MemberMerged(MembershipEvent, subject="member/{member_id}"):
     """A duplicate member was merged into the member `into_id`.
 
     One event is published for each of the duplicate's membership periods. Subscribers should undo
@@ -118,7 +118,7 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MembershipVoided(MembershipFact, subject="member/{member_id}"):
+class MembershipVoided(MembershipEvent, subject="member/{member_id}"):
     """The earlier events about a membership were wrong.
 
     One event is published for each of the member's membership periods. Subscribers should undo that
@@ -143,7 +143,7 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MergeVoided(MembershipFact, subject="member/{member_id}"):
+class MergeVoided(MembershipEvent, subject="member/{member_id}"):
     """An earlier merge of a member into `into_id` was a mistake and has been undone.
 
     The member's membership events are published again, with this `revision`.
@@ -155,7 +155,7 @@ class MergeVoided(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberErased(MembershipFact, subject="member/{member_id}"):
+class MemberErased(MembershipEvent, subject="member/{member_id}"):
     """A member was erased, after leaving or because their personal details are protected.
 
     Subscribers erase their data about the member, but keep their counts.
@@ -165,7 +165,7 @@ class MemberErased(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberChanged(MembershipFact, subject="member/{member_id}"):
+class MemberChanged(MembershipEvent, subject="member/{member_id}"):
     """A member was added or changed, which includes leaving, moving, merging and erasure.
 
     Fetch the member, and delete your copy if they are merged, not found or outside your units. A

@@ -19,7 +19,7 @@ from infra.domain.mailed_codes import clean_address
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts.sorting import PLAIN_LETTERS
 from infra.errors import invalid
-from infra.validation.fields import Text, Word, check_distinct
+from infra.validation.fields import ChoiceField, Text, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,
     first_day,
@@ -172,7 +172,12 @@ class NormalisedText(PatternText):
     """
 
     def __init__(
-        self, pattern: str, normalise: Callable[[str], str], error: str, high: int, **kwargs: Any
+        self,
+        pattern: str,
+        normalise: Callable[[str], str],
+        error: str,
+        max_length: int,
+        **kwargs: Any,
     ) -> None:
         def normalise_or_refuse(text: str) -> str:
             try:
@@ -180,7 +185,7 @@ class NormalisedText(PatternText):
             except ValueError:
                 raise ValidationError(error) from None
 
-        super().__init__(pattern, error, high, post_load=normalise_or_refuse, **kwargs)
+        super().__init__(pattern, error, max_length, post_load=normalise_or_refuse, **kwargs)
 
 
 _EMAIL = (r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z", normalise_email, "Not an e-mail address.")
@@ -199,7 +204,7 @@ Phone = Annotated[
         rf"\+?(?:[{SEPARATORS}()/.]{{0,3}}[0-9]){{5,15}}\Z",
         normalise_phone,
         "Not a telephone number.",
-        high=40,
+        max_length=40,
     ),
 ]
 """A telephone number, national unless it has a country code; stored as E.164."""
@@ -213,9 +218,9 @@ PersonalNumber = Annotated[
 ]
 """A national identity number of the party's country, normalised to a single format."""
 
-Gender = Annotated[str, Word("woman", "man", "other")]
+Gender = Annotated[str, ChoiceField("woman", "man", "other")]
 
-PostalCode = Annotated[str, Text(high=12)]
+PostalCode = Annotated[str, Text(max_length=12)]
 """A postal code as it is written. `normalise_address` formats it once the country is known."""
 
 Country = Annotated[
@@ -244,7 +249,7 @@ def current_word(word: str) -> str:
 
 
 VocabularyWords = Annotated[
-    list[Annotated[str, Text(high=50, post_load=current_word)]],
+    list[Annotated[str, Text(max_length=50, post_load=current_word)]],
     validate.Length(max=20),
     check_distinct,
 ]

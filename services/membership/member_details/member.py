@@ -20,7 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import Mapped, Session, mapped_column, validates
 
 from infra import clock, context
-from infra.database import Base, BigKey, Instant
+from infra.database import Base, BigKey, UtcDateTime
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree, check_open_unit
@@ -138,7 +138,7 @@ class Member(Joining, Base):
     imported_on: Mapped[date | None]
     filed_on: Mapped[date | None]
     missing_since: Mapped[date | None]
-    confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
+    confirmed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)

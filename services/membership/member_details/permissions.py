@@ -23,7 +23,7 @@ CARING_SCOPES = frozenset({CONTACTS_SCOPE, "membership:welcome"})
 """The scopes that let a caller see why a member left, and what a member said in a phone call."""
 
 
-Reaches = Callable[[str], bool]
+UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
 
 
@@ -34,7 +34,7 @@ CheckReach = Callable[[str], None]
 CONTACT_DETAILS = re.compile(r"@|\d(?:[ ()./-]?\d){5}")
 
 
-def reaches_all(_: str) -> bool:
+def allow_all_units(_: str) -> bool:
     """Allow every unit, as a party-wide token does."""
     return True
 

@@ -17,12 +17,12 @@ from infra.domain.programme.texts import check_languages
 from infra.domain.retention import RETENTION
 from infra.domain.texts import CATALOGUES
 from infra.errors import NotFound, invalid
-from infra.validation.fields import QueryCount, Text
+from infra.validation.fields import QueryInt, Text
 from infra.validation.schema import from_attributes
 
 MAX_BODY = 500_000
 
-NoticeTexts = dict[str, Annotated[str, Text(high=MAX_NOTICE_LENGTH)]]
+NoticeTexts = dict[str, Annotated[str, Text(max_length=MAX_NOTICE_LENGTH)]]
 
 
 class PrivacyNotice(Base):
@@ -42,7 +42,7 @@ class PrivacyNotice(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class NoticeQuery:
-    version: Annotated[int | None, QueryCount(1, 1_000_000)] = None
+    version: Annotated[int | None, QueryInt(1, 1_000_000)] = None
     """The version to read. The default is the current version."""
 
 

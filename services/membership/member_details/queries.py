@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_within, matches
+from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.tree import Tree
 from infra.errors import Forbidden, invalid
-from infra.validation.fields import QueryFlag, Word
+from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.member_details.member import (
     STATUSES,
@@ -37,7 +37,7 @@ class UnionQuery(Paging):
 
     With this filter, a page may have fewer items than `limit`, even if more pages follow.
     """
-    union_official: QueryFlag | None = None
+    union_official: QueryBool | None = None
     """Whether the person holds an office in their trade union. Needs the `X-Purpose` header."""
 
     @property
@@ -100,7 +100,7 @@ def _is_in_union(personal: PersonalData, query: UnionQuery) -> bool:
 
 @dataclass(frozen=True, kw_only=True)
 class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    status: Annotated[str | None, Word(*STATUSES)] = None
+    status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     """Only members with this status. A connection never gets erased or merged ones."""
 
 
@@ -147,7 +147,7 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
     """Return the members of a unit and its descendants, by id, since a joining day can change."""
     statement: Select[Member] = select(Member).where(
         is_within(Member.unit, tree, query.unit),
-        *matches(Member, query, "status"),
+        *equality_filters(Member, query, "status"),
         *member_has_words(session, query),
         is_shown_to_caller(),
     )
@@ -159,5 +159,5 @@ def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement
     return (
         has_word(session, Member.interests, "interest", query.interest),
         has_word(session, Member.competences, "competence", query.competence),
-        agrees(~has_no_words, query.mapped),
+        bool_filter(~has_no_words, query.mapped),
     )

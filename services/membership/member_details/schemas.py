@@ -17,7 +17,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.errors import Conflict
 from infra.events.changed_records import announce_changes
-from infra.validation.fields import Text, UnitCode, Word, check_distinct
+from infra.validation.fields import ChoiceField, Text, UnitCode, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,
     first_day,
@@ -46,7 +46,7 @@ from services.membership.member_details.permissions import CARING_SCOPES
 from services.membership.member_details.vault import PersonalData, UnionData
 
 Affiliations = Annotated[
-    list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], Length(max=100), check_distinct
+    list[Annotated[str, ChoiceField(*SIDE_ORGANISATIONS)]], Length(max=100), check_distinct
 ]
 
 
@@ -62,7 +62,7 @@ def check_any_field(changes: object) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class Revised:
-    revision: Annotated[str | None, Text(high=16)] = None
+    revision: Annotated[str | None, Text(max_length=16)] = None
     """The record's `revision` when you read it. If it has changed since, the response is 409."""
 
 
@@ -98,11 +98,11 @@ class MemberRequest:
     unit: UnitCode
     joined_on: PartialDate | None
     """The first day of the membership, or only its month or year. Null if that is unknown."""
-    source: Annotated[str, Word(*SOURCES)]
+    source: Annotated[str, ChoiceField(*SOURCES)]
     """How the person came to the party."""
     prospect_id: UUID | None = None
     """The id of the person's prospect record, if any. The member inherits its history."""
-    recruited_by: Annotated[str | None, Text(high=64)] = None
+    recruited_by: Annotated[str | None, Text(max_length=64)] = None
     """An opaque reference to the recruiter, such as a member id."""
     name: str
     """The person's full name."""
@@ -118,7 +118,7 @@ class MemberRequest:
     """The postal town."""
     country: Country | None = None
     """The code of the country of the postal address. Null means the party's own country."""
-    language: Annotated[str | None, Word(*LANGUAGES)] = None
+    language: Annotated[str | None, ChoiceField(*LANGUAGES)] = None
     """The language of the member's mail. Null means the party's default language."""
     personal_number: PersonalNumber | None = None
     """The national identity number, in countries that have one."""
@@ -136,11 +136,11 @@ class MemberRequest:
     """The affiliated organisations that the member belongs to, such as the youth league."""
     paid_until: PartialDate | None = None
     """The last day, month or year that the membership fee covers."""
-    member_number: Annotated[str | None, Text(high=40)] = None
+    member_number: Annotated[str | None, Text(max_length=40)] = None
     """The member's number in another register."""
     left_on: date | None = None
     """The day that a former member left. Such a member is stored, but not counted in statistics."""
-    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
+    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)] = None
     """Why the member left."""
 
     def __post_init__(self) -> None:
@@ -155,18 +155,18 @@ class MemberResponse:
 
     id: UUID
     unit: UnitCode
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     """Whether the person is a member, has left, or was erased or merged."""
     joined_on: PartialDate | None
     """The first day of the membership, or only its month or year. Null if that is unknown."""
-    source: Annotated[str, Word(*SOURCES)]
+    source: Annotated[str, ChoiceField(*SOURCES)]
     """How the person came to the party."""
     prospect_id: UUID | None
     recruited_by: str | None
     """An opaque reference to the recruiter, such as a member id."""
     left_on: date | None
     """The day on which the member left."""
-    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
+    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)]
     """Why the member left. Null without the scope `membership:contacts` or `membership:welcome`."""
     previous_left_on: date | None
     """The day on which the previous membership ended, if the member has rejoined."""
@@ -174,9 +174,9 @@ class MemberResponse:
     """The last day that the membership fee covers."""
     is_fee_exempt: bool
     """Whether the latest membership is free of charge, as for an honorary or life member."""
-    interests: list[Annotated[str, Text(high=50)]]
+    interests: list[Annotated[str, Text(max_length=50)]]
     """Interests from `GET /vocabulary`."""
-    competences: list[Annotated[str, Text(high=50)]]
+    competences: list[Annotated[str, Text(max_length=50)]]
     """Competences from `GET /vocabulary`."""
     merged_into: UUID | None
     """The id of the member who remains, if this one was merged as a duplicate."""
@@ -220,7 +220,7 @@ class MemberPatch:
     """The postal town."""
     country: Country | None = UNSET
     """The code of the country of the postal address. Null means the party's own country."""
-    language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
+    language: Annotated[str | None, ChoiceField(*LANGUAGES)] = UNSET
     """The language of the member's mail. Null means the party's default language."""
     personal_number: PersonalNumber | None = UNSET
     """The national identity number, in countries that have one."""
@@ -236,11 +236,11 @@ class MemberPatch:
     """Interests from `GET /vocabulary`."""
     competences: VocabularyWords = UNSET
     """Competences from `GET /vocabulary`."""
-    recruited_by: Annotated[str | None, Text(high=64)] = UNSET
+    recruited_by: Annotated[str | None, Text(max_length=64)] = UNSET
     """An opaque reference to the recruiter, such as a member id."""
     paid_until: PartialDate | None = UNSET
     """The last day, month or year paid for. Lowering or removing it needs `revision`."""
-    member_number: Annotated[str | None, Text(high=40)] = UNSET
+    member_number: Annotated[str | None, Text(max_length=40)] = UNSET
     """The member's number in another register."""
 
     def __post_init__(self) -> None:

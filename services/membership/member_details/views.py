@@ -8,10 +8,10 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database.change_log import Acted
+from infra.database.change_log import ActorMixin
 from infra.domain.correspondence.languages import LANGUAGES
 from infra.domain.tree import Tree
-from infra.validation.fields import Moment, Word
+from infra.validation.fields import ChoiceField, IsoDateTime
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import log_access
@@ -19,7 +19,7 @@ from services.membership.member_details.contact_flags import WithMailOptOut, sho
 from services.membership.member_details.formats import Gender
 from services.membership.member_details.member import SIDE_ORGANISATIONS, Member, personal_values
 from services.membership.member_details.officer_names import OfficerName
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import PersonalData, Vault
 
@@ -42,7 +42,7 @@ class UnionResponse:
     """The trade union's name."""
     official: bool
     """Whether the person holds an office in the union."""
-    consent_at: Annotated[str, Moment()]
+    consent_at: Annotated[str, IsoDateTime()]
     """When the person agreed to let the party store their union membership."""
 
 
@@ -64,7 +64,7 @@ class PersonalResponse:
     """The postal town."""
     country: str | None
     """The code of the country of the postal address. Null means the party's own country."""
-    language: Annotated[str | None, Word(*LANGUAGES)]
+    language: Annotated[str | None, ChoiceField(*LANGUAGES)]
     """The language of the member's mail. Null means the party's default language."""
     personal_number: str | None
     """The national identity number, in countries that have one."""
@@ -74,7 +74,7 @@ class PersonalResponse:
     """The gender that the member chose to state."""
     union: UnionResponse | None
     """The person's trade union membership, which is stored only with their consent."""
-    affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None
+    affiliations: list[Annotated[str, ChoiceField(*SIDE_ORGANISATIONS)]] | None
     """The party's affiliated organisations, such as its youth league, that the member is in."""
     member_number: str | None
     """The member's number in another register."""
@@ -144,7 +144,7 @@ class MemberView:
         return responses
 
     def contacts(
-        self, member_ids: Collection[UUID], reaches: Reaches
+        self, member_ids: Collection[UUID], can_access: UnitAccessCheck
     ) -> Mapping[UUID, ContactResponse]:
         """Return the members' contact details by id, and log the access.
 
@@ -155,7 +155,7 @@ class MemberView:
         if self.vault is not None:
             query = select(Member.id, Member.unit, Member.personal)
             for member in self.session.execute(query.where(Member.id.in_(member_ids))):
-                if reaches(member.unit):
+                if can_access(member.unit):
                     contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
             self.log([each for each, contact in contacts.items() if contact], "list")
         return contacts
@@ -164,9 +164,11 @@ class MemberView:
         """Return each person's `mail_opted_out`, which is UNSET without their personal data."""
         return show_opt_outs(self.session, ids) if self.whole else dict.fromkeys(ids, UNSET)
 
-    def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
+    def names(
+        self, member_ids: Collection[UUID], can_access: UnitAccessCheck
+    ) -> Mapping[UUID, str | None]:
         """Return the members' names by id, and log the access. A hidden name is UNSET."""
-        contacts = self.contacts(member_ids, reaches)
+        contacts = self.contacts(member_ids, can_access)
         return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
 
     def log(self, ids: Collection[UUID], what: str) -> None:
@@ -222,7 +224,7 @@ class Names:
         kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
         return f"{name} ({kept})" if name and kept and name != kept else name or kept
 
-    def officer(self, tree: Tree, row: Acted) -> OfficerResponse | None:
+    def officer(self, tree: Tree, row: ActorMixin) -> OfficerResponse | None:
         """Describe the person who acted. Returns None if a system did."""
         if row.who_roles is None:
             return None

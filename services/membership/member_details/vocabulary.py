@@ -16,7 +16,7 @@ from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_items
 from infra.domain.programme.current import PROGRAMME
 from infra.errors import Conflict, Invalid, unknown_reference
-from infra.validation.fields import QueryFlag, Text, Word
+from infra.validation.fields import ChoiceField, QueryBool, Text
 from infra.validation.query_strings import Paging
 from services.membership.member_details.formats import current_word
 
@@ -86,7 +86,7 @@ def _check_word(text: str) -> None:
         raise ValidationError("Write it in lower case, with letters, digits and - _ or a space.")
 
 
-VocabularyText = Annotated[str, Text(high=50), _check_word]
+VocabularyText = Annotated[str, Text(max_length=50), _check_word]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -98,24 +98,24 @@ class TopicData:
 class WordRequest:
     """A word to add to the vocabulary. `label` defaults to the word itself."""
 
-    kind: Annotated[str, Word(*WORD_KINDS)]
+    kind: Annotated[str, ChoiceField(*WORD_KINDS)]
     word: VocabularyText
-    label: Annotated[str | None, Text(high=100)] = None
+    label: Annotated[str | None, Text(max_length=100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class WordResponse:
-    kind: Annotated[str, Word(*WORD_KINDS)]
+    kind: Annotated[str, ChoiceField(*WORD_KINDS)]
     """Whether the word is an interest or a competence."""
-    word: Annotated[str, Text(high=50)]
+    word: Annotated[str, Text(max_length=50)]
     """The value to use in requests."""
-    label: Annotated[str, Text(high=100)]
+    label: Annotated[str, Text(max_length=100)]
     """The text to show."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class VocabularyQuery(Paging):
-    kind: Annotated[str | None, Word(*WORD_KINDS)] = None
+    kind: Annotated[str | None, ChoiceField(*WORD_KINDS)] = None
     """Only words of this kind."""
 
 
@@ -189,7 +189,7 @@ def _words(request: object, field: str) -> Words:
 
 @dataclass(frozen=True, kw_only=True)
 class InterestQuery:
-    interest: Annotated[VocabularyText, Text(high=50, post_load=current_word)] | None = None
+    interest: Annotated[VocabularyText, Text(max_length=50, post_load=current_word)] | None = None
     """Only people who have this interest."""
 
 
@@ -197,7 +197,7 @@ class InterestQuery:
 class WordsQuery(InterestQuery):
     competence: VocabularyText | None = None
     """Only members with this competence."""
-    mapped: QueryFlag | None = None
+    mapped: QueryBool | None = None
     """Whether the member has at least one interest or competence."""
 
 

@@ -18,7 +18,7 @@ from infra.domain.programme.counters import is_divisible
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
 from infra.events.event import Event
-from infra.validation.fields import Count, Text, UnitCode
+from infra.validation.fields import StrictInt, Text, UnitCode
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.welcome.onboarding import CourseData
 
@@ -74,7 +74,7 @@ class HeldActivityData(ActivityData):
 class GoalStatusData:
     unit: UnitCode
     goal: Annotated[str, Text(1, 60)]
-    year: Annotated[int, Count(1900, 9998)]
+    year: Annotated[int, StrictInt(1900, 9998)]
     status: Annotated[str, Text(1, 20)]
     carried_from: int | None = None
 
@@ -82,7 +82,7 @@ class GoalStatusData:
 @dataclass(frozen=True, kw_only=True)
 class BreakdownData:
     unit: UnitCode
-    year: Annotated[int, Count(1900, 9998)]
+    year: Annotated[int, StrictInt(1900, 9998)]
 
 
 def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> None:

@@ -28,11 +28,11 @@ from infra.domain.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.validation.fields import QueryCount, UnitCode, Word
+from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.commitment_queue import EVER, FactChange, note_changes
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.organisation.activity_counts import FactCount
 from services.membership.roles.models import HeldRole
 
@@ -89,8 +89,8 @@ class PublishedCommitment(Base):
 class CommitmentsQuery(UnitQuery):
     """Filters for listing a unit's commitments. `year` defaults to the current year."""
 
-    year: Annotated[int | None, QueryCount(2000, 2100)] = None
-    reform: Annotated[str | None, Word(*REFORMS)] = None
+    year: Annotated[int | None, QueryInt(2000, 2100)] = None
+    reform: Annotated[str | None, ChoiceField(*REFORMS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,8 +105,8 @@ class CommitmentResponse:
     """
 
     key: str
-    reform: Annotated[str, Word(*REFORMS)]
-    levels: list[Annotated[str, Word(*LEVELS)]]
+    reform: Annotated[str, ChoiceField(*REFORMS)]
+    levels: list[Annotated[str, ChoiceField(*LEVELS)]]
     yearly: bool
     undertaking: Texts
     fulfilled_by: Texts | None
@@ -130,7 +130,7 @@ class FulfilmentResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
+class CommitmentFulfilled(MembershipEvent, subject="unit/{unit}"):
     """A unit fulfilled a commitment, which is a duty that the party's programme gives it."""
 
     unit: UnitCode
@@ -139,7 +139,7 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
+class CommitmentReopened(MembershipEvent, subject="unit/{unit}"):
     """A unit's commitment (a duty set by the party) was fulfilled, but no longer is.
 
     Either the event that fulfilled the commitment was undone, or the required role became vacant on

@@ -15,7 +15,7 @@ from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.validation.fields import UnitCode
 from services.membership.member_details.formats import Email
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import EmailData, Vault
 
 
@@ -107,12 +107,12 @@ def delete_contact_address(session: Session, unit: str) -> None:
     session.execute(delete(ContactAddress).filter_by(id=unit))
 
 
-def erase_contact_addresses(session: Session, member: Member, reaches: Reaches) -> None:
+def erase_contact_addresses(session: Session, member: Member, can_access: UnitAccessCheck) -> None:
     """Remove an erased member's e-mail address wherever it is a unit's public contact address.
 
     Only units that the caller can access are changed. Otherwise an officer could remove any unit's
     address by registering a fake member with that address and erasing them.
     """
     units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
-    for unit in filter(reaches, units.all()):
+    for unit in filter(can_access, units.all()):
         delete_contact_address(session, unit)

@@ -14,7 +14,7 @@ from infra.domain.public_pages import GET_PUBLIC_DETAILS, PublicDetails, PublicD
 from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
 from infra.events.event import Event
-from infra.http import Created, Raw, route
+from infra.http import Created, RawResponse, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.job import job
@@ -101,7 +101,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def register_unit(self, session: Session, body: units.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
         tree = units.lock_tree(session)
-        self.caller.must_reach(tree, body.parent)
+        self.caller.require_access(tree, body.parent)
         return Created(*units.register_unit(session, tree, body))
 
     @route(
@@ -116,11 +116,11 @@ class OrganisationEntrypoints(EntrypointsBase):
     def change_unit(self, session: Session, code: str, body: units.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
         tree = units.lock_tree(session)
-        self.caller.must_reach(tree, units.get_unit(session, code).code)
+        self.caller.require_access(tree, units.get_unit(session, code).code)
         if body.parent is not None:
-            self.caller.must_reach(tree, body.parent)
+            self.caller.require_access(tree, body.parent)
             if (parent := tree.check_known(code).parent) and parent != body.parent:
-                self.caller.require_confirmation()
+                self.caller.require_recent_auth()
                 record_effects(session, [(None, "unit_moved_out", parent)])
         unit, _ = units.change_unit(session, tree, code, body)
         return unit
@@ -139,8 +139,8 @@ class OrganisationEntrypoints(EntrypointsBase):
         unchanged.
         """
         tree = units.lock_tree(session)
-        self.caller.must_reach(tree, units.get_unit(session, code).code)
-        self.caller.must_reach(tree, tree.check_known(body.into, "into").code)
+        self.caller.require_access(tree, units.get_unit(session, code).code)
+        self.caller.require_access(tree, tree.check_known(body.into, "into").code)
         return merge_on_request(session, tree, code, body.into)
 
     @route("GET", "/units/<code>/contact-address", None, checks_itself=("unit",))
@@ -216,7 +216,9 @@ class OrganisationEntrypoints(EntrypointsBase):
         return delete_picture(session, picture_owner(tree, code))
 
     @route("GET", "/units/<code>/picture/<name>", None, polled=True)
-    def get_unit_picture_file(self, session: Session, tree: Tree, code: str, name: str) -> Raw:
+    def get_unit_picture_file(
+        self, session: Session, tree: Tree, code: str, name: str
+    ) -> RawResponse:
         """An open unit's picture as a JPEG."""
         return serve_picture(session, picture_owner(tree, code), name)
 
@@ -287,8 +289,8 @@ class OrganisationEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, vault: Vault, body: support.SupportAgreementRequest
     ) -> Created[support.SupportAgreementResponse]:
         """Record the support that was agreed for a unit."""
-        reaches = partial(self.caller.reaches, tree)
-        agreement, new = support.create_support_agreement(session, tree, body, vault, reaches)
+        can_access = partial(self.caller.can_access, tree)
+        agreement, new = support.create_support_agreement(session, tree, body, vault, can_access)
         return Created(support.decrypt_support_agreement(vault, agreement), new)
 
     @route(

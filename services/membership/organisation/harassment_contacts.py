@@ -29,7 +29,7 @@ class HarassmentText(Base):
 class HarassmentTextBody:
     """The party's text about whom to contact about harassment. Null means the default text."""
 
-    text: Annotated[str | None, Text(high=2000)]
+    text: Annotated[str | None, Text(max_length=2000)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -15,7 +15,7 @@ from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
@@ -43,7 +43,7 @@ class UnitMergeRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitMerged(MembershipFact, subject="unit/{code}"):
+class UnitMerged(MembershipEvent, subject="unit/{code}"):
     """A unit was closed on `merged_on`, and the unit `into` takes over everything it had planned.
 
     The closing, each child unit's move and each member's transfer have their own events.

@@ -36,12 +36,12 @@ from infra.domain.retention import RETENTION
 from infra.domain.tree import Node, Tree
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.validation.fields import NewId, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.formats import Note
 from services.membership.member_details.member import Member, PastMembership, Transfer
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.started_units import has_members
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, count_facts, last_day
@@ -116,7 +116,7 @@ class SupportAgreementRequest:
     unit: UnitCode
     agreed_on: date
     until: date
-    text: Annotated[str | None, Note(high=2000)] = None
+    text: Annotated[str | None, Note(max_length=2000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -166,7 +166,7 @@ class NeedResponse:
     unit: UnitCode
     name: str
     need: int
-    vacancies: list[Annotated[str, Word(*REQUIRED_ROLES)]]
+    vacancies: list[Annotated[str, ChoiceField(*REQUIRED_ROLES)]]
     lacks_chair: bool
     silent: bool
     heard_on: date | None
@@ -184,7 +184,11 @@ class UnitNeedResponse(NeedResponse):
 
 
 def create_support_agreement(
-    session: Session, tree: Tree, request: SupportAgreementRequest, vault: Vault, reaches: Reaches
+    session: Session,
+    tree: Tree,
+    request: SupportAgreementRequest,
+    vault: Vault,
+    can_access: UnitAccessCheck,
 ) -> tuple[SupportAgreement, bool]:
     """Record an agreement to support a unit. Returns (agreement, created).
 
@@ -199,7 +203,7 @@ def create_support_agreement(
         None if request.text is None else vault.encrypt(SupportAgreementText(text=request.text))
     )
     unit = tree.get(request.unit)
-    if unit and unit.parent is not None and reaches(unit.parent):
+    if unit and unit.parent is not None and can_access(unit.parent):
         agreement.counted_for = unit.parent
 
     def check() -> None:

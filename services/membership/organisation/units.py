@@ -13,20 +13,20 @@ from infra import clock, context
 from infra.chunks import in_chunks
 from infra.database import insert_ignore
 from infra.database.paging import Page, page
-from infra.database.queries import matches
+from infra.database.queries import equality_filters
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.unit_history import Place, resolve_places
-from infra.domain.organisation.units import TreeVersion, Unit, changed, load_tree
+from infra.domain.organisation.units import TreeVersion, Unit, bump_tree_version, load_tree
 from infra.domain.programme import model
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import PARENT_LEVEL
 from infra.domain.tree import KINDS, ROOT, Tree, check_open_unit
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.validation.fields import Count, Flag, Text, UnitCode, Version, Word
+from infra.validation.fields import ChoiceField, StrictBool, StrictInt, Text, UnitCode, Version
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.contact_addresses import delete_contact_address
@@ -35,8 +35,8 @@ from services.membership.roles.held_roles import end_roles_of_unit
 MAX_POPULATION = 1_000_000_000
 
 UnitName = Annotated[str, Text(1, 200, metadata={"examples": ["Malmö"]})]
-UnitKind = Annotated[str, Word(*KINDS)]
-Population = Annotated[int, Count(0, MAX_POPULATION)]
+UnitKind = Annotated[str, ChoiceField(*KINDS)]
+Population = Annotated[int, StrictInt(0, MAX_POPULATION)]
 
 FIRST_DAY = date(1900, 1, 1)
 """The start date given to units in the initial load.
@@ -78,7 +78,8 @@ class UnitPatch:
     parent: UnitCode | None = None
     """The code of the unit to move it below."""
     open: Annotated[
-        bool | None, Flag(validate=validate.Equal(False, error="A unit can be closed, not opened."))
+        bool | None,
+        StrictBool(validate=validate.Equal(False, error="A unit can be closed, not opened.")),
     ] = None
     """False closes the unit. It must have no members and no open units below."""
 
@@ -98,14 +99,14 @@ class UnitResponse(UnitFields):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitsQuery(Paging):
-    kind: Annotated[str | None, Word(*KINDS)] = None
+    kind: Annotated[str | None, ChoiceField(*KINDS)] = None
     """Only units of this kind."""
     parent: UnitCode | None = None
     """Only the units directly below this one."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitFact(MembershipFact):
+class UnitEvent(MembershipEvent):
     """The state of a unit, effective from `valid_from`."""
 
     code: UnitCode
@@ -119,12 +120,12 @@ class UnitFact(MembershipFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitRegistered(UnitFact, subject="unit/{code}"):
+class UnitRegistered(UnitEvent, subject="unit/{code}"):
     """A unit was added to the organisation. `valid_from` is its first day."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitChanged(UnitFact, subject="unit/{code}"):
+class UnitChanged(UnitEvent, subject="unit/{code}"):
     """A unit was renamed, moved, closed or reopened, effective from `valid_from`."""
 
 
@@ -210,7 +211,7 @@ def get_unit(session: Session, code: str) -> Unit:
 
 
 def list_units(session: Session, query: UnitsQuery) -> Page[Unit]:
-    statement: Select[Unit] = select(Unit).where(*matches(Unit, query, "kind", "parent"))
+    statement: Select[Unit] = select(Unit).where(*equality_filters(Unit, query, "kind", "parent"))
     return page(session, statement, (Unit.code,), query, ascending=True)
 
 
@@ -252,7 +253,7 @@ def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day:
         session.flush()
         store_versions(session, units)
         outbox.append(session, *(from_attributes(UnitRegistered, unit) for unit in units))
-        changed(session)
+        bump_tree_version(session)
 
 
 def update_unit(session: Session, unit: Unit, day: date, **values: object) -> None:
@@ -265,7 +266,7 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
         delete_contact_address(session, unit.code)
     store_versions(session, [unit])
     outbox.append(session, from_attributes(UnitChanged, unit))
-    changed(session)
+    bump_tree_version(session)
 
 
 def close_unit(session: Session, unit: Unit, day: date) -> None:

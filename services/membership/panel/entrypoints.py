@@ -34,7 +34,7 @@ from services.membership.panel.use_cases import (
 
 
 def check_party_wide(caller: Caller, tree: Tree, _: Wave) -> None:
-    caller.must_reach(tree, ROOT)
+    caller.require_access(tree, ROOT)
 
 
 PartyWave = Annotated[Wave, check_party_wide]

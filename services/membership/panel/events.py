@@ -3,14 +3,14 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Count, UnitCode
-from services.membership.events import MembershipFact
+from infra.validation.fields import StrictInt, UnitCode
+from services.membership.events import MembershipEvent
 
-Grade = Annotated[int, Count(1, 5)]
+Grade = Annotated[int, StrictInt(1, 5)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class PanelSampleDrawn(MembershipFact, subject="panel_wave/{wave_id}"):
+class PanelSampleDrawn(MembershipEvent, subject="panel_wave/{wave_id}"):
     """A random sample of members was drawn for the member survey. The event names none of them."""
 
     wave_id: UUID
@@ -18,7 +18,7 @@ class PanelSampleDrawn(MembershipFact, subject="panel_wave/{wave_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=True):
+class PanelAnswered(MembershipEvent, subject="panel_wave/{wave_id}", anonymous=True):
     """A member answered the member survey. The event reveals neither the member nor the day.
 
     Answers are published when the survey round (`wave_id`) closes, in groups of at least 10 per

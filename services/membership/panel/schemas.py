@@ -6,7 +6,7 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, Text
+from infra.validation.fields import NewId, StrictInt, Text
 
 MAX_DRAW_SIZE = 10_000
 """The maximum size of one random sample.
@@ -17,7 +17,7 @@ The limit keeps sampling from blocking other requests for long.
 MAX_SAMPLE = 10_000_000
 
 
-Grade = Annotated[int, Count(1, 5)]
+Grade = Annotated[int, StrictInt(1, 5)]
 """A grade from 1 (not at all) to 5 (very much)."""
 
 
@@ -29,7 +29,7 @@ class WaveRequest:
     name: str
     opens_on: date
     closes_on: date
-    sample: Annotated[int | None, Count(1, MAX_SAMPLE)] = None
+    sample: Annotated[int | None, StrictInt(1, MAX_SAMPLE)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,7 +47,7 @@ class InvitationsRequest:
     """
 
     seed: int
-    size: Annotated[int, Count(1, MAX_DRAW_SIZE)]
+    size: Annotated[int, StrictInt(1, MAX_DRAW_SIZE)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,7 +68,7 @@ class CloseRequest:
 class PanelRequest:
     """An anonymous answer to the member survey, authorised by the token from an invitation."""
 
-    token: Annotated[str, Text(high=100)]
+    token: Annotated[str, Text(max_length=100)]
     participated: bool
     rewarding: Grade | None = None
     voice_matters: Grade

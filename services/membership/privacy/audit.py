@@ -20,13 +20,17 @@ from infra.database.queries import is_within
 from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.security.caller import Caller
-from infra.validation.fields import HEX_ID, UnitCode, Word
+from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
 from infra.validation.schema import from_attributes
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import Access, UncheckedReading, is_over_limit
 from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches, reaches_all
+from services.membership.member_details.permissions import (
+    CONTACTS_SCOPE,
+    UnitAccessCheck,
+    allow_all_units,
+)
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, Names, OfficerResponse
 from services.membership.roles.oversight import find_overseers
@@ -59,7 +63,7 @@ class AuditResponse:
 
     id: UUID
     at: datetime
-    kind: Annotated[str, Word(*AUDIT_KINDS, "change")]
+    kind: Annotated[str, ChoiceField(*AUDIT_KINDS, "change")]
     unit: str
     unit_name: str | None
     role: str | None
@@ -82,7 +86,7 @@ class GatheredAuditPage:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReadingLimitPassed(MembershipFact, subject="unit/{unit}"):
+class ReadingLimitPassed(MembershipEvent, subject="unit/{unit}"):
     """Somebody with rights in `unit` read the details of more than 500 people on `day`.
 
     Exported lists and mailings do not count. `chair_ids` are the chairs to notify.
@@ -105,10 +109,10 @@ def list_audit(
     statement = select(AuditEntry).where(is_within(AuditEntry.unit, tree, query.unit))
     entries = page(session, statement, (AuditEntry.at, AuditEntry.id), query)
     ids = [one for each in entries.items for one in (each.actor_id, each.member_id)]
-    is_named, reaches = CONTACTS_SCOPE in caller.scopes, partial(caller.reaches, tree)
+    is_named, can_access = CONTACTS_SCOPE in caller.scopes, partial(caller.can_access, tree)
     names = Names(session, vault, ids if is_named else ())
     own = Page([_describe(each, names, tree, caller) for each in entries.items], entries.next)
-    pages = [describe_changes(session, vault, tree, each, reaches, is_named) for each in changes]
+    pages = [describe_changes(session, vault, tree, each, can_access, is_named) for each in changes]
     return merge_pages([own, *pages], CHANGE_ORDER, query)
 
 
@@ -117,7 +121,7 @@ def describe_changes(
     vault: Vault,
     tree: Tree,
     changes: Changes,
-    reaches: Reaches = reaches_all,
+    can_access: UnitAccessCheck = allow_all_units,
     is_named: bool = True,
 ) -> Page[AuditResponse]:
     """Describe changes, but identify nobody with a code name, or outside the reader's units."""
@@ -126,7 +130,7 @@ def describe_changes(
     members = Names(session, vault, ids.values())
     actors = Names(session, vault, (each.actor_id for each in entries if is_named))
     ordinary = select(Member.id).where(Member.id.in_(ids.values()), ~Member.has_code_name)
-    reached = {each for each in session.scalars(ordinary) if reaches(members.unit_of(each))}
+    reached = {each for each in session.scalars(ordinary) if can_access(members.unit_of(each))}
     items = []
     for entry in entries:
         name, unit = members.of(ids.get(entry.id)), tree.get(entry.unit)
@@ -163,7 +167,7 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
     """Build the response for an audit entry, omitting a name that the caller may not see."""
     name, unit = names.of(entry.member_id), tree.get(entry.unit)
     if name and entry.member_id and entry.kind in ABOUT_RECORDS:
-        name = name if caller.reaches(tree, names.unit_of(entry.member_id)) else None
+        name = name if caller.can_access(tree, names.unit_of(entry.member_id)) else None
     return from_attributes(
         AuditResponse,
         entry,

@@ -124,7 +124,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         The member's proposals and sign-ins, for example, are left out. An officer must have
         just used their passkey. Responds with 503 if a service does not answer.
         """
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         with self.database.read_only() as session:
             ids = all_ids_of(session, member.id)
         others = self._export_from_others(PersonRequest(ids=ids))
@@ -170,7 +170,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         An officer must have just used their passkey. Responds with 503 if a service does not
         answer.
         """
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         prospect.check_not_joined()
         with self.database.read_only() as session:
             ids = without_members(session, [prospect.id])
@@ -198,7 +198,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         """
         lock_identities(session)
         prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         erase_prospect(session, vault, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
@@ -219,16 +219,16 @@ class PrivacyEntrypoints(EntrypointsBase):
         """
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         if member.merged_into and member.digest:
             # Erasing a duplicate would prevent undoing the merge, delete its warnings, and show its
             # access log to the member who remains.
             raise Conflict(
                 "member_merged", "The member has been merged. Erase the member who remains."
             )
-        reaches = partial(self.caller.reaches, self.unit_tree(session))
+        can_access = partial(self.caller.can_access, self.unit_tree(session))
         keep_officer_name(session, vault, member)
-        erase_member(session, vault, member, reaches)
+        erase_member(session, vault, member, can_access)
         return describe_member(member)
 
     @route(
@@ -247,7 +247,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         """
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         self.caller.require("membership:write")
         return pseudonymise(session, tree, vault, member)
 
@@ -400,7 +400,9 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> HistoryResponse:
         replies = self.rpc.ask_each(GET_HISTORY, PersonRequest(ids=ids))
         entries = [*entries, *(each for reply in replies.values() for each in reply.entries)]
-        shown = [each for each in entries if not each.unit or self.caller.reaches(tree, each.unit)]
+        shown = [
+            each for each in entries if not each.unit or self.caller.can_access(tree, each.unit)
+        ]
         return HistoryResponse(
             entries=sorted(shown, key=lambda entry: first_day(entry.on))[::-1],
             missing=[name for name in GET_HISTORY if name not in replies],

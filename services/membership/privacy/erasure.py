@@ -31,7 +31,7 @@ from services.membership.member_details.identities import (
     keep_erased_indexes,
 )
 from services.membership.member_details.member import Member, erase_columns
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
@@ -100,7 +100,7 @@ class ErasedProspectResponse:
 
 
 def erase_member(
-    session: Session, vault: Vault, member: Member, reaches: Reaches
+    session: Session, vault: Vault, member: Member, can_access: UnitAccessCheck
 ) -> tuple[Member, bool]:
     """Erase the personal data of a former member and of their merged duplicates.
 
@@ -116,13 +116,18 @@ def erase_member(
             "not_former_member", "The membership has not ended. End it before you erase the member."
         )
     check_may_change(session, member)
-    if changed := erase_records(session, vault, member, reaches):
+    if changed := erase_records(session, vault, member, can_access):
         record(session, "member_erased", member.unit, [member.id])
     return member, changed
 
 
 def erase_records(
-    session: Session, vault: Vault, member: Member, reaches: Reaches, *, is_automatic: bool = False
+    session: Session,
+    vault: Vault,
+    member: Member,
+    can_access: UnitAccessCheck,
+    *,
+    is_automatic: bool = False,
 ) -> bool:
     """Erase a locked member and their merged duplicates. Returns False if already erased.
 
@@ -140,12 +145,12 @@ def erase_records(
     for each in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
         if not is_automatic:
-            delete_same_person(session, each.id, reaches)
+            delete_same_person(session, each.id, can_access)
             erase_applications(session, vault, each)
             erase_signatures(session, vault, each)
             erase_unmatched_nominations(session, vault, each)
             erase_files(session, each)
-        erase_contact_addresses(session, each, reaches)
+        erase_contact_addresses(session, each, can_access)
         erase_import_rows(session, each)
         detach_notices(session, vault, each, keeps=not is_pseudonymised)
         _erase(session, each)

@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, Select, String, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.job_records import take_batch
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
@@ -47,8 +47,8 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     members = take_batch(session, batch.with_for_update(skip_locked=True), Member.id)
     for member in members:
         keep_officer_name(session, vault, member)
-        reaches = partial(_is_own_address_in, session, tree, member)
-        erase_records(session, vault, member, reaches, is_automatic=True)
+        can_access = partial(_is_own_address_in, session, tree, member)
+        erase_records(session, vault, member, can_access, is_automatic=True)
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
 
@@ -104,7 +104,7 @@ class LogExpiry(Base):
     __tablename__ = "log_expiry"
 
     log: Mapped[str] = mapped_column(String(20), primary_key=True)
-    expired_before: Mapped[datetime] = mapped_column(Instant)
+    expired_before: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 def delete_expired_log_entries(session: Session) -> bool:

@@ -136,7 +136,7 @@ EXPORTS: Mapping[str, ExportRows] = {
 
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
-    caller.must_reach(tree, member.unit)
+    caller.require_access(tree, member.unit)
     if member.status == "erased" and member.left_on is None:  # Erased while still a member.
         raise Conflict(
             "member_pseudonymised", "The member was pseudonymised, and cannot be exported."

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
 from infra.domain.tree import Tree
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.member_details.access_log import ACCESS_KINDS, Access
@@ -38,7 +38,7 @@ class AccessResponse:
     who: str
     reader: OfficerResponse | None
     purpose: str
-    what: Annotated[str, Word(*ACCESS_KINDS)]
+    what: Annotated[str, ChoiceField(*ACCESS_KINDS)]
 
 
 def describe_accesses(

@@ -14,7 +14,7 @@ from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, up
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.domain.correspondence.recipients import MembershipChange
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.organisation.units import load_tree
@@ -23,8 +23,8 @@ from infra.domain.texts import TEXTS
 from infra.domain.tree import ROOT
 from infra.events import outbox
 from infra.ids import new_id
-from infra.validation.fields import HEX_ID, Word
-from services.membership.events import MembershipFact
+from infra.validation.fields import HEX_ID, ChoiceField
+from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.contact_flags import is_flagged
@@ -75,7 +75,7 @@ class AddressChange(Base):
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
-    at: Mapped[datetime] = mapped_column(Instant)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
     who: Mapped[str | None] = mapped_column(Text)
     appoints_in: Mapped[str | None] = mapped_column(String(64))
     cause: Mapped[str] = mapped_column(String(20))
@@ -92,7 +92,7 @@ class MembershipNotice(Base):
 
     id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
     member_id: Mapped[UUID | None] = mapped_column(index=True)
-    at: Mapped[datetime] = mapped_column(Instant)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
     change: Mapped[MembershipChange] = mapped_column(String(20))
     from_unit: Mapped[str] = mapped_column(String(64))
     unit: Mapped[str] = mapped_column(String(64))
@@ -121,7 +121,9 @@ class RecordWarning:
     and only those by people who may not themselves appoint officers in the chair's unit.
     """
 
-    cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))]
+    cause: Annotated[
+        str, ChoiceField(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))
+    ]
     at: datetime
     by_name: str | None
 
@@ -141,15 +143,15 @@ class AddressResponse:
     is_shared: bool
     was_shared: bool
     has_bounced: bool
-    set_in: Annotated[str, Word("registration", *get_args(Cause))]
+    set_in: Annotated[str, ChoiceField("registration", *get_args(Cause))]
     set_at: datetime | None
-    set_by: Annotated[str, Word("member", "person", "system")]
+    set_by: Annotated[str, ChoiceField("member", "person", "system")]
     set_by_name: str | None
     warnings: list[RecordWarning]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AddressChanged(MembershipFact, subject="member/{member_id}"):
+class AddressChanged(MembershipEvent, subject="member/{member_id}"):
     """A member's e-mail address was added, replaced or removed after the registration.
 
     A merge, or undoing one, publishes this event for both records. `had_address` is true if there
@@ -164,11 +166,11 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
     member_id: UUID
     had_address: bool
     is_imposed: bool
-    cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause))]
+    cause: Annotated[str, ChoiceField(*get_args(Cause), *get_args(NumberCause))]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AddressRequested(MembershipFact, subject="member/{member_id}"):
+class AddressRequested(MembershipEvent, subject="member/{member_id}"):
     """A member asked to change their e-mail address, and must confirm with a mailed code."""
 
     request_id: UUID
@@ -197,7 +199,7 @@ def record_change(
     about, change = context.current(), _new_change(member.id, cause)
     if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
         if about.person is not None:
-            about.person.require_confirmation()
+            about.person.require_recent_auth()
         record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
     change.former = _keep_address(session, vault, member, notified)
     session.add(change)

@@ -106,7 +106,7 @@ def confirm_form(
 
 def _limited_to(unit: str) -> AbstractContextManager[None]:
     """Make duplicate checks ignore the records outside `unit`, as they do for its officers."""
-    return context.working_on(replace(context.current(), unit=unit))
+    return context.use_context(replace(context.current(), unit=unit))
 
 
 def approve(session: Session, tree: Tree, vault: Vault, application: Application) -> None:

@@ -16,8 +16,8 @@ from infra.domain.programme.vocabulary import SOURCES
 from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.events.event import Fact
-from infra.validation.fields import UnitCode, Word
+from infra.events.event import DomainEvent
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.models import Prospect
@@ -100,11 +100,11 @@ class CorrectionRequest(Revised):
 
     A year or a month does not replace a stored day that lies within it.
     """
-    source: Annotated[str, Word(*SOURCES)] = UNSET
+    source: Annotated[str, ChoiceField(*SOURCES)] = UNSET
     """How the member was recruited."""
     left_on: date = UNSET
     """The day on which a former member left."""
-    reason: Annotated[str, Word(*DEPARTURE_REASONS)] = UNSET
+    reason: Annotated[str, ChoiceField(*DEPARTURE_REASONS)] = UNSET
     """Why a former member left."""
 
     def __post_init__(self) -> None:
@@ -112,7 +112,7 @@ class CorrectionRequest(Revised):
 
 
 def void_departure(
-    session: Session, tree: Tree, member: Member, left_on: date, must_reach: CheckReach
+    session: Session, tree: Tree, member: Member, left_on: date, require_access: CheckReach
 ) -> Refusals:
     """Undo the member's departure from the party on `left_on`.
 
@@ -139,7 +139,7 @@ def void_departure(
             member.status = "member"
             member.left_on = member.departure_reason = None
         else:
-            _join_memberships(session, member, must_reach)
+            _join_memberships(session, member, require_access)
         if member.unpublished_until == left_on:
             member.unpublished_until = None
     if member.joined != joined:
@@ -205,12 +205,12 @@ def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refu
     return held_roles | resume_mentorships(session, member.id, left_on)
 
 
-def _join_memberships(session: Session, member: Member, must_reach: CheckReach) -> None:
+def _join_memberships(session: Session, member: Member, require_access: CheckReach) -> None:
     """Combine the member's two latest memberships into one."""
     past = select(PastMembership).where(PastMembership.member_id == member.id)
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
     for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
-        must_reach(unit)
+        require_access(unit)
     if earlier.left_unit != member.joined_unit:
         transfer = Transfer(
             member_id=member.id,
@@ -423,7 +423,7 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
 
 def _membership_events(
     member: Member, membership: MembershipVoided, *, has_rejoined: bool
-) -> Iterator[Fact]:
+) -> Iterator[DomainEvent]:
     """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
     member_id, revision = membership.member_id, membership.revision
     yield from_attributes(

@@ -30,7 +30,7 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within, rows_by_id
 from infra.domain.tree import Tree
 from infra.errors import invalid
-from infra.validation.fields import QueryFlag, Word
+from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import log_access
@@ -81,7 +81,7 @@ class DifferentMembers(Base):
 class PairsQuery(UnitPageQuery):
     """Query parameters for the list of possible duplicates."""
 
-    expelled: QueryFlag = False
+    expelled: QueryBool = False
     """List only the pairs of a current member and an expelled member."""
     first: UUID | None = None
     """List only the pairs whose first member has this id."""
@@ -102,7 +102,7 @@ class PairResponse:
 
     first: UUID
     second: UUID
-    reasons: list[Annotated[str, Word(*REASONS)]]
+    reasons: list[Annotated[str, ChoiceField(*REASONS)]]
     expelled: UUID = UNSET
     names: list[str] = UNSET
     members: list[ShownMemberResponse] = UNSET
@@ -302,9 +302,11 @@ def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
     return [member_id, *sorted(each for each in ids if each != member_id)]
 
 
-def dismiss_duplicate(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
+def dismiss_duplicate(
+    session: Session, request: DifferentRequest, require_access: CheckReach
+) -> None:
     """Record that two members are different people."""
-    _check_pair(session, request, must_reach)
+    _check_pair(session, request, require_access)
     mark_different(session, request.first, request.second)
 
 
@@ -314,17 +316,17 @@ def mark_different(session: Session, *ids: UUID) -> None:
     )
 
 
-def void_dismissal(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
-    _check_pair(session, request, must_reach)
+def void_dismissal(session: Session, request: DifferentRequest, require_access: CheckReach) -> None:
+    _check_pair(session, request, require_access)
     first, second = sorted((request.first, request.second))
     session.execute(delete(DifferentMembers).filter_by(first=first, second=second))
 
 
-def _check_pair(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
+def _check_pair(session: Session, request: DifferentRequest, require_access: CheckReach) -> None:
     if request.first == request.second:
         raise invalid("second", "Use the id of another member than `first`.")
     for field, member_id in vars(request).items():
         member = session.get(Member, member_id)
         if member is None:
             raise invalid(field, "There is no such member.")
-        must_reach(member.unit)
+        require_access(member.unit)

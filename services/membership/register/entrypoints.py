@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.config import DEMO_CALLER
 from infra.database.change_log import record_effects
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, invalid
@@ -99,12 +99,12 @@ class RegisterEntrypoints(EntrypointsBase):
                 self.caller.require(PERSONAL_SCOPE)
             check_joined_recently(body)
         try:
-            member, new = join(session, tree, body, vault, partial(self.caller.reaches, tree))
+            member, new = join(session, tree, body, vault, partial(self.caller.can_access, tree))
         except Duplicate as duplicate:
             if PERSONAL_SCOPE in self.caller.scopes:
                 duplicate.more["member_id"] = duplicate.member_id
             raise
-        if not self.caller.reaches(tree, member.unit):
+        if not self.caller.can_access(tree, member.unit):
             # Do not return the member for a replayed request. That would reveal their new unit
             # and membership status.
             raise Conflict(
@@ -115,16 +115,16 @@ class RegisterEntrypoints(EntrypointsBase):
     @route("POST", "/members/batch", "membership:write", public=True, guard="lasting")
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
-        if self.settings.plays_demo and self.caller.subject != DEMO_CALLER:
+        if self.settings.is_demo and self.caller.subject != DEMO_CALLER:
             raise Forbidden("The demo takes no lists of people. Start an empty installation.")
 
-        def store(part: LoadedItems[MemberRequest]) -> list[Outcome[Member]]:
+        def store(part: LoadedItems[MemberRequest]) -> list[CreateResult[Member]]:
             with self.database.transaction() as session:
                 tree = self.unit_tree(session, lock=True)
-                part.check(lambda item: self.caller.must_reach(tree, item.unit))
-                reaches = partial(self.caller.reaches, tree)
-                outcomes = join_all(session, tree, part.good, vault, reaches)
-                units = {each.thing.unit for each in outcomes if each.thing and each.created}
+                part.check(lambda item: self.caller.require_access(tree, item.unit))
+                can_access = partial(self.caller.can_access, tree)
+                outcomes = join_all(session, tree, part.valid, vault, can_access)
+                units = {each.value.unit for each in outcomes if each.value and each.created}
                 record_effects(session, [(None, None, unit) for unit in units])
             problems = [outcome.problem for outcome in outcomes]
             self.log_duplicates(
@@ -156,8 +156,8 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> RestoredMemberResponse:
         """Undo a member's mistaken departure, and reopen their roles and mentorships."""
         check_revision(member, body.revision)
-        must_reach = partial(self.caller.must_reach, tree)
-        refusals = corrections.void_departure(session, tree, member, body.left_on, must_reach)
+        require_access = partial(self.caller.require_access, tree)
+        refusals = corrections.void_departure(session, tree, member, body.left_on, require_access)
         ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
         return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
 
@@ -173,11 +173,11 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Correct how a membership started or ended. Membership statistics are updated too."""
         check_revision(member, body.revision)
-        self.caller.must_reach(tree, member.joined_unit)
+        self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)
         corrections.correct_membership(session, tree, member, body)
         if before != (member.unit, member.left_on, member.departure_reason):
-            self.caller.require_confirmation()
+            self.caller.require_recent_auth()
         return describe_member(member)
 
     @route("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
@@ -298,15 +298,15 @@ class RegisterEntrypoints(EntrypointsBase):
     @route("POST", "/duplicates/dismiss", "membership:write", guard="routine")
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
-        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
-        duplicates.dismiss_duplicate(session, body, must_reach)
+        require_access = partial(self.caller.require_access, self.unit_tree(session))
+        duplicates.dismiss_duplicate(session, body, require_access)
         return body
 
     @route("POST", "/duplicates/dismiss/void", "membership:write", guard="routine")
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Undo the decision that two members are different, so they are listed as duplicates."""
-        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
-        duplicates.void_dismissal(session, body, must_reach)
+        require_access = partial(self.caller.require_access, self.unit_tree(session))
+        duplicates.void_dismissal(session, body, require_access)
         return body
 
     @route(
@@ -328,13 +328,13 @@ class RegisterEntrypoints(EntrypointsBase):
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Merging members"
         tree = self.unit_tree(session, lock=body.rejoins)
-        must_reach = partial(self.caller.must_reach, tree)
+        require_access = partial(self.caller.require_access, tree)
         if body.rejoins:
-            member = merges.merge_as_rejoin(session, tree, vault, member_id, body, must_reach)
+            member = merges.merge_as_rejoin(session, tree, vault, member_id, body, require_access)
         else:
             revisions = (body.revision, body.into_revision)
             member, _ = merges.merge_members(
-                session, vault, member_id, body.into, must_reach, revisions=revisions
+                session, vault, member_id, body.into, require_access, revisions=revisions
             )
         return describe_member(member)
 
@@ -351,8 +351,8 @@ class RegisterEntrypoints(EntrypointsBase):
         """Undo a mistaken merge within 30 days. This needs the same permissions as a merge."""
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
-        must_reach = partial(self.caller.must_reach, tree)
-        member, _ = void_merge(session, tree, vault, member_id, must_reach)
+        require_access = partial(self.caller.require_access, tree)
+        member, _ = void_merge(session, tree, vault, member_id, require_access)
         return describe_member(member)
 
     @route("GET", "/union-contacts", "membership:union")

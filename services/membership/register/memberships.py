@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.domain.programme.vocabulary import SOURCES
 from infra.domain.tree import Tree
 from infra.events import outbox
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes
 from services.membership.member_details.events import (
@@ -38,7 +38,7 @@ from services.membership.welcome.mentorships import end_mentorships, lock_open_m
 class DepartureRequest(Revised):
     left_on: date
     """The day on which the member left, which is today or earlier."""
-    reason: Annotated[str, Word(*DEPARTURE_REASONS)]
+    reason: Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
     """Why the member left."""
 
 
@@ -55,7 +55,7 @@ class RejoinRequest(Revised):
     unit: UnitCode
     joined_on: PartialDate
     """The first day of the membership, or only its month or year."""
-    source: Annotated[str, Word(*SOURCES)]
+    source: Annotated[str, ChoiceField(*SOURCES)]
     """How the person came to the party."""
 
 

@@ -167,7 +167,7 @@ class MergeRequest(Revised):
     """
 
     into: UUID
-    into_revision: Annotated[str | None, Text(high=16)] = None
+    into_revision: Annotated[str | None, Text(max_length=16)] = None
     rejoins: bool = False
 
 
@@ -176,7 +176,7 @@ def merge_members(
     vault: Vault,
     member_id: UUID,
     into_id: UUID,
-    must_reach: CheckReach,
+    require_access: CheckReach,
     *,
     revisions: tuple[str | None, str | None] = (None, None),
     rejoined_after: date | None = None,
@@ -193,10 +193,10 @@ def merge_members(
     member = members.get(member_id)
     if member is None:
         raise NotFound("There is no such member.")
-    must_reach(member.unit)
+    require_access(member.unit)
     if member.status == "merged" and member.merged_into == into_id:
         return member, False
-    target = _check_mergeable(session, member, members.get(into_id), must_reach)
+    target = _check_mergeable(session, member, members.get(into_id), require_access)
     for each, revision in zip((member, target), revisions, strict=True):
         check_revision(each, revision)
         each.check_no_code_name()
@@ -226,7 +226,7 @@ def merge_as_rejoin(
     vault: Vault,
     member_id: UUID,
     request: MergeRequest,
-    must_reach: CheckReach,
+    require_access: CheckReach,
 ) -> Member:
     """Merge a returning member's new record into their former record, and return the duplicate.
 
@@ -236,10 +236,10 @@ def merge_as_rejoin(
     lock_identities(session)
     members = lock_members(session, member_id, request.into)
     member = get_row(session, Member, member_id)
-    must_reach(member.unit)
+    require_access(member.unit)
     if member.merged_into == request.into:
         return member
-    target = _check_mergeable(session, member, members.get(request.into), must_reach)
+    target = _check_mergeable(session, member, members.get(request.into), require_access)
     check_revision(member, request.revision)
     check_revision(target, request.into_revision)
     left_on = target.left_on
@@ -253,7 +253,7 @@ def merge_as_rejoin(
     rejoin = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
     with without_notice(target):
         rejoin_member(session, tree, target, rejoin)
-    merge_members(session, vault, member.id, target.id, must_reach, rejoined_after=left_on)
+    merge_members(session, vault, member.id, target.id, require_access, rejoined_after=left_on)
     update_member(session, target, MemberPatch(**{name: values[name] for name in names}), vault)
     return member
 
@@ -266,14 +266,14 @@ def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
 
 
 def _check_mergeable(
-    session: Session, member: Member, target: Member | None, must_reach: CheckReach
+    session: Session, member: Member, target: Member | None, require_access: CheckReach
 ) -> Member:
     """Return the target, if the caller may merge the member into it."""
     if member.status not in MERGEABLE_STATUSES:
         raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     if target is None or target is member:
         raise invalid("into", "Use the id of another member.")
-    must_reach(target.unit)
+    require_access(target.unit)
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict(
             "member_erased_or_merged",
@@ -330,7 +330,7 @@ def _combined(name: str, kept: Any, other: Any) -> Any:
 
 
 def void_merge(
-    session: Session, tree: Tree, vault: Vault, member_id: UUID, must_reach: CheckReach
+    session: Session, tree: Tree, vault: Vault, member_id: UUID, require_access: CheckReach
 ) -> tuple[Member, bool]:
     """Undo a merge, restoring the member's details, memberships, roles and consents.
 
@@ -341,7 +341,7 @@ def void_merge(
     into_id = get_row(session, Member, member_id).merged_into
     members = lock_members(session, member_id, into_id)
     member = members[member_id]
-    must_reach(member.unit)
+    require_access(member.unit)
     if member.status in MERGEABLE_STATUSES:
         return member, False
     merge = session.get(MergeDetails, member_id)
@@ -350,7 +350,7 @@ def void_merge(
             "merge_too_old", "The merge is older than 30 days. Register the person as a new member."
         )
     target = members[into_id]
-    _check_voidable(session, tree, member, target, must_reach)
+    _check_voidable(session, tree, member, target, require_access)
     details = vault.decrypt_as(MergeSnapshot, merge.details)
     # Record the change, so that the fee system's file cannot restore the duplicate's details.
     with note_update(session, vault, target):
@@ -410,9 +410,9 @@ def _correct_roles(session: Session, tree: Tree, member: Member, target: Member)
 
 
 def _check_voidable(
-    session: Session, tree: Tree, member: Member, target: Member, must_reach: CheckReach
+    session: Session, tree: Tree, member: Member, target: Member, require_access: CheckReach
 ) -> None:
-    must_reach(target.unit)
+    require_access(target.unit)
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict(
             "later_merge_exists", "The other member was merged, too. Void that merge first."

@@ -14,7 +14,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.views import MemberView
 from services.membership.roles.holders import IS_HELD, has_roles
 from services.membership.roles.models import HeldRole
@@ -44,7 +44,7 @@ def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[M
     registrars = () if has_roles(view.session, member) else PROGRAMME.roles_with("register")
     for unit in tree.path(member.unit):
         if tree.within(to, unit) and (roles := _holders(view.session, unit, registrars)):
-            contacts = view.contacts(roles, reaches_all)
+            contacts = view.contacts(roles, allow_all_units)
             return [
                 Mover(name=contacts[each].name, email=contacts[each].email, role=role, unit=unit)
                 for each, role in roles.items()

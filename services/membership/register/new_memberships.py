@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import insert_ignore
-from infra.database.idempotent_create import ID_IN_USE, Outcome
+from infra.database.idempotent_create import ID_IN_USE, CreateResult
 from infra.database.queries import is_among, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.tree import Tree, check_open_unit
@@ -53,7 +53,7 @@ from services.membership.member_details.member import (
     Member,
     check_departure_not_future,
 )
-from services.membership.member_details.permissions import Reaches, reaches_all
+from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
 from services.membership.member_details.schemas import (
     MemberRequest,
     check_personal_dates,
@@ -82,7 +82,7 @@ def join(
     tree: Tree,
     request: MemberRequest,
     vault: Vault,
-    reaches: Reaches = reaches_all,
+    can_access: UnitAccessCheck = allow_all_units,
 ) -> tuple[Member, bool]:
     """Register a member. Return (member, created).
 
@@ -90,7 +90,7 @@ def join(
     former member who is visible to the caller.
     """
     [new] = prepare_new_memberships(session, vault, [request])
-    member, created = NewMembershipRules(session, tree, [new], reaches).accept(new)
+    member, created = NewMembershipRules(session, tree, [new], can_access).accept(new)
     if created:
         store_new_memberships(session, vault, [new])
     return member, created
@@ -101,11 +101,11 @@ def join_all(
     tree: Tree,
     requests: Sequence[MemberRequest],
     vault: Vault,
-    reaches: Reaches = reaches_all,
-) -> list[Outcome[Member]]:
+    can_access: UnitAccessCheck = allow_all_units,
+) -> list[CreateResult[Member]]:
     """Register a batch of members in order, with one outcome per request."""
     rules = NewMembershipRules(
-        session, tree, prepare_new_memberships(session, vault, requests), reaches
+        session, tree, prepare_new_memberships(session, vault, requests), can_access
     )
     outcomes = rules.accept_all()
     store_new_memberships(session, vault, rules.accepted)
@@ -148,13 +148,13 @@ class NewMembershipRules:
         session: Session,
         tree: Tree,
         memberships: Sequence[NewMembership],
-        reaches: Reaches = reaches_all,
+        can_access: UnitAccessCheck = allow_all_units,
         matches: Matches | None = None,
     ) -> None:
         """Load the existing records to check against. Pass `matches` if duplicates are known."""
         self.accepted: list[NewMembership] = []
         self._session, self._tree, self._memberships = session, tree, memberships
-        self._reaches = reaches
+        self._reaches = can_access
         members = [member for _, member in memberships]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
@@ -185,13 +185,13 @@ class NewMembershipRules:
         self.accepted.append(new)
         return member, True
 
-    def accept_all(self) -> list[Outcome[Member]]:
+    def accept_all(self) -> list[CreateResult[Member]]:
         outcomes = []
         for new in self._memberships:
             try:
-                outcomes.append(Outcome(new.member.id, *self.accept(new)))
+                outcomes.append(CreateResult(new.member.id, *self.accept(new)))
             except Problem as problem:
-                outcomes.append(Outcome(new.member.id, problem=problem))
+                outcomes.append(CreateResult(new.member.id, problem=problem))
         return outcomes
 
     def _check_new_person(self, member: Member) -> None:

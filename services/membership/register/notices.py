@@ -20,7 +20,7 @@ from infra.database.job_records import take_batch
 from infra.domain.correspondence.recipients import MembershipChange
 from infra.domain.retention import RETENTION
 from infra.events import outbox
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.fee_status import last_paid_day
 from services.membership.member_details.member import Member
 from services.membership.register.addresses import AddressChange, MembershipNotice
@@ -40,7 +40,7 @@ HAS_ADDRESS = Member.email_index.is_not(None) | exists().where(_IS_REPLACED_ADDR
 
 
 @dataclass(frozen=True, kw_only=True)
-class MembersAlerted(MembershipFact, subject="notices/{batch_id}"):
+class MembersAlerted(MembershipEvent, subject="notices/{batch_id}"):
     """Members are to be told of changes to their memberships. The ids identify no member."""
 
     batch_id: UUID

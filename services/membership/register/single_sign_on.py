@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from infra.config import SINGLE_SIGN_ON_FIELDS
 from infra.domain.correspondence.sign_in import SingleSignOnMember
 from infra.errors import Conflict
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
@@ -30,7 +30,7 @@ class SingleSignOnMatching:
     `missing` counts current members with no value in that field, and `repeated` non-unique values.
     """
 
-    field: Annotated[str, Word(*SINGLE_SIGN_ON_FIELDS)]
+    field: Annotated[str, ChoiceField(*SINGLE_SIGN_ON_FIELDS)]
     missing: int
     repeated: int
 

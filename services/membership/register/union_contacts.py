@@ -9,7 +9,7 @@ from sqlalchemy import ForeignKey, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.paging import page_of_rows
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
@@ -34,7 +34,7 @@ class UnionConsent(Base):
     __tablename__ = "union_consent"
 
     member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
-    consent_at: Mapped[datetime] = mapped_column(Instant)
+    consent_at: Mapped[datetime] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
 
 

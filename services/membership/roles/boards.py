@@ -18,7 +18,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
 from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.errors import Conflict, Invalid, invalid
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.text_fields import Label
 from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
@@ -42,9 +42,9 @@ class BoardSeat:
     """A member who was elected or re-elected. `title` and `sphere` describe an elected office."""
 
     member_id: UUID
-    role: Annotated[str, Word(ELECTED_OFFICE, *PROGRAMME.roles)]
+    role: Annotated[str, ChoiceField(ELECTED_OFFICE, *PROGRAMME.roles)]
     title: Annotated[str | None, Label()] = None
-    sphere: Annotated[str | None, Word(*SPHERES)] = None
+    sphere: Annotated[str | None, ChoiceField(*SPHERES)] = None
     mandate_until: date | None = None
     """The last day of the term, or null if the term has no end."""
 

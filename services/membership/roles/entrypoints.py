@@ -144,7 +144,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = held_roles.list_roles(session, tree, query)
         contacts = view.contacts(
-            [each.member_id for each in page.items], partial(self.caller.reaches, tree)
+            [each.member_id for each in page.items], partial(self.caller.can_access, tree)
         )
         if CONTACTS_SCOPE not in self.caller.scopes:
             contacts = {
@@ -229,7 +229,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = list_willing(session, tree, query)
         ids = [each.member_id for each in page.items]
-        contacts = view.contacts(ids, partial(self.caller.reaches, tree))
+        contacts = view.contacts(ids, partial(self.caller.can_access, tree))
         items = []
         for each in page.items:
             contact = contacts[each.member_id]
@@ -263,7 +263,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = nominations.ending_mandates(session, tree, query)
         ids = {each.member_id for each in page.items}
-        names = view.names(ids, partial(self.caller.reaches, tree))
+        names = view.names(ids, partial(self.caller.can_access, tree))
         return nominations.NominationsResponse(
             items=[
                 from_attributes(
@@ -340,7 +340,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def _check_appointer(self, role: str) -> None:
         self._check_role(role)
         if role not in TASK_ROLES:
-            self.caller.require_confirmation()
+            self.caller.require_recent_auth()
 
     def _check_role(self, role: str) -> None:
         """Require the scope `membership:appoint` unless the role is a volunteer task.

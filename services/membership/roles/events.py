@@ -5,8 +5,8 @@ from uuid import UUID
 
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
-from infra.validation.fields import Text, UnitCode, Word
-from services.membership.events import MembershipFact
+from infra.validation.fields import ChoiceField, Text, UnitCode
+from services.membership.events import MembershipEvent
 from services.membership.member_details.events import Revision
 
 ROLES = (ELECTED_OFFICE, *PROGRAMME.roles, *TASK_ROLES)
@@ -18,11 +18,11 @@ SPHERES = ("party", "off_board", "public")
 Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_OFFICE, "mentor"]})]
 """The name of a stored role. The party's configuration may no longer define that role."""
 
-Sphere = Annotated[str, Word(*SPHERES)]
+Sphere = Annotated[str, ChoiceField(*SPHERES)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class RoleStarted(MembershipFact, subject="role/{role_id}"):
+class RoleStarted(MembershipEvent, subject="role/{role_id}"):
     """A member started a role in a unit, such as treasurer, or a volunteer task, such as mentor.
 
     `first` is true for the member's first role. `days_since_joined` counts from the member's latest
@@ -50,7 +50,7 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RoleEnded(MembershipFact, subject="role/{role_id}"):
+class RoleEnded(MembershipEvent, subject="role/{role_id}"):
     """A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
 
     `first` (their first role) and `days_since_joined` repeat the values in `role_started`.
@@ -69,7 +69,7 @@ class RoleEnded(MembershipFact, subject="role/{role_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RoleTermChanged(MembershipFact, subject="role/{role_id}"):
+class RoleTermChanged(MembershipEvent, subject="role/{role_id}"):
     """The term of a member's role expired, or the member was re-elected after it had expired.
 
     Between terms, the member keeps the role and its access, but does not count as elected.
@@ -89,7 +89,7 @@ class RoleTermChanged(MembershipFact, subject="role/{role_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RoleVoided(MembershipFact, subject="role/{role_id}"):
+class RoleVoided(MembershipEvent, subject="role/{role_id}"):
     """The earlier events about a member's role were wrong.
 
     Subscribers should undo its `role_started` and `role_ended` events. If the role was corrected
@@ -112,7 +112,7 @@ class RoleVoided(MembershipFact, subject="role/{role_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RoleChanged(MembershipFact, subject="role/{role_id}"):
+class RoleChanged(MembershipEvent, subject="role/{role_id}"):
     """A role was added or changed. Fetch it, and delete your copy if it is voided or gone."""
 
     role_id: UUID

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from infra import context
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_within, matches
+from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
@@ -24,7 +24,7 @@ from infra.errors import Conflict, Invalid, Problem
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, QueryBool, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
 from infra.validation.text_fields import Label
@@ -73,11 +73,11 @@ class RoleRequest:
     id: NewId = field(default_factory=new_id)
     member_id: UUID
     unit: UnitCode
-    role: Annotated[str, Word(*ROLES)]
+    role: Annotated[str, ChoiceField(*ROLES)]
     """An officer's role such as `chair`, or `elected_office`, or a kind of volunteer task."""
     title: Annotated[str | None, Label()] = None
     """The name of an elected office or a local task."""
-    sphere: Annotated[str | None, Word(*SPHERES)] = None
+    sphere: Annotated[str | None, ChoiceField(*SPHERES)] = None
     """The kind of elected office: on the unit's board (`party`), `off_board`, or `public`."""
     area: Annotated[str | None, Label()] = None
     """The area that the role concerns."""
@@ -131,8 +131,8 @@ class EndRequest:
 class RoleEvaluationRequest:
     """An evaluation of a role. Write about the role, not about the person."""
 
-    grade: Annotated[int, Count(1, 5)]
-    experience: Annotated[str | None, Label(high=1000)] = None
+    grade: Annotated[int, StrictInt(1, 5)]
+    experience: Annotated[str | None, Label(max_length=1000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -142,23 +142,23 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class RolesQuery(UnitPageQuery):
-    own: QueryFlag | None = None
+    own: QueryBool | None = None
     """Whether the role is in the unit itself, and not in a descendant."""
-    children: QueryFlag | None = None
+    children: QueryBool | None = None
     """Whether the role is in a direct child of the requested unit."""
-    officers: QueryFlag | None = None
+    officers: QueryBool | None = None
     """Whether the role is an officer's role, which grants permissions."""
-    leaders: QueryFlag | None = None
+    leaders: QueryBool | None = None
     """Whether the role allows its holder to appoint officers."""
-    elected: QueryFlag | None = None
+    elected: QueryBool | None = None
     """Whether the holder counts as elected today, which needs a term that has not expired."""
-    tasks: QueryFlag | None = None
+    tasks: QueryBool | None = None
     """Whether the role is a volunteer task."""
-    role: Annotated[str | None, Word(*ROLES)] = None
+    role: Annotated[str | None, ChoiceField(*ROLES)] = None
     """Only the holders of this role."""
     member_id: UUID | None = None
     """Only this member's roles."""
-    open: QueryFlag | None = None
+    open: QueryBool | None = None
     """Whether the role has not ended."""
 
 
@@ -215,14 +215,14 @@ def select_roles(tree: Tree, query: RolesQuery) -> Select[HeldRole]:
     return select(HeldRole).where(
         is_within(HeldRole.unit, tree, query.unit),
         ~HeldRole.voided,
-        agrees(HeldRole.ended_on.is_(None), query.open),
-        agrees(HeldRole.unit == query.unit, query.own),
-        agrees(HeldRole.unit.in_(children), query.children),
-        agrees(HeldRole.role.in_(OFFICER_ROLES), query.officers),
-        agrees(HeldRole.role.in_(LEADERS), query.leaders),
-        agrees(HeldRole.is_elected(), query.elected),
-        agrees(HeldRole.role.in_(TASK_ROLES), query.tasks),
-        *matches(HeldRole, query, "role", "member_id"),
+        bool_filter(HeldRole.ended_on.is_(None), query.open),
+        bool_filter(HeldRole.unit == query.unit, query.own),
+        bool_filter(HeldRole.unit.in_(children), query.children),
+        bool_filter(HeldRole.role.in_(OFFICER_ROLES), query.officers),
+        bool_filter(HeldRole.role.in_(LEADERS), query.leaders),
+        bool_filter(HeldRole.is_elected(), query.elected),
+        bool_filter(HeldRole.role.in_(TASK_ROLES), query.tasks),
+        *equality_filters(HeldRole, query, "role", "member_id"),
     )
 
 
@@ -301,7 +301,7 @@ def end_roles_of_unit(session: Session, unit: str, on: date) -> None:
     held_roles = session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
     person = context.current().person
     if person and any(each.role not in TASK_ROLES for each in held_roles):
-        person.require_confirmation()
+        person.require_recent_auth()
     end_roles(session, held_roles, on)
 
 

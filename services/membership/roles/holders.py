@@ -59,7 +59,7 @@ def check_may_change(
             code="member_holds_role",
         )
     if person is not None:
-        person.require_confirmation()
+        person.require_recent_auth()
 
 
 def check_still_holder(session: Session, person: Person, unit: str) -> None:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.domain.tree import Tree
-from infra.validation.fields import QueryCount, UnitCode, Word
+from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.roles.events import SPHERES, Role
@@ -28,7 +28,7 @@ MAX_CANDIDATES = 50
 class NominationsQuery(UnitPageQuery):
     """Selects the roles and elected offices whose terms end within `months` months."""
 
-    months: Annotated[int, QueryCount(0, 120)] = 12
+    months: Annotated[int, QueryInt(0, 120)] = 12
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -42,7 +42,7 @@ class Mandate:
     unit: UnitCode
     role: Role
     title: str | None
-    sphere: Annotated[str | None, Word(*SPHERES)]
+    sphere: Annotated[str | None, ChoiceField(*SPHERES)]
     member_id: UUID
     mandate_until: date
     name: str | None = UNSET

@@ -15,14 +15,14 @@ from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
 from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID, UnitCode
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.audit_log import record
 from services.membership.roles.holders import IS_HELD
 from services.membership.roles.models import HeldRole
 
 
 @dataclass(frozen=True, kw_only=True)
-class ListExported(MembershipFact, subject="unit/{unit}"):
+class ListExported(MembershipEvent, subject="unit/{unit}"):
     """Somebody exported a list of members in `unit`. `chair_ids` are the chairs to notify."""
 
     unit: UnitCode
@@ -31,7 +31,7 @@ class ListExported(MembershipFact, subject="unit/{unit}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class PaymentDetailsChanged(MembershipFact, subject="unit/{unit}"):
+class PaymentDetailsChanged(MembershipEvent, subject="unit/{unit}"):
     """The payment link or the text about the fee changed. `chair_ids` are the chairs to notify."""
 
     unit: UnitCode

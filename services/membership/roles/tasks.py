@@ -37,7 +37,7 @@ from services.membership.roles.willingness import (
 MAX_MEMBERS = 50
 """The maximum number of suitable members that are suggested for one volunteer task."""
 
-Description = Annotated[str | None, Note(high=1000)]
+Description = Annotated[str | None, Note(max_length=1000)]
 
 
 class LocalTask(Replayable):

@@ -10,12 +10,12 @@ from sqlalchemy import ForeignKey, Row, Select, delete, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import agrees, is_within, matches
+from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
-from infra.validation.fields import QueryFlag, UnitCode
+from infra.validation.fields import QueryBool, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.formats import CONSENT_PERIOD
@@ -40,7 +40,7 @@ class TaskConsent(Base):
     member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
     tasks: Mapped[bool]
     offices: Mapped[bool]
-    consent_at: Mapped[datetime] = mapped_column(Instant)
+    consent_at: Mapped[datetime] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
 
 
@@ -62,8 +62,8 @@ class WillingnessResponse(WillingnessRequest):
 class WillingQuery(UnitPageQuery):
     """Filters for members who may be asked to take voluntary `tasks` or elected `offices`."""
 
-    tasks: QueryFlag | None = None
-    offices: QueryFlag | None = None
+    tasks: QueryBool | None = None
+    offices: QueryBool | None = None
     competence: VocabularyText | None = None
     member_id: UUID | None = None
 
@@ -146,10 +146,10 @@ def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[
         held.scalar_subquery().label("held_roles"),
     ]  # fmt: skip
     statement = select_willing(tree, query.unit).where(
-        agrees(TaskConsent.tasks.is_(True), query.tasks),
-        agrees(TaskConsent.offices.is_(True), query.offices),
+        bool_filter(TaskConsent.tasks.is_(True), query.tasks),
+        bool_filter(TaskConsent.offices.is_(True), query.offices),
         has_word(session, Member.competences, "competence", query.competence),
-        *matches(TaskConsent, query, "member_id"),
+        *equality_filters(TaskConsent, query, "member_id"),
     )
     order = (Member.joined_on, TaskConsent.member_id)
     return page_of_rows(session, statement.with_only_columns(*columns), order, query)

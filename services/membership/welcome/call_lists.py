@@ -26,13 +26,13 @@ from sqlalchemy import (
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
-from infra.database.change_log import Acted
+from infra.database.change_log import ActorMixin
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.domain.tree import Tree
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -118,7 +118,7 @@ class LatestCall:
 
     id: UUID
     called_on: date
-    answer: Annotated[str, Word(*ANSWERS, "declined", "joined")]
+    answer: Annotated[str, ChoiceField(*ANSWERS, "declined", "joined")]
     caller_name: str | None
 
 
@@ -142,7 +142,7 @@ class OpenMentorship:
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectToCall:
-    source: Annotated[str, Word(*SOURCES)]
+    source: Annotated[str, ChoiceField(*SOURCES)]
     registered_on: date
     declined: bool
     wishes: list[Wish]
@@ -464,7 +464,7 @@ def _describe_members(
         )
 
 
-def _callers(view: MemberView, calls: Mapping[UUID, Acted]) -> dict[UUID, str | None]:
+def _callers(view: MemberView, calls: Mapping[UUID, ActorMixin]) -> dict[UUID, str | None]:
     """Map each person who was called to the name of the officer who called."""
     if view.vault is None:
         return {}

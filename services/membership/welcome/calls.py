@@ -25,8 +25,8 @@ from sqlalchemy import (
 from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra import clock
-from infra.database import Instant
-from infra.database.change_log import Acted
+from infra.database import UtcDateTime
+from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -35,9 +35,9 @@ from infra.domain.programme.vocabulary import WELCOME_CALL
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
-from infra.validation.fields import NewId, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, UnitCode
 from infra.validation.schema import from_attributes
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import acting_now
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member, PastMembership
@@ -65,7 +65,7 @@ WELCOME_WITHIN = timedelta(days=_OBLIGATION.within_days or 0 if _OBLIGATION else
 """How soon after joining a member must be phoned, or zero if the party promises no such call."""
 
 
-class MemberCall(Acted, Replayable):
+class MemberCall(ActorMixin, Replayable):
     """A phone call to welcome a member, or to remind them of the fee.
 
     `paid_until` is the fee's expiry date at the time of the call, so that the call lists can ignore
@@ -82,7 +82,7 @@ class MemberCall(Acted, Replayable):
     answer: Mapped[str] = mapped_column(String(20))
     call_again_on: Mapped[date | None] = mapped_column(index=True)
     within_days: Mapped[int | None]
-    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
     voided: Mapped[bool] = mapped_column(server_default=false())
 
 
@@ -95,7 +95,7 @@ def next_call(called_on: date, answer: str) -> date | None:
 class MemberCallRequest:
     id: NewId = field(default_factory=new_id)
     called_on: date
-    answer: Annotated[str, Word(*ANSWERS)]
+    answer: Annotated[str, ChoiceField(*ANSWERS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -110,7 +110,7 @@ class MemberCallResponse(MemberCallRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
+class MemberWelcomed(MembershipEvent, subject="member/{member_id}"):
     """A new member got their welcome call before the deadline, whether or not they answered.
 
     `unit` and `joined_on` are where and when the membership began. The event is published at most
@@ -123,7 +123,7 @@ class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class WelcomeVoided(MembershipFact, subject="member/{member_id}"):
+class WelcomeVoided(MembershipEvent, subject="member/{member_id}"):
     """A welcome call no longer counts, as it was voided or the membership was corrected or merged.
 
     Subscribers should undo one `member_welcomed` with the same fields.
@@ -167,10 +167,10 @@ def record_call(
     return stored, is_new
 
 
-def void_call(session: Session, call_id: UUID, must_reach: CheckReach) -> MemberCall:
+def void_call(session: Session, call_id: UUID, require_access: CheckReach) -> MemberCall:
     # A merge locks the member before the calls. The same order here avoids a deadlock.
     member = get_row(session, Member, get_row(session, MemberCall, call_id).member_id, lock=True)
-    must_reach(member.unit)
+    require_access(member.unit)
     call = get_row(session, MemberCall, call_id, lock=True)
     if call.member_id != member.id:
         raise Conflict(

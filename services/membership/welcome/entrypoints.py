@@ -108,11 +108,11 @@ class WelcomeEntrypoints(EntrypointsBase):
     ) -> call_lists.MentorsResponse:
         """List who can be a member's mentor: the mentors of their unit and the units above it."""
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
-        reaches = partial(self.caller.reaches, tree)
-        units = [unit for unit in tree.path(member.unit) if reaches(unit)]
+        can_access = partial(self.caller.can_access, tree)
+        units = [unit for unit in tree.path(member.unit) if can_access(unit)]
         rows = call_lists.list_mentors(session, units)
         rows = [row for row in rows if row.member_id != member.id]
-        contacts = view.contacts([row.member_id for row in rows], reaches)
+        contacts = view.contacts([row.member_id for row in rows], can_access)
         mentors = [
             from_attributes(call_lists.Mentor, row, contact=contacts[row.member_id]) for row in rows
         ]
@@ -144,8 +144,8 @@ class WelcomeEntrypoints(EntrypointsBase):
     )
     def void_member_call(self, session: Session, call_id: UUID, body: VoidRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The previous call becomes the latest again."""
-        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
-        return void_call(session, call_id, must_reach)
+        require_access = partial(self.caller.require_access, self.unit_tree(session))
+        return void_call(session, call_id, require_access)
 
     @route("GET", "/members/<uuid:member_id>/journey", "membership:read")
     def get_journey(self, session: Session, member: Member) -> JourneyResponse:
@@ -196,7 +196,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = mentorships.list_mentorships(session, tree, query)
         ids = {each for row in page.items for each in (row.mentor_id, row.mentee_id)}
-        names = view.names(ids, partial(self.caller.reaches, tree))
+        names = view.names(ids, partial(self.caller.can_access, tree))
         items = [
             from_attributes(
                 mentorships.ListedMentorship,
@@ -217,7 +217,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         mentors = RolesQuery(**vars(query), role="mentor", open=True)
         page = list_roles(session, tree, mentors)
         ids = {each.member_id for each in page.items}
-        names = view.names(ids, partial(self.caller.reaches, tree))
+        names = view.names(ids, partial(self.caller.can_access, tree))
         mentees = mentorships.count_mentees(session, tree, query.unit, ids)
         items = [
             from_attributes(

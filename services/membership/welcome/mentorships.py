@@ -11,15 +11,15 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_within
+from infra.database.queries import bool_filter, is_within
 from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.validation.fields import NewId, QueryFlag, UnitCode
+from infra.validation.fields import NewId, QueryBool, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
@@ -79,11 +79,11 @@ class MentorshipsQuery(UnitPageQuery):
     """Filters for listing mentorships. `member_id` matches the mentor or the mentee."""
 
     member_id: UUID | None = None
-    open: QueryFlag | None = None
+    open: QueryBool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorshipStarted(MembershipFact, subject="mentorship/{mentorship_id}"):
+class MentorshipStarted(MembershipEvent, subject="mentorship/{mentorship_id}"):
     """A member got a mentor."""
 
     mentorship_id: UUID
@@ -92,14 +92,14 @@ class MentorshipStarted(MembershipFact, subject="mentorship/{mentorship_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorAlerted(MembershipFact, subject="member/{member_id}"):
+class MentorAlerted(MembershipEvent, subject="member/{member_id}"):
     """A mentor is to be told that they have a new mentee, whom the event does not name."""
 
     member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
+class MentorshipEnded(MembershipEvent, subject="mentorship/{mentorship_id}"):
     """A mentorship ended."""
 
     mentorship_id: UUID
@@ -108,7 +108,7 @@ class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorshipVoided(MembershipFact, subject="mentorship/{mentorship_id}"):
+class MentorshipVoided(MembershipEvent, subject="mentorship/{mentorship_id}"):
     """A mentorship was ended by mistake on `ended_on`, and has been reopened.
 
     Subscribers should undo the mentorship's start and end events. New events with the mentorship's
@@ -136,7 +136,7 @@ def list_mentorships(session: Session, tree: Tree, query: MentorshipsQuery) -> P
 def select_mentorships(tree: Tree, query: MentorshipsQuery) -> Select[Mentorship]:
     statement: Select[Mentorship] = select(Mentorship).where(
         is_within(Mentorship.unit, tree, query.unit),
-        agrees(Mentorship.ended_on.is_(None), query.open),
+        bool_filter(Mentorship.ended_on.is_(None), query.open),
     )
     if query.member_id is not None:
         statement = statement.where(involves(query.member_id))

@@ -23,7 +23,7 @@ from infra.database import Base, increment_all
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
 from infra.domain.tree import ROOT, Tree
-from infra.validation.fields import QueryCount, UnitCode
+from infra.validation.fields import QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member, PastMembership
@@ -37,7 +37,7 @@ YEAR_IN_DIGITS = 10_000
 
 @dataclass(frozen=True, kw_only=True)
 class PathQuery(UnitQuery):
-    year: Annotated[int | None, QueryCount(2000, 2100)] = None
+    year: Annotated[int | None, QueryInt(2000, 2100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

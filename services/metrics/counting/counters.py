@@ -11,7 +11,7 @@ from typing import NamedTuple
 from sqlalchemy import BigInteger, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Instant, increment_all, insert_ignore
+from infra.database import Base, UtcDateTime, increment_all, insert_ignore
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import UnitData
 from infra.domain.programme.counters import COUNTERS, Kind
@@ -68,7 +68,7 @@ class Verification(Base):
     __tablename__ = "verification"
 
     id: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
-    verified_at: Mapped[datetime] = mapped_column(Instant)
+    verified_at: Mapped[datetime] = mapped_column(UtcDateTime)
     differences: Mapped[int]
 
 

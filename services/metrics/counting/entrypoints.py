@@ -147,10 +147,10 @@ class CountingEntrypoints(Service):
     @subscribe("membership.unit_changed.v1")
     def place_units(self, session: Session, events: list[Event[UnitData]]) -> None:
         """Store unit changes, and correct the counters of the affected units."""
-        units.changed(session)
+        units.bump_tree_version(session)
         codes = {event.data.code for event in events}
         old_history, old_counts = load_history(session), _counted_by_unit(session, codes)
-        units.copy(session, events)
+        units.apply_unit_events(session, events)
         moved = store_unit_versions(session, events)
         history, counts = load_history(session), _counted_by_unit(session, codes)
         move_units(session, old_history, history, moved)

@@ -7,17 +7,17 @@ from uuid import UUID
 
 from infra.domain.organisation.held_roles import StartedData
 from infra.domain.organisation.merges import MergeData
-from infra.validation.fields import Count, Text, UnitCode, Version
+from infra.validation.fields import StrictInt, Text, UnitCode, Version
 from infra.validation.partial_dates import PartialDate
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitFact:
+class UnitEventData:
     unit: UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
-class MembershipData(UnitFact):
+class MembershipData(UnitEventData):
     joined_on: PartialDate | None = None
     source: Annotated[str, Text(1, 40)]
     previous_left_on: date | None = None
@@ -30,12 +30,12 @@ class JoinedData(MembershipData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class WelcomeData(UnitFact):
+class WelcomeData(UnitEventData):
     joined_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class LeftData(UnitFact):
+class LeftData(UnitEventData):
     left_on: date
     reason: Annotated[str, Text(1, 40)]
 
@@ -68,10 +68,10 @@ class MergedData(WholeMembershipData, MergeData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationData(UnitFact):
+class ConversationData(UnitEventData):
     arena: Annotated[str, Text(1, 40)]
     held_on: date
-    count: Annotated[int, Count(1)]
+    count: Annotated[int, StrictInt(1)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,19 +81,19 @@ class TaskData(StartedData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CommitmentData(UnitFact):
+class CommitmentData(UnitEventData):
     key: Annotated[str, Text(1, 64)]
     fulfilled_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReopenedData(UnitFact):
+class ReopenedData(UnitEventData):
     key: Annotated[str, Text(1, 64)]
     reopened_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationData(UnitFact):
+class ObligationData(UnitEventData):
     obligation_id: UUID
     member_id: UUID
     kind: Annotated[str, Text(1, 40)]
@@ -105,7 +105,7 @@ class ObligationData(UnitFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityData(UnitFact):
+class ActivityData(UnitEventData):
     activity_id: UUID
     kind: Annotated[str, Text(1, 40)]
     held_on: date
@@ -115,45 +115,45 @@ class ActivityData(UnitFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConferenceData(UnitFact):
+class ConferenceData(UnitEventData):
     held_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class PanelData(UnitFact):
+class PanelData(UnitEventData):
     wave_id: UUID
     closed_on: date
     participated: bool
-    rewarding: Annotated[int, Count(1, 5)] | None = None
-    voice_matters: Annotated[int, Count(1, 5)]
-    influence_local: Annotated[int, Count(1, 5)]
-    influence_regional: Annotated[int, Count(1, 5)]
-    influence_national: Annotated[int, Count(1, 5)]
+    rewarding: Annotated[int, StrictInt(1, 5)] | None = None
+    voice_matters: Annotated[int, StrictInt(1, 5)]
+    influence_local: Annotated[int, StrictInt(1, 5)]
+    influence_regional: Annotated[int, StrictInt(1, 5)]
+    influence_national: Annotated[int, StrictInt(1, 5)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectData(UnitFact):
+class ProspectData(UnitEventData):
     source: Annotated[str, Text(1, 40)]
     registered_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class BoardAnswerData(UnitFact):
+class BoardAnswerData(UnitEventData):
     answered_on: date
     on_time: bool
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignaturesData(UnitFact):
+class SignaturesData(UnitEventData):
     counted_on: date
-    change: Annotated[int, Count(-1_000_000, 1_000_000)]
+    change: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class LapsesData(UnitFact):
+class LapsesData(UnitEventData):
     month: date
-    unrenewed: Annotated[int, Count(-1_000_000, 1_000_000)]
-    lapsed: Annotated[int, Count(-1_000_000, 1_000_000)]
+    unrenewed: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
+    lapsed: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -162,18 +162,18 @@ class WithdrawnProspectData(ProspectData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AskData(UnitFact):
+class AskData(UnitEventData):
     prospect_id: UUID
     asked_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorshipStartedData(UnitFact):
+class MentorshipStartedData(UnitEventData):
     started_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorshipEndedData(UnitFact):
+class MentorshipEndedData(UnitEventData):
     ended_on: date
 
 
@@ -183,13 +183,13 @@ class VoidedMentorshipData(MentorshipStartedData, MentorshipEndedData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CourseData(UnitFact):
+class CourseData(UnitEventData):
     kind: Annotated[str, Text(1, 40)]
     completed_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProposalData(UnitFact):
+class ProposalData(UnitEventData):
     source: Annotated[str, Text(1, 40)]
 
 
@@ -199,15 +199,15 @@ class ProposalAnswerData(ProposalData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SegmentData(UnitFact):
+class SegmentData(UnitEventData):
     on: date
     segment: Annotated[str, Text(1, 40)]
     count: int
 
 
 @dataclass(frozen=True, kw_only=True)
-class YearData(UnitFact):
-    year: Annotated[int, Count(1900, 9998)]
+class YearData(UnitEventData):
+    year: Annotated[int, StrictInt(1900, 9998)]
     volunteers: int
     workplaces: int
     version: Version

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.domain.organisation.units import UnitMergeData
 from infra.events.event import Event
 from services.metrics.counting.board_versions import ALL_UNITS, note_changed
@@ -18,7 +18,7 @@ class MergedUnit(Base):
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     merged_on: Mapped[date] = mapped_column(primary_key=True)
     successor: Mapped[str] = mapped_column(String(64))
-    merged_at: Mapped[datetime] = mapped_column(Instant)
+    merged_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 def store_unit_merges(session: Session, events: Sequence[Event[UnitMergeData]]) -> None:

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.programme.counters import SHARES, Kind
 from infra.domain.tree import Node, Tree
-from infra.turns import give_way
+from infra.green_threads import cooperative_yield
 from infra.validation.schema import from_attributes, not_none
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
 from services.metrics.counting.figure_rules import LAPSED
@@ -48,7 +48,7 @@ class GoalReader:
         measures, targets = self.measures(units, goal), self.targets(units, goal)
         responses = {}
         for unit in units:
-            give_way()
+            cooperative_yield()
             kind = self.tree.check_known(unit).kind
             goals = goals_of(kind, self.period.year) if goal is None else [goal]
             responses[unit] = [

@@ -17,8 +17,8 @@ from infra.domain.correspondence.weeks import (
 )
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, based_on_copy, invalid
-from infra.http import Raw, exports, route
+from infra.errors import Forbidden, invalid, retry_if_stale
+from infra.http import RawResponse, exports, route
 from infra.rpc.internal import internal
 from infra.service import Shared
 from infra.service.job import job
@@ -128,7 +128,7 @@ class GoalEntrypoints(WithLag):
         return GoalReader(session, tree, period).member_counts(query.unit, query.level)
 
     @route("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
-    def export_goals(self, query: GoalsQuery) -> Raw:
+    def export_goals(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as CSV.
 
         A unit's values include the units below it. Filter by `kind` or `parent` before you sum.
@@ -136,7 +136,7 @@ class GoalEntrypoints(WithLag):
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
     @route("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT, public=True)
-    def export_goal_workbook(self, query: GoalsQuery) -> Raw:
+    def export_goal_workbook(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
@@ -352,8 +352,8 @@ class GoalEntrypoints(WithLag):
 
     def _check_above(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller has access to the unit's parent, or to the party."""
-        if not self.caller.reaches(tree, tree.check_known(unit).parent or ROOT):
-            raise based_on_copy(
+        if not self.caller.can_access(tree, tree.check_known(unit).parent or ROOT):
+            raise retry_if_stale(
                 Forbidden(
                     "Only the unit above can set this. Send `local` to set the unit's own target."
                 )

@@ -9,7 +9,7 @@ from marshmallow import fields
 from infra.domain.programme.counters import Kind
 from infra.domain.programme.texts import Texts
 from infra.domain.tree import ROOT
-from infra.validation.fields import Day, QueryCount, UnitCode, Word
+from infra.validation.fields import ChoiceField, IsoDate, QueryInt, UnitCode
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.models import ORIGINS
@@ -25,7 +25,7 @@ class Figure(fields.Float):
 
 
 Number = Annotated[float | None, Figure()]
-Status = Annotated[str, Word(*STATUSES)]
+Status = Annotated[str, ChoiceField(*STATUSES)]
 CountsByName = Annotated[dict[str, int], fields.Dict(fields.String(), fields.Integer())]
 
 
@@ -33,30 +33,30 @@ CountsByName = Annotated[dict[str, int], fields.Dict(fields.String(), fields.Int
 class GoalsQuery:
     unit: UnitCode = ROOT
     """The unit's code. Its figures include the units below it."""
-    year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
+    year: Annotated[int | None, QueryInt(FIRST_YEAR, LAST_YEAR)] = None
     """The calendar year. It defaults to the current one."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BoardQuery(GoalsQuery):
-    as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1))] = None
+    as_of: Annotated[date | None, IsoDate(date(FIRST_YEAR, 1, 1))] = None
     """Count only what happened up to this day. The day's year is the year that is reported."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BreakdownQuery(BoardQuery):
-    level: Annotated[str | None, Word("district", "branch", "association", "club")] = None
+    level: Annotated[str | None, ChoiceField("district", "branch", "association", "club")] = None
     """List all units of this kind below the unit, in place of its children."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalResponse:
-    key: Annotated[str, Word(*GOALS)]
+    key: Annotated[str, ChoiceField(*GOALS)]
     counts: str
     """The name of what the goal counts, such as `conversations` or `conversations.workplace`."""
     main: bool
     """Whether it is one of the programme's main goals."""
-    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    kind: Annotated[str, ChoiceField(*(kind.value for kind in Kind))]
     """`flow`: a yearly sum to reach. `ceiling`: a yearly sum to stay below.
 
     `stock` is a running total, such as the number of members. The other kinds are ratios.
@@ -65,7 +65,7 @@ class GoalResponse:
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
     """The year's target, if any. For a `ceiling`, it is an upper limit."""
-    target_from: Annotated[str | None, Word(*ORIGINS)]
+    target_from: Annotated[str | None, ChoiceField(*ORIGINS)]
     """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
     carried_from: int | None
     """The earlier year for which `target` was set, if it has carried over."""

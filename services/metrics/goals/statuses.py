@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore, update_all
 from infra.domain.tree import Tree
 from infra.events import outbox
-from infra.validation.fields import UnitCode, Version, Word
-from services.metrics.events import GoalKey, MetricsFact, Year
+from infra.validation.fields import ChoiceField, UnitCode, Version
+from services.metrics.events import GoalKey, MetricsEvent, Year
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import STATUSES, Period
 from services.metrics.goals.schemas import GoalResponse
@@ -31,7 +31,7 @@ class GoalStatus(Base):
     version: Mapped[int]
 
 
-Status = Annotated[str, Word(*STATUSES)]
+Status = Annotated[str, ChoiceField(*STATUSES)]
 Target = Annotated[float, validate.Range(0)]
 
 # The value can be negative if a correction is counted before the event that it corrects.
@@ -39,7 +39,7 @@ Value = Annotated[float, validate.Range(-(2**53))]
 
 
 @dataclass(frozen=True, kw_only=True)
-class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
+class GoalStatusChanged(MetricsEvent, subject="goal/{goal}/{unit}/{year}"):
     """The status of a goal changed for the party, a district or a branch.
 
     Each change is published once, within about a minute. A status can also change just because time

@@ -10,9 +10,9 @@ from sqlalchemy import JSON, String, select, types, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, BigKey, Instant
+from infra.database import Base, BigKey, UtcDateTime
 from infra.ids import new_id
-from infra.validation.fields import NewId, Text, Word
+from infra.validation.fields import ChoiceField, NewId, Text
 
 PROCESS_GONE = "The process that ran it has ended. Nothing was changed."
 
@@ -30,8 +30,8 @@ class Rebuild(Base):
     id: Mapped[UUID] = mapped_column(unique=True)
     state: Mapped[str] = mapped_column(String(10))
     sources: Mapped[list[SourceStatus]] = mapped_column(JSON)
-    started_at: Mapped[datetime] = mapped_column(Instant)
-    finished_at: Mapped[datetime | None] = mapped_column(Instant)
+    started_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    finished_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     error: Mapped[str | None] = mapped_column(types.Text)
 
 
@@ -93,8 +93,8 @@ class RebuildResponse:
     """The status of the latest recount of all statistics. `state` is idle if none has been run."""
 
     id: UUID | None
-    state: Annotated[str, Word("idle", "running", "done", "failed")]
+    state: Annotated[str, ChoiceField("idle", "running", "done", "failed")]
     sources: list[SourceResponse]
     started_at: datetime | None
     finished_at: datetime | None
-    error: Annotated[str | None, Text(high=1000)]
+    error: Annotated[str | None, Text(max_length=1000)]

@@ -202,7 +202,7 @@ class RebuildJob:
                 )
                 for batch in markers.partitions():
                     inbox.merge_markers(session, name, batch)
-            units.changed(session)
+            units.bump_tree_version(session)
             losses.acknowledge(session, self._losses)
             rebuild.sources = [source.status() for source in self._sources]
             models.finish(rebuild, "done")

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from infra.domain.programme.counters import Chapter, Kind
 from infra.domain.programme.texts import Texts
-from infra.validation.fields import QueryCount, UnitCode, Word
+from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.schemas import (
     FIRST_YEAR,
@@ -23,7 +23,7 @@ NOT_REPORTED = "not_reported"
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportQuery(GoalsQuery):
-    first_year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
+    first_year: Annotated[int | None, QueryInt(FIRST_YEAR, LAST_YEAR)] = None
     """The first year of a report that covers several years. It defaults to `year`."""
 
 
@@ -44,14 +44,14 @@ class AnnualReportGoal:
     counts: str
     main: bool
     chapter: Chapter
-    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    kind: Annotated[str, ChoiceField(*(kind.value for kind in Kind))]
     value: Number
     target: Number
     carried_from: int | None = None
     local_target: Number
     local_carried_from: int | None = None
     baseline: Number
-    status: Annotated[str, Word(*STATUSES, NOT_REPORTED)]
+    status: Annotated[str, ChoiceField(*STATUSES, NOT_REPORTED)]
     split: CountsByName
     part_names: dict[str, Texts]
     wave: WaveResponse | None
@@ -95,7 +95,7 @@ class AnnualReportCoverage:
 class CommitmentLevel:
     """For one duty in the programme: how many units of a level have it, and have fulfilled it."""
 
-    level: Annotated[str, Word("party", "district", "branch")]
+    level: Annotated[str, ChoiceField("party", "district", "branch")]
     units: int
     fulfilled: int
 

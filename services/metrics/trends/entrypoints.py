@@ -8,7 +8,7 @@ from infra.domain.programme.counters import COUNTERS
 from infra.domain.programme.vocabulary import PANEL_MEASURES
 from infra.domain.tree import Tree
 from infra.formats import csv
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.rpc.internal import internal
 from infra.service import Service
 from services.metrics.goals import departures
@@ -30,9 +30,9 @@ class TrendEntrypoints(Service):
     @route("GET", "/goals/<key>/series.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
-    ) -> Raw:
+    ) -> RawResponse:
         """Export a time series of one goal for a unit as CSV."""
-        return Raw(
+        return RawResponse(
             csv.lines(series_table(self._series(session, tree, key, query))), csv.CONTENT_TYPE
         )
 

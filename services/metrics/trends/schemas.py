@@ -9,7 +9,7 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra.domain.tree import ROOT
-from infra.validation.fields import Day, UnitCode, Word
+from infra.validation.fields import ChoiceField, IsoDate, UnitCode
 from services.metrics.goals import schemas
 
 STEPS = ("day", "week", "month")
@@ -22,7 +22,7 @@ def _check_last_day(day: date) -> None:
         raise ValidationError(f"After {LAST_DAY.isoformat()}.")
 
 
-SeriesDay = partial(Day, FIRST_DAY, validate=_check_last_day)
+SeriesDay = partial(IsoDate, FIRST_DAY, validate=_check_last_day)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -33,7 +33,7 @@ class SeriesQuery:
     """The first day of the series. It defaults to 1 January of the year in which it ends."""
     last: Annotated[date | None, SeriesDay(data_key="to")] = None
     """The last day. It defaults to today, or to `from` if that is later."""
-    step: Annotated[str, Word(*STEPS)] = "day"
+    step: Annotated[str, ChoiceField(*STEPS)] = "day"
     """The period that each point covers."""
 
 
@@ -41,9 +41,9 @@ class SeriesQuery:
 class PointResponse:
     label: str
     """The day, ISO week or month, such as `2026-W09`."""
-    first: Annotated[date, Day(data_key="from")]
+    first: Annotated[date, IsoDate(data_key="from")]
     """The first day of the period that this point in the time series covers."""
-    last: Annotated[date, Day(data_key="to")]
+    last: Annotated[date, IsoDate(data_key="to")]
     """The last day of the period that this point in the time series covers."""
     value: schemas.Number
     """The goal's value in this day, week or month. For a running total, the value at its end."""
@@ -61,11 +61,11 @@ class PointResponse:
 class SeriesResponse:
     key: str
     unit: UnitCode
-    first: Annotated[date, Day(data_key="from")]
+    first: Annotated[date, IsoDate(data_key="from")]
     """The first day."""
-    last: Annotated[date, Day(data_key="to")]
+    last: Annotated[date, IsoDate(data_key="to")]
     """The last day."""
-    step: Annotated[str, Word(*STEPS)]
+    step: Annotated[str, ChoiceField(*STEPS)]
     """The period that each point covers."""
     points: list[PointResponse]
     """One point for each step, oldest first."""

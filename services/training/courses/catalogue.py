@@ -15,17 +15,17 @@ from infra.database import AdvisoryLock, advisory_lock, insert_ignore
 from infra.database.changes import note_changed
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
-from infra.database.queries import is_related, matches
+from infra.database.queries import equality_filters, is_related
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
 from infra.ids import new_id
 from infra.validation.fields import (
-    Count,
+    ChoiceField,
     NewId,
+    StrictInt,
     Text,
     UnitCode,
-    Word,
     check_distinct,
 )
 from infra.validation.query_strings import UnitPageQuery
@@ -47,11 +47,11 @@ Prerequisites = Annotated[list[UUID], Length(max=MAX_REQUIRED), check_distinct]
 """The ids of a course's prerequisites."""
 
 
-Description = Annotated[str, Text(high=20_000)]
+Description = Annotated[str, Text(max_length=20_000)]
 """The course's content and material."""
 
 
-Partners = Annotated[list[Annotated[str, Text(high=100)]], Length(max=20), check_distinct]
+Partners = Annotated[list[Annotated[str, Text(max_length=100)]], Length(max=20), check_distinct]
 """The names of the organisations that run the course together with the party."""
 
 
@@ -60,7 +60,7 @@ class CourseRequest:
     """A course to create."""
 
     id: NewId = field(default_factory=new_id)
-    kind: Annotated[str, Word(*COURSE_KINDS)]
+    kind: Annotated[str, ChoiceField(*COURSE_KINDS)]
     """The kind of training that the course gives."""
     title: str
     """The name that members see."""
@@ -92,12 +92,12 @@ class CourseChange:
 class CourseResponse(CourseRequest):
     """A course."""
 
-    version: Annotated[int, Count(1)]
+    version: Annotated[int, StrictInt(1)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class CoursesQuery(UnitPageQuery):
-    kind: Annotated[str | None, Word(*COURSE_KINDS)] = None
+    kind: Annotated[str | None, ChoiceField(*COURSE_KINDS)] = None
     """Only courses of this kind."""
 
 
@@ -118,7 +118,7 @@ def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUI
 def list_courses(session: Session, tree: Tree, query: CoursesQuery) -> Page[Course]:
     """Return a page of the courses of a unit, its ancestors and its descendants."""
     courses = select(Course).where(
-        is_related(Course.unit, tree, query.unit), *matches(Course, query, "kind")
+        is_related(Course.unit, tree, query.unit), *equality_filters(Course, query, "kind")
     )
     return page(session, courses, (Course.id,), query)
 

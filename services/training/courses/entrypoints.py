@@ -14,7 +14,7 @@ from infra.domain.programme.faults import ProgrammeError
 from infra.domain.tree import Tree
 from infra.events.event import Event
 from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, Raw, route
+from infra.http import Created, RawResponse, route
 from infra.security.caller import Caller
 from infra.service import Service, subscribe
 from infra.validation.schema import from_attributes
@@ -28,7 +28,7 @@ from services.training.enrolments.use_cases import cancel_session, fit_capacity
 
 def check_visible(caller: Caller, tree: Tree, course_session: CourseSession) -> None:
     if not course_session.open:
-        caller.must_reach(tree, course_session.unit)
+        caller.require_access(tree, course_session.unit)
 
 
 VisibleSession = Annotated[CourseSession, check_visible]
@@ -132,12 +132,12 @@ class CourseEntrypoints(Service):
     @route("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
     def get_session_calendar(
         self, session: Session, tree: Tree, course_session: VisibleSession
-    ) -> Raw:
+    ) -> RawResponse:
         """Read a course session as iCalendar."""
         course = get_row(session, Course, course_session.course_id)
         occasion = calendar_entry(tree, course_session, course)
         text = render(str(course_session.id), course.title, clock.today(), (occasion,))
-        return Raw.tagged(text, CONTENT_TYPE)
+        return RawResponse.tagged(text, CONTENT_TYPE)
 
     @route("POST", "/sessions/<uuid:session_id>/cancel", "training:write", guard="routine")
     def cancel_session(

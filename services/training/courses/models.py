@@ -9,20 +9,20 @@ from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, types
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.domain.correspondence.occasions import Mode
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.errors import Conflict
-from infra.validation.fields import Text, Word
+from infra.validation.fields import ChoiceField, Text
 
 OBLIGATION_KINDS = tuple(kind for kind in TRAINING_OBLIGATIONS if kind in PROGRAMME.obligations)
 COURSE_KINDS = tuple(PROGRAMME.course_kinds)
-CourseKind = Annotated[str, Word(*COURSE_KINDS)]
+CourseKind = Annotated[str, ChoiceField(*COURSE_KINDS)]
 
 Link = Annotated[
-    str, Text(high=500), validate.URL(schemes={"https"}, error="Must start with https://.")
+    str, Text(max_length=500), validate.URL(schemes={"https"}, error="Must start with https://.")
 ]
 
 INTRODUCTION_ID = UUID("00000000-0000-4000-8000-000000000001")
@@ -84,8 +84,8 @@ class CourseSession(Replayable):
     course_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     starts_on: Mapped[date]
-    starts_at: Mapped[datetime | None] = mapped_column(Instant)
-    ends_at: Mapped[datetime | None] = mapped_column(Instant)
+    starts_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    ends_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     mode: Mapped[Mode] = mapped_column(String(20))
     place: Mapped[str | None] = mapped_column(String(64))
     address: Mapped[str | None] = mapped_column(String(200))

@@ -13,7 +13,7 @@ from infra import clock
 from infra.clock import TIME_ZONE
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
-from infra.database.queries import is_within, matches
+from infra.database.queries import equality_filters, is_within
 from infra.domain.correspondence.occasions import Mode
 from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
@@ -22,7 +22,16 @@ from infra.events import outbox
 from infra.events.changed_records import announce_changes
 from infra.formats.ical import Occasion, local
 from infra.ids import new_id
-from infra.validation.fields import Code, Count, Day, NewId, Text, UnitCode, Version, Word
+from infra.validation.fields import (
+    ChoiceField,
+    Code,
+    IsoDate,
+    NewId,
+    StrictInt,
+    Text,
+    UnitCode,
+    Version,
+)
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.training.courses.models import (
@@ -35,7 +44,7 @@ from services.training.courses.models import (
     CourseSession,
     Link,
 )
-from services.training.events import TrainingFact
+from services.training.events import TrainingEvent
 
 FIRST_START = datetime(1900, 1, 2, tzinfo=TIME_ZONE)
 LAST_END = datetime(2100, 1, 1, tzinfo=UTC)
@@ -67,11 +76,11 @@ class SessionRequest:
     """Whether members attend in person, online or in either way."""
     place: Municipality = None
     """The code of the municipality where it is held."""
-    address: Annotated[str | None, Text(high=200)] = None
+    address: Annotated[str | None, Text(max_length=200)] = None
     """The venue."""
     link: Link | None = None
     """The online meeting's URL. Required for a remote or hybrid session with a start time."""
-    capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = None
+    capacity: Annotated[int | None, StrictInt(1, MAX_CAPACITY)] = None
     """The number of seats, or null for no limit."""
     open: bool = True
     """Whether members of other units can attend."""
@@ -88,9 +97,9 @@ class SessionChange:
     starts_at: SessionTime = UNSET
     ends_at: SessionTime = UNSET
     place: Municipality = UNSET
-    address: Annotated[str | None, Text(high=200)] = UNSET
+    address: Annotated[str | None, Text(max_length=200)] = UNSET
     link: Link | None = UNSET
-    capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = UNSET
+    capacity: Annotated[int | None, StrictInt(1, MAX_CAPACITY)] = UNSET
     open: bool = UNSET
 
 
@@ -108,48 +117,48 @@ class SessionResponse(SessionRequest):
     """The number of members on the waiting list."""
     completed: int
     """The number of members who completed the course in this session."""
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     """The session's status. It remains `planned` even after the session has taken place."""
-    cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
+    cancel_reason: Annotated[str | None, ChoiceField(*CANCEL_REASONS)]
     """Why the session was cancelled."""
-    version: Annotated[int, Count(1)]
+    version: Annotated[int, StrictInt(1)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
-    stage: Annotated[str | None, Word("upcoming", "begun")] = None
+    stage: Annotated[str | None, ChoiceField("upcoming", "begun")] = None
     """Only sessions that are `upcoming`, or have `begun` (latest first). Omits self-paced ones."""
     course_id: UUID | None = None
     """Only sessions of this course."""
-    from_: Annotated[date | None, Day(data_key="from")] = None
+    from_: Annotated[date | None, IsoDate(data_key="from")] = None
     """Only sessions that start on this day or later."""
-    to: Annotated[date | None, Day()] = None
+    to: Annotated[date | None, IsoDate()] = None
     """Only sessions that start on this day or earlier."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionCancelRequest:
-    reason: Annotated[str, Word(*CANCEL_REASONS)]
+    reason: Annotated[str, ChoiceField(*CANCEL_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionFact(TrainingFact):
+class SessionEvent(TrainingEvent):
     session_id: UUID
     version: Version
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionMoved(SessionFact, subject="session/{session_id}"):
+class SessionMoved(SessionEvent, subject="session/{session_id}"):
     """A course session got another day, time, place or link."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionCancelled(SessionFact, subject="session/{session_id}"):
+class SessionCancelled(SessionEvent, subject="session/{session_id}"):
     """A course session was cancelled."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionChanged(TrainingFact, subject="session/{session_id}"):
+class SessionChanged(TrainingEvent, subject="session/{session_id}"):
     """A course session was added, or its details or numbers of participants changed. Fetch it."""
 
     session_id: UUID
@@ -163,7 +172,7 @@ def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[Co
     course_sessions = select(CourseSession).where(
         is_within(CourseSession.unit, tree, query.unit),
         CourseSession.starts_on.between(query.from_ or date.min, query.to or date.max),
-        *matches(CourseSession, query, "course_id"),
+        *equality_filters(CourseSession, query, "course_id"),
     )
     if query.stage is not None:
         has_begun = CourseSession.has_begun_now()

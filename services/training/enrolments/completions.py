@@ -14,8 +14,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
-from infra.database.changes import watch
-from infra.database.idempotent_create import Outcome, is_of_caller
+from infra.database.changes import track_changes
+from infra.database.idempotent_create import CreateResult, was_created_by_caller
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -25,8 +25,8 @@ from infra.errors import (
     Forbidden,
     NotFound,
     Problem,
-    based_on_copy,
     invalid,
+    retry_if_stale,
     unknown_member,
 )
 from infra.events import outbox
@@ -39,10 +39,10 @@ from services.training.courses.models import Course, CourseKind, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolments_of_members
 from services.training.enrolments.use_cases import Eligibility
-from services.training.events import TrainingFact
+from services.training.events import TrainingEvent
 from services.training.known_members import KnownMember, lock_known_members
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.queries import Reaches, units_of_members
+from services.training.obligations.queries import UnitAccessCheck, units_of_members
 from services.training.obligations.records import Completion, valid_completions
 from services.training.obligations.use_cases import (
     lock_obligations,
@@ -83,7 +83,7 @@ class CompletionVoidRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CompletionFact(TrainingFact):
+class CompletionEvent(TrainingEvent):
     """The fields shared by course completion events.
 
     `unit` is the unit that held the course session. For the self-paced introductory course, it is
@@ -100,7 +100,7 @@ class CompletionFact(TrainingFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CourseCompleted(CompletionFact, subject="session/{session_id}"):
+class CourseCompleted(CompletionEvent, subject="session/{session_id}"):
     """A member completed a course.
 
     If a completion is voided, the member can complete the course again, even on the same day. The
@@ -109,7 +109,7 @@ class CourseCompleted(CompletionFact, subject="session/{session_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
+class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
     """A completion was voided as a mistake.
 
     This reverses the `course_completed` event with the same `completion_id`.
@@ -117,15 +117,15 @@ class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CompletionChanged(TrainingFact, subject="completion/{completion_id}"):
+class CompletionChanged(TrainingEvent, subject="completion/{completion_id}"):
     """A course completion was recorded or changed, or its member was erased. Fetch it."""
 
     completion_id: UUID
 
 
 announce_changes(Completion, lambda key: CompletionChanged(completion_id=key), CompletionResponse)
-watch(CourseSession, Completion.session_id, "voided_at")
-watch(CourseSession, Enrolment.session_id, "state")
+track_changes(CourseSession, Completion.session_id, "voided_at")
+track_changes(CourseSession, Enrolment.session_id, "state")
 
 
 READABLE = select(Completion).where(
@@ -139,46 +139,53 @@ def list_completions(session: Session, tree: Tree, query: UnitPageQuery) -> Page
     return page(session, statement, (Completion.id,), query)
 
 
-def get_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
+def get_completion(
+    session: Session, can_access: UnitAccessCheck, completion_id: UUID
+) -> Completion:
     """Return a completion that counts for the caller's units, or that their member made."""
     completion = session.scalar(READABLE.where(Completion.id == completion_id))
     if completion is None:
         raise NotFound("There is no such completion.")
-    if not (reaches(completion.unit) or _is_within_reach(session, reaches, completion.member_id)):
+    if not (
+        can_access(completion.unit) or _is_within_reach(session, can_access, completion.member_id)
+    ):
         text = "The token does not reach the completion's unit. Use one that does."
-        raise based_on_copy(Forbidden(text))
+        raise retry_if_stale(Forbidden(text))
     return completion
 
 
 def complete_course(
-    session: Session, reaches: Reaches, course_session: CourseSession, request: CompletionRequest
+    session: Session,
+    can_access: UnitAccessCheck,
+    course_session: CourseSession,
+    request: CompletionRequest,
 ) -> tuple[Completion, bool]:
     """Record that a member completed a course. Returns (completion, created)."""
     item = from_attributes(SessionCompletionRequest, request, session_id=course_session.id)
-    return complete_courses(session, reaches, [item])[0].result()
+    return complete_courses(session, can_access, [item])[0].result()
 
 
 def complete_courses(
-    session: Session, reaches: Reaches, requests: Sequence[SessionCompletionRequest]
-) -> list[Outcome[Completion]]:
+    session: Session, can_access: UnitAccessCheck, requests: Sequence[SessionCompletionRequest]
+) -> list[CreateResult[Completion]]:
     """Record several completions, and return their outcomes in request order.
 
     Each outcome is the same as if the requests had been sent one by one. A rejected request changes
     nothing.
     """
-    rules = _CompletionRules(session, reaches, requests)
+    rules = _CompletionRules(session, can_access, requests)
     outcomes = []
     for request in requests:
         try:
             outcomes.append(rules.accept(request))
         except Problem as problem:
-            outcomes.append(Outcome(request.id or new_id(), problem=problem))
-    if new := [each.thing for each in outcomes if each.thing and each.created]:
+            outcomes.append(CreateResult(request.id or new_id(), problem=problem))
+    if new := [each.value for each in outcomes if each.value and each.created]:
         savepoint = session.begin_nested()
         if len(insert_ignore(session, Completion, new)) < len(new):
             # Another transaction has just taken one of the ids, which can change later outcomes.
             savepoint.rollback()
-            return complete_courses(session, reaches, requests)
+            return complete_courses(session, can_access, requests)
         savepoint.commit()
         outbox.append(session, *map(rules.event_of, new))
         owed = lock_obligations(session, {each.member_id for each in new})
@@ -192,9 +199,12 @@ class _CompletionRules:
     """Locks and reads what a batch of completions depends on, and then checks them in memory."""
 
     def __init__(
-        self, session: Session, reaches: Reaches, requests: Sequence[SessionCompletionRequest]
+        self,
+        session: Session,
+        can_access: UnitAccessCheck,
+        requests: Sequence[SessionCompletionRequest],
     ) -> None:
-        self.reaches = reaches
+        self.can_access = can_access
         self.current_ids = lock_known_members(session, {each.member_id for each in requests})
         members = set(self.current_ids.values())
         query = select(CourseSession).where(
@@ -216,16 +226,16 @@ class _CompletionRules:
             *rows_by_id(session, Completion, {each.id for each in requests if each.id})
         }
 
-    def accept(self, request: SessionCompletionRequest) -> Outcome[Completion]:
+    def accept(self, request: SessionCompletionRequest) -> CreateResult[Completion]:
         """Return a new or replayed completion, or raise a Problem. Later requests see a new one."""
         course_session = self.course_sessions.get(request.session_id)
         if course_session is None:
             raise invalid("session_id", "There is no such session.")
         member_id, course_id = self.current_ids[request.member_id], course_session.course_id
-        is_own = member_id in self.units and self.reaches(self.units[member_id])
-        if course_session.always_open and not (is_own or self.reaches(course_session.unit)):
+        is_own = member_id in self.units and self.can_access(self.units[member_id])
+        if course_session.always_open and not (is_own or self.can_access(course_session.unit)):
             raise unknown_member("member_id")
-        _check_reach(self.reaches, course_session, is_own)
+        _check_reach(self.can_access, course_session, is_own)
         check_not_future("completed_on", request.completed_on)
         key = member_id, course_id, request.completed_on.year
         earlier = self.by_year.get(key)
@@ -235,7 +245,7 @@ class _CompletionRules:
             self._check_participant(course_session, member_id, request.completed_on, is_own)
         if earlier is not None:
             _check_replay(earlier, course_session, request)
-            return Outcome(earlier.id, earlier)
+            return CreateResult(earlier.id, earlier)
         if request.id in self.used_ids:
             raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
         completion = self.by_year[key] = Completion(
@@ -252,7 +262,7 @@ class _CompletionRules:
             completion.unit = self.units.get(member_id, course_session.unit)
         self.used_ids.add(completion.id)
         self.eligibility.completed[member_id].add(course_id)
-        return Outcome(completion.id, completion, created=True)
+        return CreateResult(completion.id, completion, created=True)
 
     def event_of(self, completion: Completion) -> CourseCompleted:
         kind = self.courses[completion.course_id].kind
@@ -275,7 +285,7 @@ class _CompletionRules:
         seat = self.seats.get((course_session.id, member_id))
         if is_own and (seat is None or course_session.always_open):
             if problem := self.eligibility.obstacle(course_session, member_id):
-                raise based_on_copy(invalid("member_id", problem.detail))
+                raise retry_if_stale(invalid("member_id", problem.detail))
         elif seat != "enrolled":
             if not is_own:
                 raise unknown_member("member_id")
@@ -285,7 +295,9 @@ class _CompletionRules:
             raise invalid("member_id", text)
 
 
-def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
+def void_completion(
+    session: Session, can_access: UnitAccessCheck, completion_id: UUID
+) -> Completion:
     """Void a mistaken course completion. The member may then be owed that training again.
 
     The call is idempotent.
@@ -296,7 +308,7 @@ def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> 
     session.refresh(completion)
     course_session = get_row(session, CourseSession, completion.session_id)
     member_id = completion.member_id
-    _check_reach(reaches, course_session, _is_within_reach(session, reaches, member_id))
+    _check_reach(can_access, course_session, _is_within_reach(session, can_access, member_id))
     if completion.voided_at is None:
         completion.voided_at = clock.now()
         session.flush()
@@ -331,25 +343,25 @@ def _check_replay(
         course_session.id,
         request.completed_on,
     )
-    same_request = request.id == earlier.id and is_of_caller(earlier)
+    same_request = request.id == earlier.id and was_created_by_caller(earlier)
     if not same_values or (request.id is not None and not same_request):
         raise Conflict(
             "course_completed", "The member has already completed this course in that year."
         )
 
 
-def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> bool:
+def _is_within_reach(session: Session, can_access: UnitAccessCheck, member_id: UUID) -> bool:
     """Whether the caller may act in the member's unit."""
     unit = units_of_members(session, [member_id]).get(member_id)
-    return unit is not None and reaches(unit)
+    return unit is not None and can_access(unit)
 
 
-def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) -> None:
+def _check_reach(can_access: UnitAccessCheck, course_session: CourseSession, is_own: bool) -> None:
     """Raise Forbidden unless the caller has access to the unit that holds the course session.
 
     For a self-paced course, access to the participant's own unit (`is_own`) is enough.
     """
-    if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
-        raise based_on_copy(
+    if not (can_access(course_session.unit) or (course_session.always_open and is_own)):
+        raise retry_if_stale(
             Forbidden("The token does not reach the session's unit. Use one that does.")
         )

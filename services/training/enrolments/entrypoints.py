@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.occasions import (
@@ -95,7 +95,7 @@ class EnrolmentEntrypoints(Service):
         self._check_enroller(tree, course_session)
         units = units_of_members(session, members)
         for index, member_id in enumerate(members):
-            if member_id not in units or not self.caller.reaches(tree, units[member_id]):
+            if member_id not in units or not self.caller.can_access(tree, units[member_id]):
                 raise unknown_member(f"member_ids.{index}")
         enrolments = use_cases.enrol_members(session, course_session, members)
         return schemas.EnrolledResponse(
@@ -150,8 +150,8 @@ class EnrolmentEntrypoints(Service):
         check_member_within(session, tree, member_id, self.caller.unit)
         enrolment = use_cases.withdraw_enrolment(session, course_session, member_id)
         if body.mistake and enrolment.offer_id is not None:
-            reaches = partial(self.caller.reaches, tree)
-            withdraw_offer(session, reaches, enrolment.offer_id)
+            can_access = partial(self.caller.can_access, tree)
+            withdraw_offer(session, can_access, enrolment.offer_id)
         return enrolment
 
     @route(
@@ -172,8 +172,8 @@ class EnrolmentEntrypoints(Service):
         complete a course at most once per year.
         """
         course_session = get_row(session, CourseSession, session_id)
-        reaches = partial(self.caller.reaches, tree)
-        return Created(*completions.complete_course(session, reaches, course_session, body))
+        can_access = partial(self.caller.can_access, tree)
+        return Created(*completions.complete_course(session, can_access, course_session, body))
 
     @route(
         "GET", "/completions", "training:read", response=completions.CompletionResponse, public=True
@@ -195,7 +195,7 @@ class EnrolmentEntrypoints(Service):
     def get_completion(self, session: Session, tree: Tree, completion_id: UUID) -> Completion:
         """Read a completion, even if it was voided. Those of erased members are not found."""
         return completions.get_completion(
-            session, partial(self.caller.reaches, tree), completion_id
+            session, partial(self.caller.can_access, tree), completion_id
         )
 
     @route("POST", "/completions/batch", "training:write", public=True, guard="routine")
@@ -222,8 +222,8 @@ class EnrolmentEntrypoints(Service):
         body: completions.CompletionVoidRequest,
     ) -> Completion:
         """Void a mistaken course completion. The party may then have to offer the course again."""
-        reaches = partial(self.caller.reaches, tree)
-        return completions.void_completion(session, reaches, completion_id)
+        can_access = partial(self.caller.can_access, tree)
+        return completions.void_completion(session, can_access, completion_id)
 
     @route("GET", "/me/courses", "me")
     def get_own_courses(self, session: Session, tree: Tree) -> own_courses.OwnCoursesResponse:
@@ -265,7 +265,7 @@ class EnrolmentEntrypoints(Service):
     @route("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:
         """Read the text of the online introductory course for new members."""
-        self.caller.must_reach(tree, ROOT)
+        self.caller.require_access(tree, ROOT)
         return read_texts(session)
 
     @route("PUT", "/introduction", "training:write")
@@ -273,7 +273,7 @@ class EnrolmentEntrypoints(Service):
         self, session: Session, tree: Tree, body: IntroductionRequest
     ) -> IntroductionResponse:
         """Replace the text of the online introductory course, for the whole party."""
-        self.caller.must_reach(tree, ROOT)
+        self.caller.require_access(tree, ROOT)
         replace_texts(session, body)
         return read_texts(session)
 
@@ -348,11 +348,11 @@ class EnrolmentEntrypoints(Service):
     def _check_enroller(self, tree: Tree, course_session: CourseSession) -> None:
         """Raise Forbidden unless the caller covers the session's unit, or it admits outsiders."""
         if not course_session.open:
-            self.caller.must_reach(tree, course_session.unit)
+            self.caller.require_access(tree, course_session.unit)
 
     def _complete(
         self, part: LoadedItems[completions.SessionCompletionRequest]
-    ) -> list[Outcome[Completion]]:
+    ) -> list[CreateResult[Completion]]:
         with self.database.transaction() as session:
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            return completions.complete_courses(session, reaches, part.good)
+            can_access = partial(self.caller.can_access, self.units.tree(session))
+            return completions.complete_courses(session, can_access, part.valid)

@@ -15,7 +15,7 @@ from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.texts import Texts, check_languages
 from infra.domain.tree import ROOT
-from infra.errors import Forbidden, NotFound, based_on_copy, unknown_member
+from infra.errors import Forbidden, NotFound, retry_if_stale, unknown_member
 from infra.validation.fields import Text
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import open_always
@@ -47,7 +47,9 @@ class IntroductionRequest:
     with `- ` is an item of a list.
     """
 
-    texts: Annotated[dict[str, Annotated[str | None, Text(high=MAX_TEXT_LENGTH)]], check_languages]
+    texts: Annotated[
+        dict[str, Annotated[str | None, Text(max_length=MAX_TEXT_LENGTH)]], check_languages
+    ]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -117,7 +119,7 @@ def replace_texts(session: Session, request: IntroductionRequest) -> None:
 def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
     """Return the introductory course's text, and whether this current member has completed it."""
     if former_members(session, [member_id]):
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden(
                 "You are no longer a member. Contact your branch to join again.",
                 code="membership_ended",

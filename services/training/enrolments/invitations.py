@@ -43,7 +43,7 @@ class UpcomingSession:
     id: UUID
     title: str
     unit_name: str
-    place: Annotated[str | None, Text(high=500)]
+    place: Annotated[str | None, Text(max_length=500)]
     starts_on: date | None
     starts_at: datetime | None
     course_id: UUID

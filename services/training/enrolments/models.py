@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 
 STATES = ("enrolled", "waiting", "withdrawn")
 
@@ -28,7 +28,7 @@ class Enrolment(Base):
     session_id: Mapped[UUID] = mapped_column(ForeignKey("course_session.id"))
     member_id: Mapped[UUID | None]
     number: Mapped[int]
-    enrolled_at: Mapped[datetime] = mapped_column(Instant)
+    enrolled_at: Mapped[datetime] = mapped_column(UtcDateTime)
     state: Mapped[str] = mapped_column(String(20))
     state_at_cancellation: Mapped[str | None] = mapped_column(String(20))
     offer_id: Mapped[UUID | None]

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, unknown_member
-from infra.validation.fields import Word
+from infra.errors import Conflict, Forbidden, NotFound, retry_if_stale, unknown_member
+from infra.validation.fields import ChoiceField
 from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import Description, required_courses
 from services.training.courses.models import Course, CourseSession, Link
@@ -40,7 +40,7 @@ class OwnSession(UpcomingSession):
 
     description: Description | None
     link: Link | None
-    state: Annotated[str | None, Word("enrolled", "waiting")]
+    state: Annotated[str | None, ChoiceField("enrolled", "waiting")]
     required: list[str]
 
 
@@ -72,7 +72,7 @@ class OwnEnrolmentRequest:
 @dataclass(frozen=True, kw_only=True)
 class OwnEnrolmentResponse:
     session_id: UUID
-    state: Annotated[str, Word(*STATES)]
+    state: Annotated[str, ChoiceField(*STATES)]
 
 
 def list_own_courses(
@@ -147,7 +147,7 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
 def unit_of_member(session: Session, member_id: UUID) -> str | None:
     """Return a member's unit, or None if not yet known. Raises Forbidden if they have left."""
     if former_members(session, [member_id]):
-        raise based_on_copy(
+        raise retry_if_stale(
             Forbidden(
                 "The membership has ended. Join again to take courses.", code="membership_ended"
             )

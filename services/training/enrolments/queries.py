@@ -6,9 +6,9 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.database.queries import is_among, matches
+from infra.database.queries import equality_filters, is_among
 from infra.domain.tree import ROOT, Tree
-from infra.errors import NO_SUCH_MEMBER, NotFound, based_on_copy
+from infra.errors import NO_SUCH_MEMBER, NotFound, retry_if_stale
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
@@ -22,7 +22,7 @@ def list_enrolments(
     session: Session, course_session: CourseSession, query: EnrolmentsQuery
 ) -> Page[ListedEnrolment]:
     enrolments = select(Enrolment).where(
-        Enrolment.session_id == course_session.id, *matches(Enrolment, query, "state")
+        Enrolment.session_id == course_session.id, *equality_filters(Enrolment, query, "state")
     )
     rows = page(session, enrolments, (Enrolment.number, Enrolment.id), query, ascending=True)
     completions = select(Completion.member_id, Completion.id).where(
@@ -82,7 +82,7 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
     current_id = resolve_merged_ids(session, [member_id])[member_id]
     member_unit = units_of_members(session, [current_id]).get(current_id)
     if member_unit is None or (unit != ROOT and not tree.within(member_unit, unit)):
-        raise based_on_copy(NotFound(NO_SUCH_MEMBER))
+        raise retry_if_stale(NotFound(NO_SUCH_MEMBER))
 
 
 def list_member_courses(session: Session, member_id: UUID) -> list[MemberCourse]:

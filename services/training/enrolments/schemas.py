@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.validation.fields import Count, Word, check_distinct
+from infra.validation.fields import ChoiceField, StrictInt, check_distinct
 from infra.validation.query_strings import Paging
 from services.training.enrolments.models import STATES
 
@@ -24,9 +24,9 @@ class EnrolmentResponse:
 
     member_id: UUID | None
     """The member's id, or null if the member was erased."""
-    number: Annotated[int, Count(1)]
+    number: Annotated[int, StrictInt(1)]
     """The position in the order of enrolment."""
-    state: Annotated[str, Word(*STATES)]
+    state: Annotated[str, ChoiceField(*STATES)]
     """Whether the member has a seat, waits for one or has withdrawn."""
     enrolled_at: datetime
     """When the member was last enrolled."""
@@ -52,7 +52,7 @@ class MemberCourse:
     """The course's title."""
     day: date
     """The day the member completed the course, or the session's first day if they have not."""
-    state: Annotated[str, Word("completed", "enrolled", "waiting")]
+    state: Annotated[str, ChoiceField("completed", "enrolled", "waiting")]
     """Whether the member has completed the course, has a seat or waits for one."""
 
 
@@ -64,7 +64,7 @@ class MemberCoursesResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentsQuery(Paging):
-    state: Annotated[str | None, Word(*STATES)] = None
+    state: Annotated[str | None, ChoiceField(*STATES)] = None
     """Only enrolments in this state."""
 
 

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.errors import Conflict, NotFound, based_on_copy, invalid
+from infra.errors import Conflict, NotFound, invalid, retry_if_stale
 from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.schema import from_attributes, not_none
@@ -19,7 +19,7 @@ from services.training.courses.models import CourseSession
 from services.training.courses.sessions import SessionCancelled
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
-from services.training.events import TrainingFact
+from services.training.events import TrainingEvent
 from services.training.known_members import resolve_merged_ids
 from services.training.obligations.offers import offer_seats
 from services.training.obligations.queries import last_membership_ends
@@ -27,14 +27,14 @@ from services.training.obligations.records import completed_courses, has_complet
 
 
 @dataclass(frozen=True, kw_only=True)
-class EnrolmentFact(TrainingFact):
+class EnrolmentEvent(TrainingEvent):
     session_id: UUID
     enrolment_id: UUID
     member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
-class EnrolmentRecorded(EnrolmentFact, subject="session/{session_id}"):
+class EnrolmentRecorded(EnrolmentEvent, subject="session/{session_id}"):
     """A member enrolled in a course session that has a date and is not over.
 
     `waiting` is true if they are on the waiting list. The event is published again, with the same
@@ -45,12 +45,12 @@ class EnrolmentRecorded(EnrolmentFact, subject="session/{session_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeatAssigned(EnrolmentFact, subject="session/{session_id}"):
+class SeatAssigned(EnrolmentEvent, subject="session/{session_id}"):
     """A member on the waiting list of a course session got a seat."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeatReleased(EnrolmentFact, subject="session/{session_id}"):
+class SeatReleased(EnrolmentEvent, subject="session/{session_id}"):
     """A member gave up or lost their seat in an upcoming course session.
 
     Use `seat_changes`, which counts the events about the session's enrolments, to detect
@@ -88,7 +88,7 @@ def enrol_members(
     eligibility = Eligibility(session, [course_session.course_id], new)
     for member_id in new:
         if problem := eligibility.obstacle(course_session, member_id):
-            raise based_on_copy(invalid(f"member_ids.{members.index(member_id)}", problem.detail))
+            raise retry_if_stale(invalid(f"member_ids.{members.index(member_id)}", problem.detail))
     free = _free_places(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
     last_number = session.scalar(numbers) or 0
@@ -130,13 +130,13 @@ def publish_release(
     if course_session.is_over or course_session.always_open or course_session.status != "planned":
         return
     course_session.seat_changes += 1
-    fact = SeatReleased(
+    event = SeatReleased(
         session_id=course_session.id,
         enrolment_id=enrolment.id,
         member_id=member_id,
         seat_changes=course_session.seat_changes,
     )
-    outbox.append(session, fact)
+    outbox.append(session, event)
 
 
 class Eligibility:
@@ -155,11 +155,11 @@ class Eligibility:
         day = course_session.starts_on if course_session.is_over else clock.today()
         if self.ends.get(member_id, date.min) <= day:
             text = "The id belongs to no member on the day of the session."
-            return based_on_copy(Conflict("not_current_member", text))
+            return retry_if_stale(Conflict("not_current_member", text))
         for course_id in self.required[course_session.course_id]:
             if course_id not in self.completed[member_id]:
                 text = f"The member must complete the course {course_id} first."
-                return based_on_copy(Conflict("prerequisite_missing", text))
+                return retry_if_stale(Conflict("prerequisite_missing", text))
         return None
 
 

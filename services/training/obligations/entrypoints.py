@@ -7,11 +7,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.domain.tree import Tree
 from infra.events.event import Event
-from infra.http import Created, Raw, batch, exports, route
+from infra.http import Created, RawResponse, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.service import Service, subscribe
 from infra.service.job import job
@@ -48,9 +48,9 @@ class ObligationEntrypoints(Service):
         return Page(queries.describe_obligations(session, page.items), page.next)
 
     @route("GET", "/obligations.csv", "training:read", public=True)
-    def export_obligations(self, query: schemas.ObligationsExportQuery) -> Raw:
+    def export_obligations(self, query: schemas.ObligationsExportQuery) -> RawResponse:
         """Export the obligations to offer members training, in and below a unit, as CSV."""
-        read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
+        read = self.export_reader(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/obligations/summary", "training:read")
@@ -93,8 +93,8 @@ class ObligationEntrypoints(Service):
 
         A member's first offer of a kind of training fulfils the party's obligation to offer it.
         """
-        reaches = partial(self.caller.reaches, tree)
-        return Created(*offers.record_offer(session, reaches, body))
+        can_access = partial(self.caller.can_access, tree)
+        return Created(*offers.record_offer(session, can_access, body))
 
     @route("POST", "/offers/batch", "training:write", guard="routine")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
@@ -118,8 +118,8 @@ class ObligationEntrypoints(Service):
 
         The member is then owed an offer again, unless they had another or completed a course.
         """
-        reaches = partial(self.caller.reaches, tree)
-        offer, _ = offers.withdraw_offer(session, reaches, offer_id)
+        can_access = partial(self.caller.can_access, tree)
+        offer, _ = offers.withdraw_offer(session, can_access, offer_id)
         return offer
 
     @route(
@@ -134,8 +134,8 @@ class ObligationEntrypoints(Service):
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest
     ) -> Obligation:
         """Withdraw the course offers that met the latest duty to offer a member that training."""
-        reaches = partial(self.caller.reaches, tree)
-        return offers.withdraw_offers(session, reaches, member_id, body.kind)
+        can_access = partial(self.caller.can_access, tree)
+        return offers.withdraw_offers(session, can_access, member_id, body.kind)
 
     @subscribe("mail.course_offered.v1")
     def record_mailed_offers(self, session: Session, events: list[Event[MailedOfferData]]) -> None:
@@ -153,7 +153,7 @@ class ObligationEntrypoints(Service):
         with self.database.transaction() as session:
             return overdue.mark_overdue(session, clock.today(), size) == size
 
-    def _store_offers(self, part: LoadedItems[offers.OfferRequest]) -> list[Outcome[Offer]]:
+    def _store_offers(self, part: LoadedItems[offers.OfferRequest]) -> list[CreateResult[Offer]]:
         with self.database.transaction() as session:
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            return offers.record_offers(session, reaches, part.good)
+            can_access = partial(self.caller.can_access, self.units.tree(session))
+            return offers.record_offers(session, can_access, part.valid)

@@ -4,16 +4,16 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
-from infra.validation.fields import UnitCode, Version, Word
-from services.training.events import TrainingFact
+from infra.validation.fields import ChoiceField, UnitCode, Version
+from services.training.events import TrainingEvent
 
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")
-Status = Annotated[str, Word(*STATUSES)]
-ObligationKind = Annotated[str, Word(*TRAINING_OBLIGATIONS)]
+Status = Annotated[str, ChoiceField(*STATUSES)]
+ObligationKind = Annotated[str, ChoiceField(*TRAINING_OBLIGATIONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationFact(TrainingFact):
+class ObligationEvent(TrainingEvent):
     """The state of a training obligation after a change.
 
     Each change increments `version`. Events may arrive out of order, so use `version` to find the
@@ -34,7 +34,7 @@ class ObligationFact(TrainingFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationOpened(ObligationFact, subject="obligation/{obligation_id}"):
+class ObligationOpened(ObligationEvent, subject="obligation/{obligation_id}"):
     """A member must be offered a kind of training, by `due_on` if there is a deadline.
 
     The obligation is the unit's duty to make that offer. Every `obligation_` event contains the
@@ -43,7 +43,7 @@ class ObligationOpened(ObligationFact, subject="obligation/{obligation_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationMet(ObligationFact, subject="obligation/{obligation_id}"):
+class ObligationMet(ObligationEvent, subject="obligation/{obligation_id}"):
     """The member was offered the training. `on_time` says whether the deadline was met.
 
     The event is published again with `completed_on` when the member has taken part.
@@ -51,12 +51,12 @@ class ObligationMet(ObligationFact, subject="obligation/{obligation_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationOverdue(ObligationFact, subject="obligation/{obligation_id}"):
+class ObligationOverdue(ObligationEvent, subject="obligation/{obligation_id}"):
     """The deadline passed before the member was offered the training."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
+class ObligationCancelled(ObligationEvent, subject="obligation/{obligation_id}"):
     """A training obligation was cancelled.
 
     The member left the party, no longer holds an elected office, or was merged or erased.
@@ -64,7 +64,7 @@ class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
+class ObligationReopened(ObligationEvent, subject="obligation/{obligation_id}"):
     """A member is again owed an offer of training.
 
     Either the earlier offer was withdrawn, or the member has a new elected office.
@@ -72,7 +72,7 @@ class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ObligationMoved(ObligationFact, subject="obligation/{obligation_id}"):
+class ObligationMoved(ObligationEvent, subject="obligation/{obligation_id}"):
     """An obligation to offer a member training got another unit or start date.
 
     Either the member moved to another unit, or an elected office with an earlier start date was

@@ -22,7 +22,7 @@ from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.elected_offices import OfficeSummary, elected_offices
 from services.training.obligations.events import (
     ObligationCancelled,
-    ObligationFact,
+    ObligationEvent,
     ObligationMet,
     ObligationMoved,
     ObligationOverdue,
@@ -73,7 +73,7 @@ def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, Mem
 
 
 OPEN_STATUSES = ("open", "overdue")
-EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
+EVENT_OF_STATUS: Mapping[str, type[ObligationEvent]] = {
     "open": ObligationReopened,
     "met": ObligationMet,
     "met_late": ObligationMet,
@@ -126,7 +126,7 @@ class Obligation(Base):
             return None
         return self.due_on is None or self.offered_on <= self.due_on
 
-    def recompute(self, member: MemberState) -> type[ObligationFact] | None:
+    def recompute(self, member: MemberState) -> type[ObligationEvent] | None:
         """Update the obligation from the member's current state.
 
         Returns the event class to publish, or None. The result does not depend on the order in
@@ -157,12 +157,12 @@ class Obligation(Base):
             return member.office is None or not member.office.current
         return self._membership_end(member) != date.max
 
-    def event(self, event_cls: type[ObligationFact]) -> ObligationFact:
+    def event(self, event_cls: type[ObligationEvent]) -> ObligationEvent:
         """Build an event from the obligation's current values."""
         unit = self.counted_in or self.unit
         return from_attributes(event_cls, self, obligation_id=self.id, unit=unit)
 
-    def _change_status(self, status: str) -> type[ObligationFact]:
+    def _change_status(self, status: str) -> type[ObligationEvent]:
         self.status = status
         self.version += 1
         return EVENT_OF_STATUS[status]

@@ -16,12 +16,12 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database import insert_ignore
-from infra.database.idempotent_create import Outcome, create_all
+from infra.database.idempotent_create import CreateResult, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid, unknown_reference
+from infra.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_reference
 from infra.ids import new_id
-from infra.validation.fields import NewId, Text, Word
+from infra.validation.fields import ChoiceField, NewId, Text
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import erased_members, lock_known_members
 from services.training.obligations.deadlines import LEADERS
@@ -32,7 +32,7 @@ from services.training.obligations.models import (
     Obligation,
     member_states,
 )
-from services.training.obligations.queries import Reaches, check_reach
+from services.training.obligations.queries import UnitAccessCheck, check_reach
 from services.training.obligations.records import Offer
 from services.training.obligations.use_cases import (
     lock_obligations,
@@ -51,14 +51,14 @@ class OfferRequest:
     member_id: UUID
     session_id: UUID
     offered_on: date
-    via: Annotated[str | None, Text(high=64)] = None
+    via: Annotated[str | None, Text(max_length=64)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class OfferResponse(OfferRequest):
     """An offer of a course to a member. `obligation_id` is null if the offer was made by e-mail."""
 
-    kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+    kind: Annotated[str, ChoiceField(*OBLIGATION_KINDS)]
     obligation_id: UUID | None
     withdrawn_at: datetime | None
 
@@ -70,7 +70,7 @@ class WithdrawalRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class KindWithdrawalRequest:
-    kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+    kind: Annotated[str, ChoiceField(*OBLIGATION_KINDS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,13 +89,15 @@ OfferedSessions = dict[UUID, tuple[CourseSession, str]]
 """Sessions by id, each with the kind of its course."""
 
 
-def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> tuple[Offer, bool]:
-    return record_offers(session, reaches, [request])[0].result()
+def record_offer(
+    session: Session, can_access: UnitAccessCheck, request: OfferRequest
+) -> tuple[Offer, bool]:
+    return record_offers(session, can_access, [request])[0].result()
 
 
 def record_offers(
-    session: Session, reaches: Reaches, requests: Sequence[OfferRequest]
-) -> list[Outcome[Offer]]:
+    session: Session, can_access: UnitAccessCheck, requests: Sequence[OfferRequest]
+) -> list[CreateResult[Offer]]:
     """Record several training offers, and return their outcomes in request order.
 
     An invalid request does not affect the others. An offer to a merged duplicate is recorded for
@@ -109,8 +111,8 @@ def record_offers(
 
     def check(request: OfferRequest) -> None:
         owed, state = obligations[request.member_id], states[request.member_id]
-        kind = _check_session(request, offered, reaches)
-        chosen.setdefault(request.id, _choose_obligation(request, kind, owed, state, reaches))
+        kind = _check_session(request, offered, can_access)
+        chosen.setdefault(request.id, _choose_obligation(request, kind, owed, state, can_access))
 
     def insert(requests: list[OfferRequest]) -> dict[UUID, Offer]:
         offers = [_new_offer(chosen[request.id], request) for request in requests]
@@ -118,7 +120,7 @@ def record_offers(
 
     def is_replay(offer: Offer, request: OfferRequest) -> bool:
         owed = _obligations_of_offer(offer, obligations[request.member_id])
-        return offer.created_by(request) and any(reaches(each.unit) for each in owed)
+        return offer.created_by(request) and any(can_access(each.unit) for each in owed)
 
     return create_all(
         [replace(each, member_id=current_ids[each.member_id]) for each in requests],
@@ -151,7 +153,9 @@ def offer_seats(
     return stored
 
 
-def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[Offer, bool]:
+def withdraw_offer(
+    session: Session, can_access: UnitAccessCheck, offer_id: UUID
+) -> tuple[Offer, bool]:
     """Withdraw a training offer.
 
     Returns (offer, True), or (offer, False) if the offer was already withdrawn.
@@ -159,7 +163,7 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
     offer = get_row(session, Offer, offer_id)
     member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
     obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
-    check_reach(reaches, obligations)
+    check_reach(can_access, obligations)
     # Another request may have withdrawn the offer while this one waited for the lock.
     session.refresh(offer)
     if offer.withdrawn_at is not None:
@@ -170,16 +174,18 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
     return offer, True
 
 
-def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: str) -> Obligation:
+def withdraw_offers(
+    session: Session, can_access: UnitAccessCheck, member_id: UUID, kind: str
+) -> Obligation:
     """Find a member's latest training obligation of `kind`, withdraw its offers and return it."""
     member_id = lock_known_members(session, [member_id])[member_id]
     obligations = _lock_unless_erased(session, {member_id})[member_id]
     owed = [each for each in obligations if each.kind == kind]
-    if not owed or not any(reaches(each.unit) for each in obligations):
+    if not owed or not any(can_access(each.unit) for each in obligations):
         # Both cases get the same error, so that other units learn nothing about the member.
-        raise based_on_copy(NotFound("This kind of training is not owed in the token's units."))
+        raise retry_if_stale(NotFound("This kind of training is not owed in the token's units."))
     latest = owed[-1]
-    check_reach(reaches, [latest])
+    check_reach(can_access, [latest])
     query = select(Offer).where(
         Offer.member_id == member_id, Offer.kind == kind, Offer.withdrawn_at.is_(None)
     )
@@ -210,14 +216,16 @@ def _sessions_with_kinds(session: Session, ids: Collection[UUID]) -> OfferedSess
     return {course_session.id: (course_session, kind) for course_session, kind in rows}
 
 
-def _check_session(request: OfferRequest, offered: OfferedSessions, reaches: Reaches) -> str:
+def _check_session(
+    request: OfferRequest, offered: OfferedSessions, can_access: UnitAccessCheck
+) -> str:
     """Check that the offered course session was available that day. Returns the kind of course."""
     check_not_future("offered_on", request.offered_on)
     if request.session_id not in offered:
         raise invalid("session_id", "There is no such session. Use one from /upcoming-sessions.")
     course_session, kind = offered[request.session_id]
-    if not (course_session.open or reaches(course_session.unit)):
-        raise based_on_copy(
+    if not (course_session.open or can_access(course_session.unit)):
+        raise retry_if_stale(
             Forbidden("The session is only for another unit. Offer one that is open.")
         )
     if course_session.status == "cancelled":
@@ -232,13 +240,13 @@ def _choose_obligation(
     kind: str,
     obligations: Sequence[Obligation],
     state: MemberState,
-    reaches: Reaches,
+    can_access: UnitAccessCheck,
 ) -> Obligation:
     """Return the member's obligation that the training offer applies to.
 
     Only obligations in units that the caller's token covers are considered.
     """
-    reachable = [each for each in obligations if reaches(each.unit)]
+    reachable = [each for each in obligations if can_access(each.unit)]
     if not reachable:
         text = "No training is owed to this member in the token's units. Check the id."
         raise unknown_reference("training_not_owed", text, "member_id")
@@ -255,10 +263,10 @@ def _choose_obligation(
     ]
     if not current:
         if kind == LEADERS:
-            raise based_on_copy(
+            raise retry_if_stale(
                 Conflict("no_elected_office", "The member no longer holds an elected office.")
             )
-        raise based_on_copy(Conflict("not_current_member", "The member has left."))
+        raise retry_if_stale(Conflict("not_current_member", "The member has left."))
     return current[-1]
 
 

@@ -7,9 +7,9 @@ from sqlalchemy import Row, and_, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.database.queries import is_among, is_within, matches
+from infra.database.queries import equality_filters, is_among, is_within
 from infra.domain.tree import Tree
-from infra.errors import Forbidden, based_on_copy
+from infra.errors import Forbidden, retry_if_stale
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (
@@ -68,14 +68,14 @@ IS_AT_STAGE = {
 StatusCount = Row[str, str, int, int, int]
 """A row of training obligation counts: `unit`, `status`, `total`, `offered` and `took_part`."""
 
-Reaches = Callable[[str], bool]
+UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
 
 
-def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
+def check_reach(can_access: UnitAccessCheck, obligations: Iterable[Obligation]) -> None:
     """Raise Forbidden unless the caller can access at least one obligation's unit."""
-    if not any(reaches(obligation.unit) for obligation in obligations):
-        raise based_on_copy(
+    if not any(can_access(obligation.unit) for obligation in obligations):
+        raise retry_if_stale(
             Forbidden("The token does not reach the member's unit. Use one that does.")
         )
 
@@ -86,7 +86,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
         ~IS_ERASED,
-        *matches(Obligation, query, "kind"),
+        *equality_filters(Obligation, query, "kind"),
     )
     if query.status is not None:
         # Newer SQLite versions would read the whole party's obligations through the index of
@@ -205,7 +205,10 @@ def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Seque
             func.count().filter(IS_AT_STAGE["offered"]).label("offered"),
             func.count(Obligation.completed_on).label("took_part"),
         )
-        .where(is_within(Obligation.unit, tree, query.unit), *matches(Obligation, query, "kind"))
+        .where(
+            is_within(Obligation.unit, tree, query.unit),
+            *equality_filters(Obligation, query, "kind"),
+        )
         .where(Obligation.kind.in_(OBLIGATION_KINDS), ~(IS_AT_STAGE["owed"] & IS_ERASED))
         .group_by(Obligation.unit, Obligation.status)
     )

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.idempotent_create import Replayable
 from infra.database.queries import is_among
 from services.training.courses.models import Course
@@ -33,8 +33,8 @@ class Offer(Replayable):
     kind: Mapped[str] = mapped_column(String(40))
     offered_on: Mapped[date]
     via: Mapped[str | None] = mapped_column(String(64))
-    recorded_at: Mapped[datetime] = mapped_column(Instant)
-    withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
+    recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     def created_by(self, request: object) -> bool:
         """Whether `request` has the values that this offer of a course was created with."""
@@ -56,7 +56,7 @@ class Completion(Replayable):
     session_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     completed_on: Mapped[date]
-    voided_at: Mapped[datetime | None] = mapped_column(Instant)
+    voided_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 class MovedRecord(Base):

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from infra.domain.organisation.departures import JoinedData
 from infra.domain.tree import ROOT
-from infra.validation.fields import Count, Id, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, Id, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging, UnitQuery
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.obligations.deadlines import INTRODUCTION
@@ -21,7 +21,7 @@ class ObligationResponse:
     """The same as `id`, under the name that the events use."""
     member_id: UUID
     unit: UnitCode
-    kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+    kind: Annotated[str, ChoiceField(*OBLIGATION_KINDS)]
     """The kind of training that the member is owed."""
     opened_on: date
     """The day on which the member joined, or began their first elected office.
@@ -36,24 +36,24 @@ class ObligationResponse:
     """The day on which the member first completed a course of this kind."""
     on_time: bool | None
     """Whether the member was offered the training by the deadline. Null if not yet offered."""
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     """`open` or `overdue` until training is offered, then `met` or `met_late`; or `cancelled`."""
-    version: Annotated[int, Count(1)]
+    version: Annotated[int, StrictInt(1)]
     completed_in: UnitCode | None
     """The unit that held the course, if a completed course met the obligation."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SummaryQuery(UnitQuery):
-    kind: Annotated[str | None, Word(*OBLIGATION_KINDS)] = None
+    kind: Annotated[str | None, ChoiceField(*OBLIGATION_KINDS)] = None
     """Only obligations for this kind of training."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
-    stage: Annotated[str | None, Word("owed", "offered")] = None
+    stage: Annotated[str | None, ChoiceField("owed", "offered")] = None
     """`owed`: members not yet offered a course. `offered`: offered one, but yet to take it."""
-    status: Annotated[str | None, Word(*STATUSES)] = None
+    status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     """Only obligations with this status."""
 
 
@@ -90,9 +90,9 @@ class OpeningRequest:
     """
 
     unit: UnitCode = ROOT
-    kind: Annotated[str, Word(INTRODUCTION)]
+    kind: Annotated[str, ChoiceField(INTRODUCTION)]
     joined_before: date
-    most: Annotated[int | None, Count(1)] = None
+    most: Annotated[int | None, StrictInt(1)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -19,7 +19,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.events import outbox
-from infra.events.event import Event, Fact
+from infra.events.event import DomainEvent, Event
 from infra.validation.partial_dates import LONG_AGO
 from services.training.known_members import (
     KnownMember,
@@ -68,16 +68,16 @@ def recompute_obligations(
 ) -> None:
     """Recompute these obligations and publish the changes. They must already be locked."""
     states = member_states(session, {each.member_id for each in obligations})
-    facts, changed = [], []
+    events, changed = [], []
     for obligation in obligations:
         event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
-            facts.append((obligation.event(event_cls), causes.get(obligation.member_id)))
+            events.append((obligation.event(event_cls), causes.get(obligation.member_id)))
         if event_cls is not None or session.is_modified(obligation):
             changed.append(obligation)
     columns = ("unit", "counted_in", "opened_on", "offered_on", "completed_on", "status", "version")
     flush_all(session, Obligation, changed, *columns)
-    outbox.append_all(session, facts)
+    outbox.append_all(session, events)
 
 
 def lock_obligations(
@@ -251,17 +251,17 @@ def _insert(
     """
     states = member_states(session, {obligation.member_id for obligation, _ in obligations})
     rows: list[Obligation] = []
-    facts: dict[UUID, list[tuple[Fact, Event[object] | None]]] = {}
+    events: dict[UUID, list[tuple[DomainEvent, Event[object] | None]]] = {}
     for obligation, cause in obligations:
-        if obligation.id in facts:
+        if obligation.id in events:
             continue
-        facts[obligation.id] = [(obligation.event(ObligationOpened), cause)]
+        events[obligation.id] = [(obligation.event(ObligationOpened), cause)]
         event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
-            facts[obligation.id].append((obligation.event(event_cls), cause))
+            events[obligation.id].append((obligation.event(event_cls), cause))
         rows.append(obligation)
     new: set[UUID] = insert_ignore(session, Obligation, rows)
-    outbox.append_all(session, [fact for key in facts if key in new for fact in facts[key]])
+    outbox.append_all(session, [event for key in events if key in new for event in events[key]])
     return new
 
 

@@ -82,7 +82,7 @@ def test_demo_session_is_refused_outside_the_demo(sign_in: SignIn) -> None:
 
 
 def test_cookie_is_bound_to_the_host_with_tls(session: Session, settings: config.Config) -> None:
-    with_tls = replace(settings, public_address="https://samtal.example")
+    with_tls = replace(settings, public_base_url="https://samtal.example")
     cookie = open_session(session, with_tls, BrowserHeaders(), PASSKEY)["Set-Cookie"]
     assert cookie.startswith("__Host-")
     assert {"Secure", "HttpOnly", "Path=/", "SameSite=Strict"} < set(cookie.split("; "))

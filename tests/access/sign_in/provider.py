@@ -188,7 +188,7 @@ def system_with_provider(home: Path, field: str = "id") -> Iterator[ProviderSyst
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     provider = Provider()
     env = {
-        "SAMTAL_PUBLIC_ADDRESS": f"http://127.0.0.1:{ports['access']}",
+        "SAMTAL_PUBLIC_URL": f"http://127.0.0.1:{ports['access']}",
         "SAMTAL_OIDC_ISSUER": provider.url,
         "SAMTAL_OIDC_CLIENT_ID": "samtal",
         "SAMTAL_OIDC_CLIENT_SECRET": SECRET,

@@ -108,7 +108,7 @@ def test_attendance_is_published_once_per_unit(session: Session) -> None:
 @pytest.mark.parametrize("unit", ["SE", "0001-by", "ssu", "nowhere", "0002"])
 def test_only_open_branches_and_districts_can_attend(session: Session, unit: str) -> None:
     closed_unit = unit_registered("0002", "branch", "norr", open=False, version=2, valid_from=DAY)
-    units.copy(session, [closed_unit])
+    units.apply_unit_events(session, [closed_unit])
     activity = conference(session)
     with pytest.raises(Invalid) as refused:
         attend(session, activity.id, "0001", unit)
@@ -167,7 +167,7 @@ def test_conference_summary_lists_present_and_absent_units(
 ) -> None:
     after = DAY + timedelta(days=1)
     closed = {"open": False, "version": 2}
-    units.copy(
+    units.apply_unit_events(
         session,
         [
             unit_registered("0002", "branch", "norr", **closed, valid_from=after),

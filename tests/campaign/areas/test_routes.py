@@ -26,7 +26,7 @@ READ_AND_WRITE = "campaign:read campaign:write"
 def add_more_branches(session: Session) -> None:
     add_sample_units(session)
     codes = ("1261", "1262", "1263", "1264", "1270")
-    units.copy(session, [unit_registered(code, "branch", "skane") for code in codes])
+    units.apply_unit_events(session, [unit_registered(code, "branch", "skane") for code in codes])
 
 
 pytestmark = pytest.mark.sample.with_args(add_more_branches)

@@ -81,7 +81,9 @@ def test_one_result_is_stored_for_all_units(
 def test_csv_export_is_protected_against_formula_injection(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    units.copy(session, [unit_registered("syd", "district", "SE", name="@syd", version=2)])
+    units.apply_unit_events(
+        session, [unit_registered("syd", "district", "SE", name="@syd", version=2)]
+    )
     result = make_consultation(session, unit="syd", options=["=1+1", "-2", "Nej, tack"])
     make_answers(session, result.id, "0003", (6, 5, 7))
     close(session, result, monkeypatch)

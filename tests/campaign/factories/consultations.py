@@ -52,7 +52,7 @@ def next_member(unit: str = "0001") -> UUID:
 
 def add_two_districts(session: Session) -> None:
     """Store the districts `norr` and `syd`, with enough members to answer consultations."""
-    units.copy(session, [unit_registered(*unit) for unit in UNITS])
+    units.apply_unit_events(session, [unit_registered(*unit) for unit in UNITS])
     for unit, members in MEMBERS.items():
         add_members(session, *members, unit=unit)
 

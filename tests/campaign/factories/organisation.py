@@ -34,7 +34,7 @@ def add_sample_units(session: Session) -> None:
     closed = unit_registered(
         "0181", "branch", "stockholms-lan", open=False, valid_from=date(2025, 1, 1)
     )
-    units.copy(session, [*(unit_registered(*unit) for unit in OPEN_UNITS), closed])
+    units.apply_unit_events(session, [*(unit_registered(*unit) for unit in OPEN_UNITS), closed])
     add_members(session, ANNA, BO, CILLA)
 
 

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.domain.organisation import units
 from infra.errors import Invalid
 from services.campaign.areas.doors import area_summaries, get_area_summary, list_next_doors
@@ -118,7 +118,7 @@ def visit_request(
     return replace(request, **changes)
 
 
-def submit_visits(session: Session, requests: Sequence[VisitRequest]) -> list[Outcome[Visit]]:
+def submit_visits(session: Session, requests: Sequence[VisitRequest]) -> list[CreateResult[Visit]]:
     """Lock the areas and log the visits, as the route does."""
     areas = area_summaries(session, {each.area_id for each in requests}, lock=True)
     return log_visits(session, units.load_tree(session), areas, requests)

@@ -14,7 +14,7 @@ from infra.api import admission
 from infra.api.admission import HEAVY_BODY, MAX_HEAVY, MAX_PAUSED, Admission, Pause
 from infra.api.declaration import MAX_BODY, Route
 from infra.api.event_wait import EventWait, with_event_wait
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.errors import Invalid, Unavailable, invalid, unknown_member
 from infra.http.batch import PART_ITEMS, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
@@ -50,10 +50,10 @@ class Service:
         self.run(lambda: self.check(Item(member=member)))
 
     def store_all(self, items: list[dict[str, Any]]) -> BatchResponse:
-        def store(part: LoadedItems[Item]) -> list[Outcome[Item]]:
+        def store(part: LoadedItems[Item]) -> list[CreateResult[Item]]:
             part.check(self.check)
-            self.stored += [item.member for item in part.good]
-            return [Outcome(item.id, item, created=True) for item in part.good]
+            self.stored += [item.member for item in part.valid]
+            return [CreateResult(item.id, item, created=True) for item in part.valid]
 
         return store_items(Item, items, store, self.event_wait)
 

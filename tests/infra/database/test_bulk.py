@@ -10,7 +10,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
 
 from infra.database import (
     Database,
-    Instant,
+    UtcDateTime,
     increment_all,
     insert_all,
     insert_ignore,
@@ -34,7 +34,7 @@ class Kept(Base):
     share: Mapped[float]
     id: Mapped[UUID]
     day: Mapped[date]
-    at: Mapped[datetime] = mapped_column(Instant)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
     sealed: Mapped[bytes]
     words: Mapped[list[str]] = mapped_column(JSON)
     note: Mapped[str | None]

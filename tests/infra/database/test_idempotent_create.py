@@ -8,7 +8,7 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all, create_one
+from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all, create_one
 from infra.errors import Conflict, Invalid, Problem
 from infra.events.dead_letters import DeadLetter
 
@@ -31,7 +31,7 @@ class Shelf:
         self.refused: set[str] = set()
         self.unwanted: set[str] = set()
 
-    def create(self, *rows: tuple[UUID, str]) -> list[Outcome[Thing]]:
+    def create(self, *rows: tuple[UUID, str]) -> list[CreateResult[Thing]]:
         return create_all(
             [Thing(key, name) for key, name in rows],
             check=self._check,
@@ -51,7 +51,7 @@ class Shelf:
         return {row.id: kept.get(row.id, Conflict("already_ended", "Unwanted")) for row in new}
 
 
-def words(outcomes: list[Outcome[Thing]]) -> list[str]:
+def words(outcomes: list[CreateResult[Thing]]) -> list[str]:
     return [
         type(o.problem).__name__ if o.problem else "created" if o.created else "exists"
         for o in outcomes

@@ -20,12 +20,12 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from infra.validation.query_strings import Paging
-from tests.infra.takes import TYPE, Takes, bodies, letters, make_due, process
+from tests.infra.takes import TYPE, Takes, bodies, letters, process, schedule_retry
 from tests.support.typed_requests import request_of
 
 pytestmark = pytest.mark.slow
 
-EVERYTHING = {"type": None, "set_aside": None, "cursor": None, "limit": 100}
+EVERYTHING = {"type": None, "exhausted": None, "cursor": None, "limit": 100}
 UNREADABLE = b"\x00\xff no event"
 
 
@@ -37,19 +37,19 @@ def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
     return found
 
 
-def set_aside(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
+def exhaust_retries(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
     """Make the events fail until their retries run out, and return their bodies."""
     found = kept(database, takes, *numbers)
     for _ in RETRY_DELAYS:
-        make_due(database)
+        schedule_retry(database)
         takes.subscription.retry()
-    assert {letter.set_aside for letter in letters(database)} == {True}
+    assert {letter.exhausted for letter in letters(database)} == {True}
     return found
 
 
 def due(database: Database, selection: Selection, subscription: str = "sub") -> int:
     with database.transaction() as session:
-        return len(dead_letters.make_due(session, subscription, selection))
+        return len(dead_letters.schedule_retry(session, subscription, selection))
 
 
 def discarded(database: Database, selection: Selection, subscription: str = "sub") -> int:
@@ -72,7 +72,7 @@ def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLe
 
 
 def test_repeated_retry_requests_handle_event_once(database: Database, takes: Takes) -> None:
-    set_aside(database, takes, 1)
+    exhaust_retries(database, takes, 1)
     takes.poison = set()
     for expected in (1, *[0] * 9):
         assert due(database, Selection()) == expected
@@ -84,13 +84,13 @@ def test_repeated_retry_requests_handle_event_once(database: Database, takes: Ta
 def test_failed_manual_retry_does_not_restart_automatic_retries(
     database: Database, takes: Takes
 ) -> None:
-    set_aside(database, takes, 1)
+    exhaust_retries(database, takes, 1)
     (before,) = letters(database)
     takes.subscription.add(_handler(takes, _another_error))
     due(database, Selection(ids=[before.id]))
     assert takes.subscription.retry() == 1
     (after,) = letters(database)
-    assert after.set_aside
+    assert after.exhausted
     assert after.error.startswith(f"KeyError in {__name__}._another_error:")
     assert after.attempts == before.attempts + 1
     assert after.first_failed_at == before.first_failed_at < before.failed_at < after.failed_at
@@ -118,7 +118,7 @@ def test_retry_that_fails_at_commit_is_recorded(database: Database, takes: Takes
 
     kept(database, takes, 1)
     takes.subscription.add(_handler(takes, fail_at_commit))
-    make_due(database)
+    schedule_retry(database)
     takes.subscription.retry()
     (letter,) = letters(database)
     assert (letter.attempts, letter.error.split()[0]) == (2, "KeyError")
@@ -135,7 +135,7 @@ def test_dead_letter_can_be_retried_once_its_handler_exists(
     assert takes.taken == [1]
     (letter,) = letters(database)
     assert (letter.body, letter.type, letter.attempts) == (UNREADABLE, None, 2)
-    assert letter.set_aside
+    assert letter.exhausted
 
 
 def test_malformed_event_type_is_not_stored_in_dead_letter(
@@ -152,7 +152,7 @@ def test_malformed_event_type_is_not_stored_in_dead_letter(
     }
     process(takes.subscription, list(said))
     assert {letter.body: letter.type for letter in letters(database)} == said
-    assert all(letter.set_aside for letter in letters(database))
+    assert all(letter.exhausted for letter in letters(database))
 
 
 def test_unstorable_characters_in_error_are_replaced(database: Database, takes: Takes) -> None:
@@ -172,7 +172,7 @@ def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes
 
     takes.subscription.add(_handler(takes, write_and_fail))
     process(takes.subscription, bodies(database, 1))
-    make_due(database)
+    schedule_retry(database)
     takes.subscription.retry()
     (letter,) = letters(database)
     assert letter.attempts == 2
@@ -182,7 +182,7 @@ def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes
 
 def test_database_outage_does_not_count_as_an_attempt(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
-    make_due(database)
+    schedule_retry(database)
     takes.away = True
     with pytest.raises(OperationalError):
         takes.subscription.retry()
@@ -197,7 +197,7 @@ def test_concurrent_retries_take_effect_only_once(
     kept(database, takes, 1)
     if not poisoned:
         takes.poison = set()
-    make_due(database)
+    schedule_retry(database)
     ids = [letter.id for letter in letters(database)]
     together = threading.Barrier(4)
 
@@ -215,7 +215,7 @@ def test_concurrent_retries_take_effect_only_once(
 
 
 def test_dead_letters_can_be_selected_by_id_or_type(database: Database, takes: Takes) -> None:
-    set_aside(database, takes, 1, 2, 3)
+    exhaust_retries(database, takes, 1, 2, 3)
     process(takes.subscription, [UNREADABLE])
     first, second, *_ = (letter.id for letter in listed(database, event_type=TYPE))
     assert due(database, Selection(ids=[first, uuid4()])) == 1
@@ -257,7 +257,7 @@ def test_discarded_dead_letter_is_not_retried(database: Database, takes: Takes) 
 def test_discarded_dead_letter_counts_as_handled(database: Database, takes: Takes) -> None:
     feeds = {"sample": LocalFeed(database)}
     freshness, pump = LagReport(takes.subscription, feeds), FeedReader(takes.subscription, feeds)
-    set_aside(database, takes, 1)
+    exhaust_retries(database, takes, 1)
     report = freshness.report()
     assert (report.current, report.sources[0].behind_events) == (False, 0)
     process(takes.subscription, [UNREADABLE])
@@ -313,7 +313,7 @@ def test_dead_letter_is_traced_unless_anonymous(
         process(takes.subscription, [orjson.dumps(sent)])
         [letter] = letters(database)
         for _ in range(2):
-            make_due(database)
+            schedule_retry(database)
             takes.subscription.retry()
             takes.poison = set()
     expected = [["request"], sent["id"], str(letter.id)] if correlation_id else [None] * 3

@@ -15,7 +15,16 @@ from infra.domain.organisation.departures import JoinedData, LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData
 from infra.events.fast_validation import loader_of
-from infra.validation.fields import Code, Count, Day, Flag, Id, Text, UnitCode, Word
+from infra.validation.fields import (
+    ChoiceField,
+    Code,
+    Id,
+    IsoDate,
+    StrictBool,
+    StrictInt,
+    Text,
+    UnitCode,
+)
 from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import schema_of
 from services.metrics.counting import schemas as counting_schemas
@@ -38,8 +47,8 @@ class Everything:
 
     id: UUID
     unit: UnitCode
-    on: Annotated[date, Day(date(2015, 1, 1))]
-    count: Annotated[int, Count(1, 500)]
+    on: Annotated[date, IsoDate(date(2015, 1, 1))]
+    count: Annotated[int, StrictInt(1, 500)]
     open: bool
     source: Annotated[str, Text(2, 5)]
     kind: Literal["a", "b"]
@@ -67,9 +76,9 @@ SCHEMAS = (
 )
 GOOD: dict[type, st.SearchStrategy[Any]] = {
     Code: st.sampled_from(["SE", "1280", "1280-rosengard", "a" * 64]),
-    Count: st.integers(1, 500),
-    Day: st.dates(date(2014, 12, 30)).map(str),
-    Flag: st.booleans(),
+    StrictInt: st.integers(1, 500),
+    IsoDate: st.dates(date(2014, 12, 30)).map(str),
+    StrictBool: st.booleans(),
     Id: UUIDS,
     PartialDay: st.builds(lambda day, end: str(day)[:end], st.dates(), st.sampled_from([4, 7, 10])),
     Text: st.text(min_size=1, max_size=40),
@@ -79,7 +88,7 @@ GOOD: dict[type, st.SearchStrategy[Any]] = {
 
 def good(field: Any) -> st.SearchStrategy[Any]:
     """Return a Hypothesis strategy for mostly valid values of `field`."""
-    if isinstance(field, Word):
+    if isinstance(field, ChoiceField):
         return st.sampled_from(list(field.validators[0].choices))
     if isinstance(field, fields.List):
         return st.lists(good(field.inner), max_size=3)

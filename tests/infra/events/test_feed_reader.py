@@ -12,19 +12,19 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler
 from tests.infra.events.feeds import append, sequence
-from tests.infra.samples import SampleFact, published
+from tests.infra.samples import SampleEvent, published
 from tests.infra.takes import TYPE, Takes, ThingData
 
 
 @dataclass(frozen=True)
-class OtherHappened(SampleFact, subject="other/{number}"):
+class OtherHappened(SampleEvent, subject="other/{number}"):
     """A second sample event type."""
 
     number: int
 
 
 @dataclass(frozen=True)
-class OtherHappenedV2(SampleFact, subject="other/{number}", version=2):
+class OtherHappenedV2(SampleEvent, subject="other/{number}", version=2):
     """Version 2 of `OtherHappened`."""
 
     number: int
@@ -37,8 +37,8 @@ def others(database: Database, *numbers: int) -> None:
         outbox.sequence(session)
 
 
-def wants(takes: Takes, fact: type[SampleFact]) -> None:
-    takes.subscription.add(Handler(fact.type(), ThingData, takes.handle))
+def wants(takes: Takes, event_class: type[SampleEvent]) -> None:
+    takes.subscription.add(Handler(event_class.type(), ThingData, takes.handle))
 
 
 def pump_of(takes: Takes, database: Database) -> FeedReader:

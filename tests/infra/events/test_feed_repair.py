@@ -122,4 +122,4 @@ def test_event_that_crashes_the_process_becomes_a_dead_letter(
     find_and_repair(start(takes))
 
     assert takes.taken == [1, 3]
-    assert [(each.body, each.set_aside) for each in letters(database)] == [(culprit, True)]
+    assert [(each.body, each.exhausted) for each in letters(database)] == [(culprit, True)]

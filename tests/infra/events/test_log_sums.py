@@ -13,7 +13,7 @@ from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
-from infra.context import Context, working_on
+from infra.context import Context, use_context
 from infra.database import Database
 from infra.errors import PublishRejected
 from infra.events import outbox
@@ -21,7 +21,7 @@ from infra.events.feed_table import Entry
 from infra.rabbitmq.connections import connect
 from infra.rabbitmq.publisher import ConfirmChannel, Publisher
 from tests.infra.samples import ThingHappened, ThingUntold, published
-from tests.infra.takes import Takes, bodies, make_due, process
+from tests.infra.takes import Takes, bodies, process, schedule_retry
 from tests.servers import RabbitServer
 
 pytestmark = pytest.mark.parametrize("database", ["sqlite"], indirect=True)
@@ -63,7 +63,7 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
         # 125 requests with two events each need more than one line of correlation ids.
         with database.transaction() as session:
             for number in range(250):
-                with working_on(Context(f"request-{number // 2}")):
+                with use_context(Context(f"request-{number // 2}")):
                     outbox.append(session, ThingHappened(number))
         messages = bodies(database)
         with pytest.raises(PublishRejected):
@@ -76,7 +76,7 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
         for _ in range(2):
             process(takes.subscription, messages)
         takes.poison = set()
-        make_due(database)
+        schedule_retry(database)
         takes.subscription.retry()
 
     assert sums(lines) == {

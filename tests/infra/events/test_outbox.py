@@ -10,7 +10,7 @@ from sqlalchemy import func, select, update
 from structlog.testing import capture_logs
 
 from infra import clock
-from infra.context import Context, working_on
+from infra.context import Context, use_context
 from infra.database import Database
 from infra.events import feed_table, outbox, partitions
 from infra.events.event import decode
@@ -32,7 +32,11 @@ def test_event_of_rolled_back_transaction_is_not_published(database: Database) -
 
 
 def test_only_committed_traceable_events_are_logged(database: Database) -> None:
-    with capture_logs() as lines, working_on(Context("request")), database.transaction() as session:
+    with (
+        capture_logs() as lines,
+        use_context(Context("request")),
+        database.transaction() as session,
+    ):
         outbox.append(session, ThingHappened(1), ThingUntold(2))
         with session.begin_nested():
             outbox.append(session, ThingHappened(3))
@@ -96,7 +100,7 @@ def test_sequencing_moves_events_from_outbox_to_feed(database: Database) -> None
 
 
 def test_event_carries_correlation_causation_and_trace_ids(database: Database) -> None:
-    with working_on(Context("request-1", None, "00-trace")), database.transaction() as session:
+    with use_context(Context("request-1", None, "00-trace")), database.transaction() as session:
         outbox.append(session, ThingHappened(1))
     (first,) = published(database)
     assert (first.correlation_id, first.traceparent) == ("request-1", "00-trace")
@@ -110,7 +114,7 @@ def test_event_carries_correlation_causation_and_trace_ids(database: Database) -
 def test_anonymous_event_has_no_tracing_ids_or_exact_time(database: Database) -> None:
     (cause,) = published(database, 1)
     about = Context("request-1", "cause", "00-trace")
-    with working_on(about), database.transaction() as session:
+    with use_context(about), database.transaction() as session:
         outbox.append(session, ThingUntold(7), ThingUntold(8))
         outbox.append(session, ThingUntold(9), cause=cause)
 

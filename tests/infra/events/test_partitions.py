@@ -54,9 +54,9 @@ def test_feed_is_read_in_order_across_partitions(database: Database) -> None:
 def test_next_partition_is_created_before_it_is_needed(database: Database) -> None:
     for head in range(1, 3 * SIZE):
         published(database, head)
-        room = sum(1 for _ in tables(database)) * SIZE
-        assert room >= head + SIZE // 2
-        assert room < head + SIZE // 2 + SIZE, "and not long before"
+        partitioned_until = sum(1 for _ in tables(database)) * SIZE
+        assert partitioned_until >= head + SIZE // 2
+        assert partitioned_until < head + SIZE // 2 + SIZE, "and not long before"
     assert tables(database) == {"feed_1": SIZE, "feed_41": SIZE, "feed_81": SIZE - 1, "feed_121": 0}
 
 

@@ -12,7 +12,7 @@ from infra.events.dead_letters import Selection
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Entry
-from tests.infra.takes import TYPE, Takes, bodies, letters, make_due, process
+from tests.infra.takes import TYPE, Takes, bodies, letters, process, schedule_retry
 
 FORGED_TYPES = [
     "training.thing_happened.v1",
@@ -41,7 +41,7 @@ def discard_all(database: Database) -> None:
 
 def make_all_due(database: Database) -> None:
     with database.transaction() as session:
-        dead_letters.make_due(session, "sub", Selection())
+        dead_letters.schedule_retry(session, "sub", Selection())
 
 
 @pytest.mark.parametrize("sent_as", FORGED_TYPES)
@@ -52,7 +52,7 @@ def test_forged_event_does_not_block_genuine_event(
     (body,) = bodies(database, 1)
     receive(takes, changed(body, data=data), sent_as)
     (letter,) = letters(database)
-    assert (letter.type, letter.set_aside) == (None, True)
+    assert (letter.type, letter.exhausted) == (None, True)
     make_all_due(database)
     takes.subscription.retry()
     assert takes.taken == []
@@ -83,7 +83,7 @@ def test_forged_copy_does_not_replace_real_dead_letter(database: Database, takes
     receive(takes, body, TYPE)
     assert {letter.type for letter in letters(database)} == {None, TYPE}
     takes.poison = set()
-    make_due(database)
+    schedule_retry(database)
     takes.subscription.retry()
     assert takes.taken == [1]
 

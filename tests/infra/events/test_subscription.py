@@ -8,7 +8,7 @@ from infra.database import Database
 from infra.events import dead_letters, outbox
 from infra.events.subscription import Handler
 from tests.infra.samples import ThingUntold
-from tests.infra.takes import TYPE, Takes, ThingData, bodies, letters, make_due, process
+from tests.infra.takes import TYPE, Takes, ThingData, bodies, letters, process, schedule_retry
 
 
 def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> None:
@@ -49,7 +49,7 @@ def test_dead_letter_is_deleted_after_successful_retry(database: Database, takes
     takes.poison = {1}
     process(takes.subscription, bodies(database, 1))
     assert takes.subscription.retry() == 0
-    make_due(database)
+    schedule_retry(database)
     takes.poison = set()
     assert takes.subscription.retry() == 1
     assert takes.taken == [1]
@@ -66,7 +66,7 @@ def test_failing_event_is_retried_with_backoff_until_exhausted(
         (letter,) = letters(database)
         assert letter.retry_at is not None
         delays.append(letter.retry_at - letter.failed_at)
-        make_due(database)
+        schedule_retry(database)
         takes.subscription.retry()
     assert delays == list(dead_letters.RETRY_DELAYS)
     (letter,) = letters(database)
@@ -80,7 +80,7 @@ def test_retry_of_already_handled_event_has_no_effect(database: Database, takes:
     process(takes.subscription, batch)
     takes.poison = set()
     process(takes.subscription, batch)
-    make_due(database)
+    schedule_retry(database)
     takes.subscription.retry()
     assert takes.taken == [1]
     assert letters(database) == []
@@ -90,7 +90,7 @@ def test_commit_counter_is_incremented_only_by_retries(database: Database, takes
     first, second = bodies(database, 1, 2)
     takes.poison = {1}
     process(takes.subscription, [first])
-    make_due(database)
+    schedule_retry(database)
     before = database.commits
     process(takes.subscription, [second])
     assert database.commits == before

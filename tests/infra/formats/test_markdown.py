@@ -67,9 +67,9 @@ def test_overlong_word_is_escaped_and_not_searched_for_links(extra: int, is_link
 
 @pytest.mark.parametrize("step", ["[", "#\n"])
 def test_other_requests_can_run_at_each_step_of_parsing(step: str) -> None:
-    with patch("infra.formats.markdown.give_way") as give_way:
+    with patch("infra.formats.markdown.cooperative_yield") as cooperative_yield:
         MARKDOWN.parse(step * 50)
-    assert give_way.call_count >= 50
+    assert cooperative_yield.call_count >= 50
 
 
 def test_public_text_has_links_and_no_other_markup() -> None:

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from infra.api.event_wait import EventWait
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.errors import Conflict, Forbidden
 from infra.http.batch import PART_ITEMS, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
@@ -28,10 +28,11 @@ def store(items: Sequence[Any]) -> BatchResponse:
     The fake reports items with an odd number as already stored.
     """
 
-    def store_part(part: LoadedItems[Item]) -> list[Outcome[Item]]:
+    def store_part(part: LoadedItems[Item]) -> list[CreateResult[Item]]:
         assert len(part.items) <= PART_ITEMS
         return [
-            Outcome(UUID(int=item.number), item, created=item.number % 2 == 0) for item in part.good
+            CreateResult(UUID(int=item.number), item, created=item.number % 2 == 0)
+            for item in part.valid
         ]
 
     return store_items(Item, items, store_part, no_wait())
@@ -62,9 +63,9 @@ def test_rejected_items_have_the_code_of_their_cause() -> None:
         if item.number == 1:
             raise Forbidden("Use another token.")
 
-    def refuse(part: LoadedItems[Item]) -> list[Outcome[Item]]:
+    def refuse(part: LoadedItems[Item]) -> list[CreateResult[Item]]:
         part.check(check)
-        return [Outcome(UUID(int=2), problem=Conflict("id_in_use", "Use a new id."))]
+        return [CreateResult(UUID(int=2), problem=Conflict("id_in_use", "Use a new id."))]
 
     response = store_items(Item, [{}, {"number": 1}, {"number": 2}], refuse, no_wait())
 

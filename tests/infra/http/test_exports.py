@@ -3,7 +3,7 @@
 import pytest
 
 from infra import context
-from infra.api.results import Raw
+from infra.api.results import RawResponse
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.errors import Invalid, Unavailable
@@ -28,7 +28,7 @@ def test_every_piece_of_a_download_is_read_for_its_caller() -> None:
     def read(cursor: int | None) -> tuple[bytes, int | None]:
         return str(context.current().caller).encode(), None if cursor else 1
 
-    with context.working_on(context.NOTHING.of("warehouse", "SE")):
-        pieces = Raw.streamed(read, "text/csv").body
+    with context.use_context(context.NOTHING.of("warehouse", "SE")):
+        pieces = RawResponse.streamed(read, "text/csv").body
 
     assert list(pieces) == [b"warehouse", b"warehouse"]

@@ -18,7 +18,7 @@ class SampleHeaders:
     """Declares one optional and one required header."""
 
     why: Annotated[str | None, Text(data_key="X-Why")] = None
-    how: Annotated[str, Text(high=9, data_key="X-How")]
+    how: Annotated[str, Text(max_length=9, data_key="X-How")]
 
 
 def request_with(**headers: str) -> HttpRequest:

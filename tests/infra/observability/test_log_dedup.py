@@ -101,7 +101,7 @@ def test_info_lines_and_outage_warnings_are_never_dropped(written: Lines) -> Non
 def test_warning_about_something_else_is_no_repeat(written: Lines) -> None:
     log = structlog.get_logger()
     for name in ("backup", "certificate"):
-        log.warning("chore_failed", job=name)
+        log.warning("watcher_job_failed", job=name)
         log.warning("status_changed", problems=[name])
     assert len(written) == 4
 

@@ -9,7 +9,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from infra.api.event_wait import EventWait
-from infra.api.results import Raw
+from infra.api.results import RawResponse
 from infra.errors import Invalid
 from infra.http.batch import store_items
 from infra.observability.refusals import describe_refusal
@@ -56,7 +56,7 @@ def test_rejected_batch_items_are_logged_once_for_each_code() -> None:
 
 
 def test_download_that_fails_after_its_start_is_logged() -> None:
-    pieces = Raw.streamed(lambda cursor: {None: (b"first", 1)}[cursor], "text/csv").body
+    pieces = RawResponse.streamed(lambda cursor: {None: (b"first", 1)}[cursor], "text/csv").body
     with capture_logs() as lines, pytest.raises(KeyError):
         list(pieces)
     assert [line["event"] for line in lines] == ["download_interrupted"]

@@ -109,11 +109,11 @@ def test_token_issued_in_the_future_is_accepted() -> None:
 
 
 def test_caller_can_access_only_its_own_subtree() -> None:
-    assert caller("skane").reaches(TREE, "1280")
-    assert caller("SE").reaches(TREE, "not known yet")
+    assert caller("skane").can_access(TREE, "1280")
+    assert caller("SE").can_access(TREE, "not known yet")
     for unit in ("0114", "SE", "nowhere"):
         with pytest.raises(Forbidden):
-            caller("skane").must_reach(TREE, unit)
+            caller("skane").require_access(TREE, unit)
 
 
 def test_only_keys_in_the_jwks_are_accepted(tmp_path: Path) -> None:

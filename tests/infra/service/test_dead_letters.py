@@ -129,20 +129,20 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
     event = poison.event(**WRONG)
     poisoned.offer(event)
     letter = poisoned.kept()
-    assert letter["set_aside"]
+    assert letter["exhausted"]
     assert letter["retry_at"] is None
     assert (letter["type"], letter["attempts"]) == (LOGGED, 1)
-    assert poisoned.letters("?set_aside=true&type=" + LOGGED) == [letter]
+    assert poisoned.letters("?exhausted=true&type=" + LOGGED) == [letter]
     assert (
-        poisoned.letters("?set_aside=false") == poisoned.letters("?type=campaign.nothing.v1") == []
+        poisoned.letters("?exhausted=false") == poisoned.letters("?type=campaign.nothing.v1") == []
     )
     shown = poisoned.shown(letter)
     assert not shown["body_is_base64"]
     assert json.loads(shown["body"])["data"] == WRONG
     freshness = poisoned.system.call("GET", "metrics", "/freshness").json()
-    assert (freshness["kept"], freshness["set_aside"]) == (1, 1)
+    assert (freshness["dead_letters"], freshness["exhausted"]) == (1, 1)
     assert poisoned.call("POST", "/retry", {"all": True}).json() == {"retried": 1}
-    assert (poisoned.kept()["attempts"], poisoned.kept()["set_aside"]) == (2, True)
+    assert (poisoned.kept()["attempts"], poisoned.kept()["exhausted"]) == (2, True)
     for expected in (1, 0):
         response = poisoned.call("POST", "/discard", {"ids": [letter["id"]]})
         assert response.json() == {"discarded": expected}
@@ -201,7 +201,7 @@ def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: Rabbit
     body = b"\x00\xff\xfe no event"
     poison.onto_exchange(broker.uri, body)
     letter = poisoned.kept()
-    assert (letter["type"], letter["set_aside"]) == (None, True)
+    assert (letter["type"], letter["exhausted"]) == (None, True)
     shown = poisoned.shown(letter)
     assert shown["body_is_base64"]
     assert b64decode(shown["body"]) == body

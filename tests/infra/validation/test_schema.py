@@ -18,7 +18,7 @@ class SlowText(Text):
     """A text field of up to 5 characters with a validator that records each call."""
 
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=5, **kwargs)
+        super().__init__(max_length=5, **kwargs)
         self.validators.append(validated.append)
 
 
@@ -102,8 +102,8 @@ def test_others_can_run_before_each_value_of_a_request_but_not_of_an_event(
     monkeypatch: pytest.MonkeyPatch, is_event: bool, expected: set[int]
 ) -> None:
     pauses: set[int] = set()
-    give_way = Mock(side_effect=lambda: pauses.add(len(validated)))
-    monkeypatch.setattr("infra.validation.schema.give_way", give_way)
+    cooperative_yield = Mock(side_effect=lambda: pauses.add(len(validated)))
+    monkeypatch.setattr("infra.validation.schema.cooperative_yield", cooperative_yield)
     validated.clear()
     values = {"samples": [{"text": "a", "texts": ["b", "c"]}], "by_key": {"x": "d", "y": "e"}}
     schema_of(Collections, ignore_unknown=is_event).load(values)

@@ -143,7 +143,7 @@ def test_code_messages_are_deleted_after_one_day(
 
 
 def test_refusing_relay_shows_for_member_and_stranger(tmp_path: Path, smtp: SmtpServer) -> None:
-    env = smtp.env | {"SAMTAL_PUBLIC_ADDRESS": "http://localhost:8000"}
+    env = smtp.env | {"SAMTAL_PUBLIC_URL": "http://localhost:8000"}
     env |= {"SAMTAL_MAIL_FROM": "blocked@party.example"}
     with closing(fork_server.start(SERVICES, tmp_path, env)) as running:
         system = System(dict.fromkeys(SERVICES, running), "embedded")

@@ -11,7 +11,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from infra import clock
-from infra.context import Context, working_on
+from infra.context import Context, use_context
 from infra.errors import Unavailable
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.choices.preferences import Choice, save_choices
@@ -43,7 +43,7 @@ def test_temporary_refusal_is_retried_after_a_pause(office: Office, smtp, travel
 def test_outcomes_are_logged_with_kind_and_request(office: Office, smtp) -> None:
     for prefix in ("later", "", ""):
         office.person(prefix)
-    with working_on(Context("request")):
+    with use_context(Context("request")):
         office.write()
     with capture_logs() as lines:
         office.send()

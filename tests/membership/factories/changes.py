@@ -14,7 +14,7 @@ from infra.validation.schema import load
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberPatch, RevisedMemberPatch, revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
@@ -59,7 +59,7 @@ class Changes:
         """Import a row for the member, and return its status."""
         row = load(RegisterRow, {"id": str(member_id), **fields})
         with self.database.transaction() as session:
-            register = RegisterImport(session, load_tree(session), self.vault, reaches_all)
+            register = RegisterImport(session, load_tree(session), self.vault, allow_all_units)
             (outcome,) = register.store([row])
         if outcome.problem is not None:
             raise outcome.problem
@@ -72,7 +72,7 @@ class Changes:
         transfer(self.database, member_id, "1281", LATER)
 
     def void_departure(self, member_id: UUID) -> None:
-        self._run_on(void_departure, member_id, LEFT, reaches_all)
+        self._run_on(void_departure, member_id, LEFT, allow_all_units)
 
     def correct(self, member_id: UUID, **fields: Any) -> None:
         self._run_on(correct_membership, member_id, CorrectionRequest(**fields))
@@ -94,7 +94,7 @@ class Changes:
 
     def erase(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
-            erase_member(session, self.vault, locked(session, Member, member_id), reaches_all)
+            erase_member(session, self.vault, locked(session, Member, member_id), allow_all_units)
 
     def _run_on(self, use_case: Callable[..., object], member_id: UUID, *more: Any) -> None:
         def work(session: Session) -> None:

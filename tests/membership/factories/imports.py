@@ -5,13 +5,13 @@ from typing import Any
 from uuid import UUID
 
 from infra.database import Database
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.queries import get_row
 from infra.validation.schema import load
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
@@ -28,12 +28,12 @@ class Register:
     vault: Vault
     findings: list[str] = field(default_factory=list)
 
-    def store(self, *rows: Row) -> list[Outcome[Member]]:
+    def store(self, *rows: Row) -> list[CreateResult[Member]]:
         """Import the rows. Afterwards, `events` holds only the events from this import."""
         loaded = [load(RegisterRow, row) for row in rows]
         with self.database.transaction() as session:
             clear_published(session)
-            register = RegisterImport(session, lock_tree(session), self.vault, reaches_all)
+            register = RegisterImport(session, lock_tree(session), self.vault, allow_all_units)
             outcomes = register.store(loaded)
         self.findings = [each.key for row in register.findings.values() for each in row]
         return outcomes
@@ -54,7 +54,7 @@ class Register:
 
     def erase(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
-            erase_member(session, self.vault, locked(session, Member, member_id), reaches_all)
+            erase_member(session, self.vault, locked(session, Member, member_id), allow_all_units)
 
     def merge(self, member_id: UUID, into_id: UUID) -> None:
         with self.database.transaction() as session:

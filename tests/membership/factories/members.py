@@ -13,7 +13,7 @@ from stdnum import luhn
 
 from infra import clock
 from infra.database import Database
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.queries import get_row
 from infra.domain.country.phones import normalise_phone
 from infra.domain.programme.current import PROGRAMME
@@ -95,7 +95,7 @@ def register_member(
 
 def register_members(
     database: Database, vault: Vault, requests: Sequence[MemberRequest]
-) -> list[Outcome[Member]]:
+) -> list[CreateResult[Member]]:
     with database.transaction() as session:
         return join_all(session, lock_tree(session), requests, vault)
 

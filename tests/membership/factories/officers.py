@@ -29,9 +29,9 @@ def acting(
     person = Person(member_id, uuid4(), roles, reach, clock.now())
     scopes = set(scopes_of(roles).split())
     scopes.update(*(INCLUDED_SCOPES.get(scope, ()) for scope in list(scopes)))
-    return context.working_on(context.current().of(str(member_id), unit, person, scopes))
+    return context.use_context(context.current().of(str(member_id), unit, person, scopes))
 
 
 def as_system(*scopes: str) -> AbstractContextManager[None]:
     """Run a block as a request of another system, with a party-wide token."""
-    return context.working_on(context.current().of("a system", "SE", None, scopes))
+    return context.use_context(context.current().of("a system", "SE", None, scopes))

@@ -74,7 +74,7 @@ class Upload:
     def open(self):
         who = self.caller
         about = context.NOTHING.of(who.subject, who.unit, who.person, who.scopes)
-        with context.working_on(about), self.database.transaction() as session:
+        with context.use_context(about), self.database.transaction() as session:
             yield session, session.get(Import, self.id)
 
     @property

@@ -446,7 +446,7 @@ def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) 
 def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1"), line("2", name="Bo Berg"))
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(context.NOTHING.of("registrar", "1280")):
         erase(database, vault, member_id)
 
     assert "Åsa" not in str(upload.table)
@@ -457,7 +457,7 @@ def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Va
 
 def test_erasing_an_invented_member_empties_no_row_above(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1", unit="1281")).preview()
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(context.NOTHING.of("registrar", "1280")):
         erase(database, vault, create_member(database, vault, member_number="1").id)
 
     assert upload.apply().statuses == ["created"]

@@ -101,7 +101,7 @@ def test_demo_stores_only_the_sample(database: Database, vault: Vault) -> None:
         MembershipService,
         caller=caller,
         database=database,
-        settings=Mock(plays_demo=True),
+        settings=Mock(is_demo=True),
         tree=VersionCache(load_tree),
         vaults=Mock(open=lambda *_: vault),
     )
@@ -111,7 +111,7 @@ def test_demo_stores_only_the_sample(database: Database, vault: Vault) -> None:
         part = FilePartRequest(offset=0, content=b64encode(content).decode())
         return service.upload_import_part(request.id, part).status
 
-    with context.working_on(context.NOTHING.of(caller.subject, caller.unit)):
+    with context.use_context(context.NOTHING.of(caller.subject, caller.unit)):
         with pytest.raises(Invalid, match="only its sample"):
             service.create_import(replace(request, size=1))
         service.create_import(request)

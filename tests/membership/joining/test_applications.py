@@ -202,7 +202,7 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     assert (member.prospect_id, member.name_phone_index) == (None, None)
     assert vault.decrypt(member.personal)["phone"] == ASA["phone"]
     own = Person(member_id=member.id, session_id=uuid4())
-    with context.working_on(context.NOTHING.of("member", "1280", own)):
+    with context.use_context(context.NOTHING.of("member", "1280", own)):
         update_member(session, locked(session, Member, member.id), MemberPatch(city="Malmö"), vault)
     assert member.name_phone_index is None
 
@@ -352,7 +352,7 @@ def test_erasure_empties_own_applications_within_reach(
     erased = Form(session, vault, name="åsa Ek")
     assert erased.confirm() == "waiting"
     kept = {Form(session, vault, name="Bo Öberg").row.id, Form(session, vault, unit="0180").row.id}
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(context.NOTHING.of("registrar", "1280")):
         if is_member:
             member = register(session, vault)
             leave(session, member.id)
@@ -415,7 +415,7 @@ def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: V
     relative = Form(session, vault, name="Bo Öberg")
     assert relative.letter().is_shared
     relative.confirm()
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(context.NOTHING.of("registrar", "1280")):
         waiting = list_waiting(session, relative.tree, vault, UnitPageQuery(unit="1280"))
     known = [each.applicant.known for each in waiting.items if each.applicant]
     assert [each.relation if each else None for each in known] == [None, "same_address"]
@@ -423,7 +423,7 @@ def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: V
 
 
 def test_invented_namesake_elsewhere_stops_no_joining(session: Session, vault: Vault) -> None:
-    with context.working_on(context.NOTHING.of("registrar", "1281")):
+    with context.use_context(context.NOTHING.of("registrar", "1281")):
         register(session, vault, unit="1281")
     form = Form(session, vault)
     assert (form.letter().code, form.confirm()) == (form.code, "joined")
@@ -436,6 +436,6 @@ def test_pseudonymising_an_invented_member_erases_no_prospect_elsewhere(
     session: Session, vault: Vault, unit: str, is_kept: bool
 ) -> None:
     show_interest(session, vault, unit=unit)
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(context.NOTHING.of("registrar", "1280")):
         pseudonymise(session, lock_tree(session), vault, register(session, vault, name="Bo Bulvan"))
     assert bool(session.scalar(select(Prospect.personal))) == is_kept

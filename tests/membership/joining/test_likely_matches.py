@@ -147,7 +147,7 @@ def test_branch_and_joiner_see_the_same_with_and_without_a_match_elsewhere(
         details |= {each: ASA[each] for each in shared.split() if has_match}
         form = Form(session, vault, "", unit=unit, **details)
         status = form.confirm()
-        with context.working_on(context.NOTHING.of("registrar", unit)):
+        with context.use_context(context.NOTHING.of("registrar", unit)):
             waiting = list_waiting(session, form.tree, vault, UnitPageQuery(unit=unit)).items
             hints = [
                 each.applicant and (each.applicant.known, each.applicant.likely) for each in waiting
@@ -183,7 +183,7 @@ def test_shared_telephone_number_is_counted_only_within_the_unit(
     form = Form(session, vault, name="Bo Ek", email=NEW_ADDRESS)
     form.confirm()
     register(session, vault, unit="0180")
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(context.NOTHING.of("registrar", "1280")):
         [waiting] = list_waiting(session, form.tree, vault, UnitPageQuery(unit="1280")).items
     assert waiting.applicant
     assert len(waiting.applicant.likely) == MAX_SHARING

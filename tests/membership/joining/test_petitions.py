@@ -15,7 +15,7 @@ from infra.events import outbox
 from services.membership.joining.petitions import signers, signing, use_cases
 from services.membership.joining.petitions.models import SignaturesCounted
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import close_unit, get_unit, lock_tree
@@ -42,11 +42,11 @@ def counts(monkeypatch: pytest.MonkeyPatch) -> Counter[tuple[str, int]]:
     """The published changes, by unit and by days from today."""
     today, totals, append = clock.today(), Counter[tuple[str, int]](), outbox.append
 
-    def record(session: Session, *facts: Any) -> None:
-        for each in facts:
+    def record(session: Session, *events: Any) -> None:
+        for each in events:
             if isinstance(each, SignaturesCounted):
                 totals[each.unit, (each.counted_on - today).days] += each.change
-        append(session, *facts)
+        append(session, *events)
 
     monkeypatch.setattr(outbox, "append", record)
     return totals
@@ -290,7 +290,7 @@ def test_member_is_exported_and_erased_with_own_signatures(
     rows: Any = export_member(session, vault, member.id)["signatures"]
     assert [(each["title"], each["name"]) for each in rows] == [("Bussen", ASA["name"])]
     leave(session, member.id)
-    erase_member(session, vault, member, reaches_all)
+    erase_member(session, vault, member, allow_all_units)
     assert (drive.names(), drive.petition.online, relative.names()) == ([], 1, ["Bo Öberg"])
 
 
@@ -313,7 +313,7 @@ def test_similar_name_at_the_same_address_is_another_signer(
     rows: Any = export_member(session, vault, member.id)["signatures"]
     assert [each["name"] for each in rows] == [own]
     leave(session, member.id)
-    erase_member(session, vault, member, reaches_all)
+    erase_member(session, vault, member, allow_all_units)
     assert drive.names() == [relative]
 
 

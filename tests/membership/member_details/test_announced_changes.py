@@ -11,7 +11,7 @@ from infra.database import Database, update_all
 from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.privacy.erasure import erase_member
@@ -87,7 +87,7 @@ def test_erasing_and_pseudonymising_announce_the_same_records(
         if is_protected:
             pseudonymise(session, load_tree(session), vault, member)
         else:
-            erase_member(session, vault, member, reaches_all)
+            erase_member(session, vault, member, allow_all_units)
 
 
 def test_record_with_code_name_is_never_announced(database: Database, vault: Vault) -> None:

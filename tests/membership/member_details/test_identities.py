@@ -27,7 +27,7 @@ from services.membership.member_details.identities import (
     update_identity_indexes,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberRequest, personal_part
 from services.membership.member_details.vault import BlindIndex, PersonalData, Vault
 from services.membership.organisation.units import lock_tree
@@ -182,7 +182,7 @@ def test_batch_accepts_only_first_of_two_duplicates(database: Database, vault: V
     problem = outcomes[3].problem
     assert isinstance(problem, Duplicate)
     assert (set(problem.errors), problem.member_id) == ({"personal_number"}, one.id)
-    assert (outcomes[4].problem, outcomes[4].thing is None) == (None, False)
+    assert (outcomes[4].problem, outcomes[4].value is None) == (None, False)
     assert count_members(database) == 3
     assert len(published_events(database)) == 3
 
@@ -385,7 +385,7 @@ def test_erased_person_gets_new_id_when_joining_again(database: Database, vault:
             locked(session, Member, member.id),
             DepartureRequest(left_on=clock.today(), reason="own_request"),
         )
-        erase_member(session, vault, locked(session, Member, member.id), reaches_all)
+        erase_member(session, vault, locked(session, Member, member.id), allow_all_units)
     with database.transaction() as session:
         with pytest.raises(Erased):
             new_memberships.join(session, load_tree(session), request, vault)

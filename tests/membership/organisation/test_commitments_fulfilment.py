@@ -11,7 +11,7 @@ from infra.database import Database
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (
     GoalStatusData,
@@ -53,29 +53,29 @@ HANDLERS = {
 }
 
 
-def fact_event(event_type: str, data: object, day: date = DAY) -> Event[object]:
+def received_event(event_type: str, data: object, day: date = DAY) -> Event[object]:
     """Build an event that was published on the given day."""
     source, time = event_type.split(".", maxsplit=1)[0], f"{day}T10:00:00Z"
     return Event(uuid4(), source, event_type, time, data, 1, "epoch")
 
 
 def conversation_logged(unit: str = "0001", day: date = DAY) -> Event[object]:
-    return fact_event("campaign.conversation_logged.v1", HeldData(unit=unit, held_on=day), day)
+    return received_event("campaign.conversation_logged.v1", HeldData(unit=unit, held_on=day), day)
 
 
 def conversation_voided(unit: str = "0001", day: date = DAY) -> Event[object]:
-    return fact_event("campaign.conversation_voided.v1", HeldData(unit=unit, held_on=day), day)
+    return received_event("campaign.conversation_voided.v1", HeldData(unit=unit, held_on=day), day)
 
 
 def activity_held(unit: str, kind: str, *, is_open: bool = True) -> Event[object]:
-    return fact_event(
+    return received_event(
         "campaign.activity_held.v1",
         HeldActivityData(unit=unit, held_on=DAY, kind=kind, open=is_open),
     )
 
 
 def course_completed_in(unit: str, kind: str) -> Event[object]:
-    return fact_event(
+    return received_event(
         "training.course_completed.v1",
         CompletedData(unit=unit, completed_on=DAY, kind=kind, member_id=uuid4()),
     )
@@ -85,7 +85,7 @@ def status_changed(
     unit: str, state: str, goal: str = "conversations", year: int = 2025
 ) -> Event[object]:
     event_type = "metrics.goal_status_changed.v1"
-    return fact_event(event_type, GoalStatusData(unit=unit, goal=goal, year=year, status=state))
+    return received_event(event_type, GoalStatusData(unit=unit, goal=goal, year=year, status=state))
 
 
 def handle(database: Database, *events: Event[object]) -> None:
@@ -103,7 +103,7 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
 
 
 @pytest.mark.parametrize(
-    ("unit", "key", "fact"),
+    ("unit", "key", "event"),
     [
         ("0001", "campaign.run", conversation_logged()),
         ("0001", "digital.use", conversation_logged()),
@@ -111,7 +111,7 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
         (
             "0001",
             "planning.attend_conference",
-            fact_event("campaign.conference_attended.v1", HeldData(unit="0001", held_on=DAY)),
+            received_event("campaign.conference_attended.v1", HeldData(unit="0001", held_on=DAY)),
         ),
         ("SE", "planning.conference", activity_held("SE", "conference")),
         ("0001", "union.activity", activity_held("0001", "union_meeting", is_open=False)),
@@ -125,11 +125,11 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
     ],
 )
 def test_event_fulfils_matching_commitment(
-    small_database: Database, unit: str, key: str, fact: Event[object]
+    small_database: Database, unit: str, key: str, event: Event[object]
 ) -> None:
     assert fulfilled_on(small_database, unit, key) is None
 
-    handle(small_database, fact)
+    handle(small_database, event)
 
     assert fulfilled_on(small_database, unit, key) == DAY
     following = None if CATALOGUE[key].yearly else DAY
@@ -137,7 +137,7 @@ def test_event_fulfils_matching_commitment(
 
 
 @pytest.mark.parametrize(
-    ("unit", "key", "fact"),
+    ("unit", "key", "event"),
     [
         ("0002", "campaign.run", conversation_logged()),
         (
@@ -154,9 +154,9 @@ def test_event_fulfils_matching_commitment(
     ],
 )
 def test_non_matching_event_does_not_fulfil_commitment(
-    small_database: Database, unit: str, key: str, fact: Event[object]
+    small_database: Database, unit: str, key: str, event: Event[object]
 ) -> None:
-    handle(small_database, fact)
+    handle(small_database, event)
 
     assert fulfilled_on(small_database, unit, key) is None
 
@@ -191,8 +191,8 @@ def test_commitment_is_reopened_when_all_conversations_are_voided(small_database
 
 def test_voided_course_completion_does_not_fulfil_commitment(small_database: Database) -> None:
     data = course_completed_in("SE", "academy").data
-    handle(small_database, fact_event("training.course_completed.v1", data))
-    handle(small_database, fact_event("training.course_completion_voided.v1", data))
+    handle(small_database, received_event("training.course_completed.v1", data))
+    handle(small_database, received_event("training.course_completion_voided.v1", data))
     assert fulfilled_on(small_database, "SE", "campaign.academy") is None
 
 
@@ -205,7 +205,7 @@ def test_fulfilment_does_not_depend_on_event_order(small_database: Database) -> 
     )
     for number, order in enumerate(orders):
         day = DAY.replace(year=1900 + number)
-        handle(small_database, *(fact(day=day) for fact in order))
+        handle(small_database, *(make_event(day=day) for make_event in order))
         assert fulfilled_on(small_database, "0001", "campaign.run", day.year) is None
         handle(small_database, conversation_logged(day=day))
         assert fulfilled_on(small_database, "0001", "campaign.run", day.year) == day
@@ -263,7 +263,7 @@ def test_support_agreement_by_district_fulfils_commitment_on_weak_areas(
 
     for _ in range(2):
         with small_database.transaction() as session:
-            create_support_agreement(session, load_tree(session), request, vault, reaches_all)
+            create_support_agreement(session, load_tree(session), request, vault, allow_all_units)
 
     assert fulfilled_on(small_database, "norr", "organise.weak_areas") == DAY
     assert fulfilled_on(small_database, "syd", "organise.weak_areas") is None

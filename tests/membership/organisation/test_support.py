@@ -16,7 +16,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.events.event import Event
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.member import Member, PastMembership
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (
     ActivityData,
@@ -301,7 +301,9 @@ def add_support_agreement(
 ) -> tuple[SupportAgreement, bool]:
     """Create a support agreement in its own transaction."""
     with database.transaction() as session:
-        return create_support_agreement(session, load_tree(session), request, vault, reaches_all)
+        return create_support_agreement(
+            session, load_tree(session), request, vault, allow_all_units
+        )
 
 
 def end(database: Database, agreement_id: UUID, on: date) -> SupportAgreement:

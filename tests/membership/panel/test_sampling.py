@@ -206,7 +206,7 @@ def test_members_registered_by_district_are_counted_in_that_district(
     database: Database, vault: Vault
 ) -> None:
     seed_members(database, vault, 12, "1280")
-    with context.working_on(context.current().of("an office", "skane")):
+    with context.use_context(context.current().of("an office", "skane")):
         seed_members(database, vault, 8, "1281")
     draw_tokens(database, create_wave(database).id, 20)
     with database.read_only() as session:

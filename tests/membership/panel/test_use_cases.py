@@ -179,13 +179,13 @@ def test_answers_are_published_then_deleted_when_wave_closes(
 
     closed = end_wave(database, panel_wave.id)
 
-    facts = published_events(database)
+    events = published_events(database)
     assert closed.closed_on == TODAY
-    assert {name for name, _ in facts} == {"panel_answered"}
+    assert {name for name, _ in events} == {"panel_answered"}
     whole = {"wave_id": str(panel_wave.id), "closed_on": str(TODAY), "unit": "skane"}
     without = answer_fields(participated=False, voice_matters=1)
     del without["rewarding"]
-    assert Counter(str(sorted(data.items())) for _, data in facts) == {
+    assert Counter(str(sorted(data.items())) for _, data in events) == {
         str(sorted((whole | answer_fields()).items())): 10,
         str(sorted((whole | without).items())): 6,
     }
@@ -305,11 +305,11 @@ def test_answer_is_unchanged_after_encoding_and_decoding(database: Database, vau
     with database.read_only() as session:
         (tally,) = session.scalars(select(Tally))
     assert tally.answers == ["005321", "105321", "111111", "155555"]
-    facts = [
-        vars(fact)
-        for fact in answers_to_publish(panel_wave.id, TODAY, {"skane": tally.answers * 10})
+    events = [
+        vars(event)
+        for event in answers_to_publish(panel_wave.id, TODAY, {"skane": tally.answers * 10})
     ]
-    decoded = [{k: fact[k] for k in QUESTIONS} for fact in facts]
+    decoded = [{k: event[k] for k in QUESTIONS} for event in events]
     assert sorted(map(str, decoded)) == sorted(
         str({name: given[name] for name in QUESTIONS}) for given in extremes * 10
     )

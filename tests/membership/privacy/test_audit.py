@@ -49,7 +49,7 @@ def audit(
     """Return the audit as the unit's chair sees it, but oldest first."""
     caller = Caller("chair", frozenset([scope]), unit, 0)
     query = UnitChangeLogQuery(unit=unit, limit=100, cursor=None)
-    with context.working_on(context.NOTHING.of("chair", unit)), database.read_only() as session:
+    with context.use_context(context.NOTHING.of("chair", unit)), database.read_only() as session:
         return [*reversed(list_audit(session, vault, load_tree(session), query, caller, []).items)]
 
 

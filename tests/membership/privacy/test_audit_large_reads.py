@@ -95,7 +95,7 @@ def test_exports_mail_imports_and_own_services_do_not_count(database: Database) 
     with acting(uuid4(), "SE", "registrar"):
         for what in ("export", "mail", "patch", "duplicate"):
             read(database, what=what)
-    with context.working_on(context.NOTHING.of("service:access", "SE")):
+    with context.use_context(context.NOTHING.of("service:access", "SE")):
         read(database)
     assert notices(database) == []
 
@@ -103,7 +103,7 @@ def test_exports_mail_imports_and_own_services_do_not_count(database: Database) 
 def test_another_system_is_reported_to_the_nearest_chairs(database: Database, vault: Vault) -> None:
     chairs = {officer(database, vault, "chair", "skane") for _ in range(2)}
     officer(database, vault, "chair", "SE")
-    with context.working_on(context.NOTHING.of("crm", "1280")):
+    with context.use_context(context.NOTHING.of("crm", "1280")):
         read(database)
     assert notified(database) == chairs
 

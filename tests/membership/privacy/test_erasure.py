@@ -18,7 +18,7 @@ from services.membership.member_details.member import (
     Transfer,
     personal_values,
 )
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
@@ -57,7 +57,7 @@ def request_to_join() -> MemberRequest:
 
 def erase(database: Database, vault: Vault, member_id: UUID) -> tuple[Member, bool]:
     with database.transaction() as session:
-        return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
+        return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
 
 def become(database: Database, member_id: UUID, **changes: Any) -> None:
@@ -245,7 +245,7 @@ def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vaul
     member_id = create_former_member(postgresql, vault)
 
     def work(session: Session) -> tuple[Member, bool]:
-        return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
+        return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
     _, new = during(postgresql, work, work).result()
 
@@ -261,7 +261,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
         member.status, member.left_on, member.departure_reason = "member", None, None
 
     def work(session: Session) -> tuple[Member, bool]:
-        return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
+        return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
     assert isinstance(during(postgresql, come_back, work).exception(), Conflict)
     assert (

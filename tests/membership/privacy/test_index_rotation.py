@@ -20,7 +20,7 @@ from services.membership.joining import personal_links
 from services.membership.joining.prospects.mail_list import has_withdrawn
 from services.membership.member_details.identities import Erased, NameWord
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindKey, Vault, Vaults
 from services.membership.panel.tokens import new_token, signed_unit
 from services.membership.privacy import index_rotation
@@ -135,7 +135,7 @@ def test_earlier_upload_can_still_be_filtered_and_erased(database: Database, old
         query = schemas.ImportRowsQuery(finding=finding.id)
         assert queries.list_rows(session, new, upload.caller, stored, query, "Test").items
     with database.transaction() as session:
-        erase_member(session, new, session.get_one(Member, member.id), reaches_all)
+        erase_member(session, new, session.get_one(Member, member.id), allow_all_units)
         assert session.scalars(select(ImportRow.content)).all() == [b""]
 
 
@@ -143,7 +143,7 @@ def test_erased_person_stays_erased(database: Database, old: Vault) -> None:
     request = join_request(member_number="7002", **LEFT)
     member, _ = register_member(database, old, request)
     with database.transaction() as session:
-        erase_member(session, old, session.get_one(Member, member.id), reaches_all)
+        erase_member(session, old, session.get_one(Member, member.id), allow_all_units)
     new = rotate(database)
     with pytest.raises(Erased):
         register_member(database, new, replace(request, id=None))

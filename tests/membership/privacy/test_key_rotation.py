@@ -18,7 +18,7 @@ from services.membership.member_details.identities import (
     Erased,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import (
     BlindIndex,
     BlindKey,
@@ -189,7 +189,7 @@ def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
     vault = Vaults(Cipher([OLD])).open(database)
     with database.transaction() as session:
         member, _ = join(session, lock_tree(session), request, vault)
-        erase_member(session, vault, locked(session, Member, member.id), reaches_all)
+        erase_member(session, vault, locked(session, Member, member.id), allow_all_units)
 
     list(rotate_rows(database, KEYS))
 

@@ -88,12 +88,12 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
         assert (row.status, row.left_on, row.reason) == ("member", None, None)
         assert held_role.id in {each.id for each in lock_open_roles(session, holder)}
         assert len(lock_open_mentorships(session, mentee)) == 1
-    facts = published_events(database)
-    assert [name for name, _ in facts][:2] == ["membership_voided", "member_joined"]
+    events = published_events(database)
+    assert [name for name, _ in events][:2] == ["membership_voided", "member_joined"]
     assert sorted(event_names(database)[2:]) == sorted(
         ["role_voided", "role_started"] * 2 + ["mentorship_voided", "mentorship_started"]
     )
-    assert (facts[0][1]["left_on"], facts[0][1]["revision"]) == (str(LEFT), 1)
+    assert (events[0][1]["left_on"], events[0][1]["revision"]) == (str(LEFT), 1)
     clear_outbox(database)
     assert stay(database, holder) == {}
     assert published_events(database) == []
@@ -174,13 +174,13 @@ def test_leaving_date_and_reason_can_be_corrected(database: Database, vault: Vau
     corrected = correct(database, former, left_on=LATER, reason="death")
 
     assert (corrected.left_on, corrected.reason) == (LATER, "death")
-    facts = dict(published_events(database))
-    assert facts["membership_voided"]["reason"] == "own_request"
-    assert (facts["member_left"]["left_on"], facts["member_left"]["reason"]) == (
+    events = dict(published_events(database))
+    assert events["membership_voided"]["reason"] == "own_request"
+    assert (events["member_left"]["left_on"], events["member_left"]["reason"]) == (
         str(LATER),
         "death",
     )
-    assert facts["role_ended"]["ended_on"] == str(LATER)
+    assert events["role_ended"]["ended_on"] == str(LATER)
 
 
 def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -> None:
@@ -192,12 +192,15 @@ def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -
     corrected = correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
 
     assert (corrected.joined_on, corrected.unit) == (joined_on, "1281")
-    facts = dict(published_events(database))
-    assert (facts["membership_voided"]["unit"], facts["member_joined"]["unit"]) == ("1280", "1281")
-    assert facts["member_joined"]["revision"] == 1
+    events = dict(published_events(database))
+    assert (events["membership_voided"]["unit"], events["member_joined"]["unit"]) == (
+        "1280",
+        "1281",
+    )
+    assert events["member_joined"]["revision"] == 1
     days = (STARTED - joined_on).days
-    assert facts["role_voided"]["days_since_joined"] == days - 10
-    assert facts["role_started"]["days_since_joined"] == days
+    assert events["role_voided"]["days_since_joined"] == days - 10
+    assert events["role_started"]["days_since_joined"] == days
     clear_outbox(database)
     correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
     assert published_events(database) == []

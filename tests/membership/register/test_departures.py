@@ -36,8 +36,8 @@ LEFT = date(2024, 9, 1)
 
 def ended(database: Database) -> dict[str, str]:
     """Return the end dates of published `role_ended` events by role id."""
-    facts = [data for name, data in published_events(database) if name == "role_ended"]
-    return {data["role_id"]: data["ended_on"] for data in facts}
+    events = [data for name, data in published_events(database) if name == "role_ended"]
+    return {data["role_id"]: data["ended_on"] for data in events}
 
 
 def ids(*requests: RoleRequest) -> set[str]:
@@ -56,14 +56,14 @@ def test_leaving_ends_all_roles_and_mentorships(database: Database, vault: Vault
     leave(database, holder, LEFT)
     leave(database, holder, LEFT)
 
-    facts = published_events(database)
-    assert [name for name, _ in facts] == [
+    events = published_events(database)
+    assert [name for name, _ in events] == [
         "member_left",
         *["role_ended"] * 3,
         "mentorship_ended",
     ]
     assert ids(role, task) < set(ended(database))
-    assert {data.get("ended_on", "2024-09-01") for _, data in facts} == {"2024-09-01"}
+    assert {data.get("ended_on", "2024-09-01") for _, data in events} == {"2024-09-01"}
 
 
 def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) -> None:

@@ -235,12 +235,12 @@ def test_voiding_needs_reach_of_both(database: Database, vault: Vault, foreign: 
     anna, bo = (seed_member(database, vault, unit=unit) for unit in ("1280", "1281"))
     merge(database, vault, anna, bo)
 
-    def must_reach(unit: str) -> None:
+    def require_access(unit: str) -> None:
         if unit == foreign:
             raise Forbidden("Out of reach.")
 
     with pytest.raises(Forbidden), database.transaction() as session:
-        void_merge(session, lock_tree(session), vault, anna, must_reach)
+        void_merge(session, lock_tree(session), vault, anna, require_access)
 
 
 def consent(database: Database, member_id: UUID, notice_version: int) -> None:

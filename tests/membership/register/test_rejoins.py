@@ -233,13 +233,13 @@ def test_member_can_leave_and_rejoin_repeatedly(database: Database, former_membe
         leave(database, former_member.id, day, "unpaid")
 
     memberships = past_memberships(database, former_member)
-    facts = published_events(database)
+    events = published_events(database)
 
     assert [each.number for each in memberships] == [1, 2, 3, 4, 5]
     assert all(a.left_on <= b.joined_on for a, b in pairwise(memberships))
-    assert [name for name, _ in facts] == ["member_joined", "member_left"] * 5
-    left = [LEFT.isoformat(), *(data["left_on"] for name, data in facts if "left" in name)]
-    assert [data["previous_left_on"] for name, data in facts if "joined" in name] == left[:-1]
+    assert [name for name, _ in events] == ["member_joined", "member_left"] * 5
+    left = [LEFT.isoformat(), *(data["left_on"] for name, data in events if "left" in name)]
+    assert [data["previous_left_on"] for name, data in events if "joined" in name] == left[:-1]
 
 
 def test_registration_stays_idempotent_after_member_rejoins(

@@ -174,7 +174,7 @@ def test_change_of_number_needs_fresh_passkey(do: Changes) -> None:
         about = context.current()
         assert about.person
         stale = replace(about.person, verified_at=clock.now() - timedelta(hours=1))
-        with context.working_on(replace(about, person=stale)), pytest.raises(Forbidden):
+        with context.use_context(replace(about, person=stale)), pytest.raises(Forbidden):
             do.edit(member_id, member_number="666")
 
 

@@ -57,8 +57,8 @@ def test_next_role_becomes_first_when_first_is_voided(database: Database, vault:
 
     void(database, mistake.id)
 
-    facts = [(name, data["role_id"], data["first"]) for name, data in published_events(database)]
-    assert facts == [
+    events = [(name, data["role_id"], data["first"]) for name, data in published_events(database)]
+    assert events == [
         ("role_voided", str(mistake.id), True),
         ("role_voided", str(real.id), False),
         ("role_started", str(real.id), True),

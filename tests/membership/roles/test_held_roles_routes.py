@@ -141,7 +141,7 @@ def test_closing_a_unit_with_roles_needs_the_passkey(database: Database, vault: 
     officer(database, vault, "registrar", "1280")
     stale = Person(uuid4(), uuid4(), ("chair",), "SE", clock.now() - timedelta(minutes=6))
     with (
-        context.working_on(context.NOTHING.of("chair", "SE", stale)),
+        context.use_context(context.NOTHING.of("chair", "SE", stale)),
         database.transaction() as session,
         pytest.raises(Forbidden, match="passkey"),
     ):

@@ -11,7 +11,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
@@ -124,7 +124,7 @@ def test_backdated_rejoin_is_welcomed_and_survives_erasure(
             locked(session, Member, member),
             DepartureRequest(left_on=ago(0), reason="own_request"),
         )
-        erase_member(session, vault, locked(session, Member, member), reaches_all)
+        erase_member(session, vault, locked(session, Member, member), allow_all_units)
 
     assert welcomes(database) == [(member, "1281", ago(2))]
 
@@ -147,11 +147,11 @@ def test_latest_call_names_the_caller(database: Database, vault: Vault) -> None:
     officer = seed_member(database, vault, name=name)
     member, prospect = seed_member(database, vault), create_prospect(database, vault).id
     person = Person(member_id=officer, session_id=uuid4(), roles=("welcome_officer",))
-    with context.working_on(context.NOTHING.of(str(officer), "1280", person)):
+    with context.use_context(context.NOTHING.of(str(officer), "1280", person)):
         call_member(database, member, "reached")
         ask_prospect(database, prospect, clock.today())
 
-    with context.working_on(context.NOTHING.of("reader", unit)), database.transaction() as session:
+    with context.use_context(context.NOTHING.of("reader", unit)), database.transaction() as session:
         view = MemberView(session, "reader", "Ringa", vault, whole=False)
         people = describe_people(view, load_tree(session), unit, [member, prospect], "list")
 

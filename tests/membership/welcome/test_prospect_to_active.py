@@ -13,7 +13,7 @@ from infra.domain.organisation.units import load_tree
 from services.membership.importing.rows.new_members import NewMembers
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.memberships import RejoinRequest, rejoin_member
@@ -122,7 +122,7 @@ def test_imported_members_are_left_out_whatever_their_source(
     create_member(database, vault, joined_on=JOINED, source="import")
     with database.transaction() as session:
         row = join_request(joined_on=JOINED, source="digital")
-        NewMembers(session, lock_tree(session), vault, reaches_all).store({0: row})
+        NewMembers(session, lock_tree(session), vault, allow_all_units).store({0: row})
 
     assert (path(database).imported, steps(database)) == (2, [0] * 6)
 

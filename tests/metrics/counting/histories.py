@@ -36,7 +36,7 @@ def unit_event(code: str, version: int, parent: str | None, valid_from: date) ->
 
 
 def apply_unit_events(session: Session, events: list[Event[UnitData]]) -> None:
-    units.copy(session, events)
+    units.apply_unit_events(session, events)
     before = load_history(session)
     moved = store_unit_versions(session, events)
     move_units(session, before, load_history(session), moved)
@@ -55,7 +55,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
         for version, day in enumerate([DAYS[0], *moves], start=1):
             parent = draw(st.sampled_from(UNITS[:index]))
             places.append(unit_event(code, version, parent, day))
-    facts = draw(
+    increments = draw(
         st.lists(
             st.builds(
                 Increment,
@@ -67,7 +67,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
             max_size=25,
         )
     )
-    return facts, draw(st.permutations([*places, *facts]))
+    return increments, draw(st.permutations([*places, *increments]))
 
 
 def model_path(history: list[Event[UnitData]], unit: str, day: date) -> list[str]:

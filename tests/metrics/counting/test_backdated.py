@@ -50,7 +50,7 @@ class Story:
         self.metrics = Metrics(_database(folder, "metrics"))
         self.parents = {unit.code: {BEGAN: unit.parent} for unit in small_edition()}
         self.parents["mitt"] = {BEGAN: "SE"}
-        self.facts: list[tuple[str, str, date]] = []
+        self.increments: list[tuple[str, str, date]] = []
         edition = [*small_edition(), edition_unit("mitt", "district", "SE")]
         with self.membership.transaction() as session:
             apply_units(session, edition)
@@ -84,7 +84,7 @@ class Story:
     def happen(self, code: str, day: date) -> None:
         """Record one new member, their welcome call and one conversation in the unit."""
         measures = ("members", "welcome_call.due", "welcome_call.on_time", "conversations.door")
-        self.facts += [(code, measure, day) for measure in measures]
+        self.increments += [(code, measure, day) for measure in measures]
         joined = {"unit": code, "joined_on": day.isoformat(), "source": "digital"}
         self.metrics.feeds["membership"].publish("member_joined", joined)
         self.metrics.feeds["membership"].publish("member_welcomed", joined)
@@ -104,7 +104,7 @@ class Story:
         day it was held. A member uses the unit tree at the end of each year.
         """
         totals: dict[tuple[str, str, int], int] = {}
-        for code, measure, day in self.facts:
+        for code, measure, day in self.increments:
             for year in YEARS:
                 stock = measure == "members"
                 if year == day.year or (stock and year > day.year):

@@ -36,10 +36,10 @@ YEARS = (2024, 2025, 2026)
 
 
 def recount(
-    facts: list[Increment], history: list[Event[UnitData]]
+    increments: list[Increment], history: list[Event[UnitData]]
 ) -> dict[tuple[str, str, int], int]:
     totals: dict[tuple[str, str, int], int] = defaultdict(int)
-    for unit, measure, day, amount in facts:
+    for unit, measure, day, amount in increments:
         if measure == "members":
             for year in YEARS:
                 end = date(year, 12, 31)
@@ -68,7 +68,7 @@ def stored_counters(session: Session) -> dict[tuple[str, str, int], int]:
 def test_counters_are_independent_of_event_order_and_batch_size(
     history: tuple[list[Any], list[Any]], batch: int
 ) -> None:
-    facts, arrivals = history
+    increments, arrivals = history
     with TemporaryDirectory() as folder:
         database = new_database(f"sqlite:///{Path(folder)}/metrics.db", "metrics")
         known = VersionCache(load_history)
@@ -86,16 +86,16 @@ def test_counters_are_independent_of_event_order_and_batch_size(
         with database.read_only() as session:
             totals = stored_counters(session)
         database.close()
-    assert totals == recount(facts, [x for x in arrivals if isinstance(x, Event)])
+    assert totals == recount(increments, [x for x in arrivals if isinstance(x, Event)])
 
 
 def test_earlier_counts_are_added_to_ancestors_when_unit_registers(
     database: Database,
 ) -> None:
     known = VersionCache(load_history)
-    fact = Increment("1001", "conversations.door", date(2026, 5, 1), 7)
+    increment = Increment("1001", "conversations.door", date(2026, 5, 1), 7)
     with database.transaction() as session:
-        add_increments(session, known.get(session, lock=True), [fact])
+        add_increments(session, known.get(session, lock=True), [increment])
     with database.transaction() as session:
         apply_unit_events(session, [unit_event("1001", 1, "north", DAYS[0])])
     with database.transaction() as session:
@@ -120,13 +120,13 @@ def test_moved_branch_takes_its_members_but_not_past_conversations(database: Dat
                 unit_event("1001", 1, "north", DAYS[0]),
             ],
         )
-    facts = [
+    increments = [
         Increment("1001", "members", date(2026, 1, 5), 10),
         Increment("1001", "conversations.door", date(2026, 1, 5), 4),
         Increment("1001", "conversations.door", date(2026, 6, 5), 3),
     ]
     with database.transaction() as session:
-        add_increments(session, known.get(session, lock=True), facts)
+        add_increments(session, known.get(session, lock=True), increments)
     with database.transaction() as session:
         apply_unit_events(session, [unit_event("1001", 2, "south", date(2026, 3, 1))])
         totals = values_in_year(session, UNITS, 2026)

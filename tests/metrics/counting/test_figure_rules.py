@@ -182,7 +182,7 @@ def test_volunteers_and_workplaces_are_taken_from_latest_report(metrics: Metrics
     assert "volunteers" not in numbers(metrics, "1001-c")
 
 
-def _facts(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
+def _event_with_rows(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
     """Generate a random event and the counter increments that it should cause."""
     unit, day = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(DAYS))
     kind = draw(
@@ -224,7 +224,7 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[Row], list[Sampl
     order, and the positions of the events to deliver twice.
     """
     organisation = draw(organisations(closing=False))
-    result = [_facts(draw) for _ in range(draw(st.integers(0, 10)))]
+    result = [_event_with_rows(draw) for _ in range(draw(st.integers(0, 10)))]
     added = [row for _, some in result for row in some]
     asks = draw(
         st.lists(

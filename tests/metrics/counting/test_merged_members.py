@@ -79,13 +79,13 @@ class CountedFeed:
         self.database = new_database(f"sqlite:///{folder}/{name}.db", "metrics")
         self.metrics = Metrics(self.database)
 
-    def handle(self, facts: list[SampleEvent], duplicates: list[int] = []) -> "CountedFeed":  # noqa: B006
+    def handle(self, events: list[SampleEvent], duplicates: list[int] = []) -> "CountedFeed":  # noqa: B006
         """Publish and handle the events.
 
         The events at the positions listed in `duplicates` are delivered twice.
         """
         feed = self.metrics.feeds["membership"]
-        for name, data in facts:
+        for name, data in events:
             both = {"member_id": str(uuid4()), "into_id": str(uuid4())}
             feed.publish(name, both | data if name == "member_merged" else data)
         self.metrics.handle([*feed.entries, *(feed.entries[at] for at in duplicates)])
@@ -102,9 +102,9 @@ def test_merged_members_are_not_counted_regardless_of_event_order(
     people: list[tuple[list[SampleEvent], list[SampleEvent]]], data: st.DataObject
 ) -> None:
     merged = data.draw(st.integers(0, len(people)))
-    everything = [fact for life in people for fact in life[0]]
-    everything += [fact for life in people[:merged] for fact in life[1]]
-    real = [fact for life in people[merged:] for fact in life[0]]
+    everything = [event for life in people for event in life[0]]
+    everything += [event for life in people[:merged] for event in life[1]]
+    real = [event for life in people[merged:] for event in life[0]]
     order = data.draw(st.permutations([*unit_events(), *everything]))
     duplicates = data.draw(st.lists(st.integers(0, len(order) - 1), max_size=5))
     with TemporaryDirectory() as folder:
@@ -120,15 +120,15 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
     moved = {"from_unit": "1001", "to_unit": "2001", "on": "2025-03-01"}
     left = {"left_on": "2026-02-01", "reason": "unpaid"}
     merged = {**joined, "transfers": [moved], "left_unit": "2001", **left}
-    facts: list[SampleEvent] = [
+    events: list[SampleEvent] = [
         ("member_joined", joined),
         ("member_joined", joined),
         ("member_transferred", moved),
         ("member_left", {"unit": "2001", **left}),
         ("member_merged", merged),
     ]
-    random.Random(7).shuffle(facts)
-    actual = CountedFeed(str(tmp_path), "actual").handle([*unit_events(), *facts])
+    random.Random(7).shuffle(events)
+    actual = CountedFeed(str(tmp_path), "actual").handle([*unit_events(), *events])
     model = CountedFeed(str(tmp_path), "model").handle([*unit_events(), ("member_joined", joined)])
     assert actual.counters() == model.counters()
 

@@ -22,14 +22,14 @@ TO_CALL = {"welcome_call.due": 1}
 
 
 def yearly_counters(
-    database: Database, facts: list[SampleEvent], *years: int
+    database: Database, events: list[SampleEvent], *years: int
 ) -> list[dict[str, dict[str, int]]]:
     """Handle the events and return each year's non-zero counters by unit."""
     metrics = Metrics(database)
     for code, parent in zip(UNITS, PARENTS, strict=True):
         metrics.feeds["membership"].publish("unit_registered", unit_data(code, parent))
-    for fact in facts:
-        metrics.feeds["membership"].publish(*fact)
+    for event in events:
+        metrics.feeds["membership"].publish(*event)
     metrics.deliver()
     with database.read_only() as session:
         values = [values_in_year(session, UNITS, year) for year in years]
@@ -67,9 +67,9 @@ def test_member_is_counted_as_departed_again_after_second_departure(database: Da
 
 
 def test_each_membership_counts_in_its_own_years(database: Database) -> None:
-    facts = [JOINED, LEFT, LATE_BACK, LEFT_AGAIN]
+    events = [JOINED, LEFT, LATE_BACK, LEFT_AGAIN]
 
-    of_2023, of_2024, of_2025 = yearly_counters(database, facts, 2023, 2024, 2025)
+    of_2023, of_2024, of_2025 = yearly_counters(database, events, 2023, 2024, 2025)
 
     assert of_2023["SE"] == {"members": 1, "recruited.digital": 1, **TO_CALL}
     assert of_2024["SE"] == {"left.unpaid": 1}

@@ -37,14 +37,14 @@ def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) ->
         role_started(ROLE_IDS[0], *PLACE, DAYS[0]),
         role_ended(ROLE_IDS[0], *PLACE, DAYS[1]),
     )
-    facts = [
+    events = [
         start,
         end,
         revised(start, 1, "role_voided"),
         revised(start, 1),
         revised(role_ended(ROLE_IDS[0], *PLACE, DAYS[3]), 1),
     ]
-    deliver(metrics, *list(permutations(facts))[order])
+    deliver(metrics, *list(permutations(events))[order])
 
     days = [counted(metrics, ("roles.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])]
     assert [bool(each) for each in days] == [True, False]
@@ -65,8 +65,8 @@ def test_officers_are_counted_separately_after_merge_is_voided(
     deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]))
     merge = merged(ANNA, BO)
     void = {"member_id": str(ANNA), "into_id": str(BO), "revision": 1}
-    facts = [merge, ("merge_voided", void), elected(ROLE_IDS[1], BO, "1002", DAYS[0])]
-    deliver(metrics, *list(permutations(facts))[order])
+    events = [merge, ("merge_voided", void), elected(ROLE_IDS[1], BO, "1002", DAYS[0])]
+    deliver(metrics, *list(permutations(events))[order])
 
     assert [leader_split(metrics, unit) for unit in ("SE", "1001")] == [{"due": 2}, {"due": 1}]
 
@@ -75,13 +75,13 @@ def test_officers_are_counted_separately_after_merge_is_voided(
 def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: int) -> None:
     first = {"prospect_id": str(ANNA), "unit": "1001", "asked_on": str(DAYS[0])}
     second = {**first, "asked_on": str(DAYS[8])}
-    facts = [("prospect_asked", first), ("prospect_ask_voided", first), ("prospect_asked", second)]
+    events = [("prospect_asked", first), ("prospect_ask_voided", first), ("prospect_asked", second)]
 
     def asked_by(day: date) -> int:
         return counted(metrics, ("prospects_asked",), day).get(("SE", "prospects_asked"), 0)
 
-    for fact in list(permutations(facts))[order]:
-        deliver(metrics, fact)
+    for event in list(permutations(events))[order]:
+        deliver(metrics, event)
     assert (asked_by(DAYS[1]), asked_by(DAYS[9])) == (0, 1)
 
     deliver(metrics, ("prospect_ask_voided", second))

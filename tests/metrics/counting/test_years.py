@@ -58,7 +58,7 @@ def feed_reader(metrics: Metrics, campaign: Database) -> FeedReader:
 def report(campaign: Database, count: int) -> None:
     with campaign.transaction() as session:
         for code in YEARS.units:
-            fact = ConversationLogged(
+            event = ConversationLogged(
                 conversation_id=uuid4(),
                 unit=code,
                 arena="door",
@@ -66,7 +66,7 @@ def report(campaign: Database, count: int) -> None:
                 held_on=YEARS.last,
                 count=count,
             )
-            outbox.append(session, fact)
+            outbox.append(session, event)
     with campaign.transaction() as session:
         outbox.sequence(session)
 

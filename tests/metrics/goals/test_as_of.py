@@ -38,18 +38,18 @@ CONVERSATIONS = GOALS["conversations"]
 SPLIT = "conversations.door"
 
 
-def fill(session: Session, facts: list[Increment], places: list[Event[UnitData]]) -> None:
+def fill(session: Session, increments: list[Increment], places: list[Event[UnitData]]) -> None:
     """Store the unit events and increments in an empty database."""
     apply_unit_events(session, places)
-    add_increments(session, load_history(session), facts)
+    add_increments(session, load_history(session), increments)
 
 
 def recount(
-    facts: list[Increment], history: list[Event[UnitData]], unit: str, day: date
+    increments: list[Increment], history: list[Event[UnitData]], unit: str, day: date
 ) -> tuple[int, int]:
     """Return the expected year-to-date conversations and the member count on `day`."""
     conversations = members = 0
-    for at, measure, on, amount in facts:
+    for at, measure, on, amount in increments:
         if measure == SPLIT and date(day.year, 1, 1) <= on <= day:
             conversations += amount * (unit in model_path(history, at, on))
         if measure == "members" and on <= day:
@@ -63,25 +63,25 @@ def recount(
 def test_goal_board_is_correct_for_any_past_date(
     history: tuple[list[Any], list[Any]], day: date
 ) -> None:
-    facts, arrivals = history
+    increments, arrivals = history
     places = [each for each in arrivals if isinstance(each, Event)]
     with TemporaryDirectory() as folder:
         database = new_database(f"sqlite:///{Path(folder)}/metrics.db", "metrics")
         with database.transaction() as session:
-            fill(session, facts, places)
+            fill(session, increments, places)
         with database.read_only() as session:
             period = Period(day.year, day, past=True)
             reader = GoalReader(session, units.load_tree(session), period)
             for unit in UNITS:
                 result = {goal.key: goal.value for goal in reader.board(unit).goals}
-                conversations, members = recount(facts, places, unit, day)
+                conversations, members = recount(increments, places, unit, day)
                 assert (result["conversations"], result["members_total"]) == (
                     conversations,
                     members,
                 )
                 below = reader.breakdown(CONVERSATIONS, unit)
                 for child in below.children:
-                    assert child.value == recount(facts, places, child.unit, day)[0]
+                    assert child.value == recount(increments, places, child.unit, day)[0]
         database.close()
 
 
@@ -90,8 +90,8 @@ def filled_session(database: Database) -> Iterator[Session]:
     """A database session with one branch's conversations from February, May and October 2025."""
     with database.transaction() as session:
         days = ((date(2025, 2, 1), 100), (date(2025, 5, 1), 20), (date(2025, 10, 1), 300))
-        facts = [Increment("1001", SPLIT, day, amount) for day, amount in days]
-        fill(session, facts, [unit_event("1001", 1, None, DAYS[0])])
+        increments = [Increment("1001", SPLIT, day, amount) for day, amount in days]
+        fill(session, increments, [unit_event("1001", 1, None, DAYS[0])])
         set_target(session, CONVERSATIONS, 2025, "1001", 365, local=False, by="a")
         yield session
 

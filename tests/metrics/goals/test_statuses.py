@@ -111,9 +111,9 @@ def test_status_can_change_over_time_without_new_events(any_database: Database) 
     run_status_job(any_database, date(2025, 7, 20))
     run_status_job(any_database, date(2026, 1, 1))
     recruited = [
-        fact for fact in published_events(any_database) if fact["goal"] == "members_recruited"
+        event for event in published_events(any_database) if event["goal"] == "members_recruited"
     ]
-    changes = [(fact["previous"], fact["status"]) for fact in recruited]
+    changes = [(event["previous"], event["status"]) for event in recruited]
     assert changes == [("on_pace", "behind"), ("behind", "missed")]
 
 
@@ -153,8 +153,8 @@ def test_returning_to_earlier_status_publishes_another_event(any_database: Datab
     run_status_job(any_database, JUNE)
     recruit(any_database, -100, JUNE)
     run_status_job(any_database, JUNE)
-    assert [fact["status"] for fact in published_events(any_database)] == ["met", "behind"]
-    assert [fact["version"] for fact in published_events(any_database)] == [2, 3]
+    assert [event["status"] for event in published_events(any_database)] == ["met", "behind"]
+    assert [event["version"] for event in published_events(any_database)] == [2, 3]
 
 
 def test_status_job_skips_associations_and_closed_units() -> None:

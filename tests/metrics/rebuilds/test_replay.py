@@ -68,7 +68,7 @@ def publish_units(metrics: Metrics) -> None:
         metrics.feeds["membership"].publish("unit_registered", unit_data(code, parent))
 
 
-def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
+def publish_random_events(metrics: Metrics, count: int, seed: int) -> None:
     """Publish random events of all kinds, followed by one unit move.
 
     `count` is the number of iterations. Each iteration publishes several events.
@@ -120,9 +120,9 @@ def publish_obligation(metrics: Metrics, rng: random.Random) -> None:
         metrics.feeds["training"].publish("obligation_met", met)
 
 
-def count_live(metrics: Metrics, facts: int) -> Metrics:
+def count_live(metrics: Metrics, event_count: int) -> Metrics:
     publish_units(metrics)
-    publish_facts(metrics, facts, seed=2)
+    publish_random_events(metrics, event_count, seed=2)
     metrics.deliver()
     return metrics
 
@@ -209,10 +209,10 @@ def test_new_events_are_counted_correctly_after_rebuild_repairs_data(
     started_again = Metrics(counted.database)
     started_again.feeds, started_again.delivered = counted.feeds, counted.delivered
     # The restarted service caches the corrupted unit history, and must reload it after the rebuild.
-    publish_facts(started_again, 20, seed=3)
+    publish_random_events(started_again, 20, seed=3)
     started_again.deliver()
     assert_done(rebuild(started_again))
-    publish_facts(started_again, 20, seed=4)
+    publish_random_events(started_again, 20, seed=4)
     started_again.deliver()
     assert rows(counted.database) == expected_rows(counted, tmp_path)
 
@@ -222,7 +222,7 @@ def test_event_delivered_after_rebuild_is_not_counted_twice(
     empty_metrics: Metrics, tmp_path: Path
 ) -> None:
     publish_units(empty_metrics)
-    publish_facts(empty_metrics, 120, seed=2)
+    publish_random_events(empty_metrics, 120, seed=2)
     empty_metrics.deliver(limit=70)
     assert_done(rebuild(empty_metrics))
     expected = expected_rows(empty_metrics, tmp_path)
@@ -240,7 +240,7 @@ def test_live_events_during_rebuild_are_counted_exactly_once(
     def go_on(_: int) -> None:
         seed = next(rounds, None)
         if seed is not None:
-            publish_facts(counted, 15, seed)
+            publish_random_events(counted, 15, seed)
             # Deliver only some of the events now, and leave the rest for the next round.
             counted.deliver(limit=20)
 
@@ -261,7 +261,7 @@ def test_rebuild_includes_events_handled_just_before_table_swap(
 
     def go_on(after: int) -> None:
         if after == END_OF_FEED:
-            publish_facts(counted, 5, next(seeds))
+            publish_random_events(counted, 5, next(seeds))
             counted.deliver()
 
     # The rebuild checks the training feed last, so these events arrive after it has checked the
@@ -278,7 +278,7 @@ def test_live_batch_waits_for_table_swap(
     replace_live_tables = ShadowDatabase.replace_live_tables
 
     def meanwhile(self: ShadowDatabase, session: Session, models: Any) -> None:
-        publish_facts(counted, 5, seed=3)
+        publish_random_events(counted, 5, seed=3)
         counting.start()
         counting.join(0.5)
         assert counting.is_alive(), "it waits"
@@ -297,7 +297,7 @@ def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(
 
     def keep_counting() -> None:
         for seed in range(3, 18):
-            publish_facts(counted, 10, seed)
+            publish_random_events(counted, 10, seed)
             counted.deliver()
         done.set()
 
@@ -316,7 +316,7 @@ def test_rebuild_reproduces_counters_after_shuffled_and_duplicate_events(
     empty_metrics: Metrics, tmp_path: Path
 ) -> None:
     publish_units(empty_metrics)
-    publish_facts(empty_metrics, 100, seed=2)
+    publish_random_events(empty_metrics, 100, seed=2)
     mixed = [entry for feed in empty_metrics.feeds.values() for entry in feed.entries] * 2
     random.Random(4).shuffle(mixed)
     empty_metrics.handle(mixed)
@@ -428,7 +428,7 @@ def test_rebuild_skips_event_that_failed_on_original_delivery(empty_metrics: Met
     kind = "campaign.conversation_voided.v1"
     good = empty_metrics.failing_once(kind, RuntimeError("broken"))
     publish_units(empty_metrics)
-    publish_facts(empty_metrics, 30, seed=2)
+    publish_random_events(empty_metrics, 30, seed=2)
     empty_metrics.deliver()
     before = rows(empty_metrics.database)
     assert_done(rebuild(empty_metrics))

@@ -23,9 +23,9 @@ TREE = Tree(
 )
 
 
-def count(session: Session, *facts: tuple[str, str, int], unit: str = "1280") -> None:
+def count(session: Session, *increments: tuple[str, str, int], unit: str = "1280") -> None:
     """Add (measure, day, amount) increments to the unit's counters."""
-    for measure, day, amount in facts:
+    for measure, day, amount in increments:
         increment(session, unit, measure, date.fromisoformat(day), amount)
 
 

@@ -53,7 +53,7 @@ def test_long_feed_gets_partitions_and_sequences_continue(
     )
     values = databases.execute(
         "SELECT time AT TIME ZONE 'UTC' FROM feed_1000001",
-        "SELECT room FROM feed_head",
+        "SELECT partitioned_until FROM feed_head",
         "SELECT position FROM published",
         "SELECT nextval('outbox_id_seq')",
         database=name,

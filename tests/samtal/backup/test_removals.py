@@ -32,7 +32,7 @@ from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_flags import find_opted_out, record_opt_outs
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
@@ -88,7 +88,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         end_membership(
             session, member, DepartureRequest(left_on=clock.today(), reason="own_request")
         )
-        erase_member(session, VAULT, member, reaches_all)
+        erase_member(session, VAULT, member, allow_all_units)
     with transaction(samtal, "access") as session:
         remove_passkeys(session, Passkey.member_id == RESET)
         session.get_one(CanvassLink, RESET).until = clock.now()

@@ -13,7 +13,7 @@ from infra.security.encryption import Cipher
 from samtal.backup import restore
 from services.membership.member_details.identities import Duplicate, Erased
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vaults
 from services.membership.privacy.erasure import erase_member
 from tests.membership.factories.members import apply_units, create_member
@@ -48,7 +48,7 @@ def test_backup_from_before_the_rotation_gets_the_new_key(
         new = Vaults(Cipher(KEYS)).open(database)
         later = create_member(database, new, member_number="2", **LEFT)
         with database.transaction() as session:
-            erase_member(session, new, session.get_one(Member, later.id), reaches_all)
+            erase_member(session, new, session.get_one(Member, later.id), allow_all_units)
 
     assert "missing" not in samtal.samtal("restore", "--replace", tmp_path / "night")
     with membership() as database:

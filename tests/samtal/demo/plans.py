@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from samtal.demo import story
-from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED
+from samtal.demo.story_events import Request, StoryEvent
 
 SMALL = ["demo", "--scale", "0.002"]
 NEW_YEAR, SUMMER, YEAR_END = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 31)
@@ -20,17 +20,17 @@ def plan_of(today: date, scale: float = DEFAULT_SCALE) -> Plan:
     return Plan(scale, DEFAULT_SEED, today, today)
 
 
-def facts_of(plan: Plan) -> list[Fact]:
-    return [fact for stage in story.stages(plan) for fact in stage.facts]
+def events_of(plan: Plan) -> list[StoryEvent]:
+    return [event for stage in story.stages(plan) for event in stage.events]
 
 
 @cache
-def first_run(today: date) -> list[Fact]:
-    return facts_of(plan_of(today))
+def first_run(today: date) -> list[StoryEvent]:
+    return events_of(plan_of(today))
 
 
-def requests_of(facts: list[Fact]) -> list[Request]:
-    return [step for fact in facts for step in fact.steps if isinstance(step, Request)]
+def requests_of(events: list[StoryEvent]) -> list[Request]:
+    return [step for event in events for step in event.steps if isinstance(step, Request)]
 
 
 def bodies(today: date, path: str) -> list[Any]:

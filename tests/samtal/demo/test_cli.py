@@ -1,4 +1,4 @@
-"""Plays one small demo: the first run is interrupted, and the second completes it."""
+"""Fills one small demo: the first run is interrupted, and the second completes it."""
 
 import re
 import signal
@@ -64,7 +64,7 @@ def interrupted(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def played(interrupted: Path) -> Iterator[Running]:
+def filled(interrupted: Path) -> Iterator[Running]:
     """Running services with the complete demo."""
     with closing(fork_server.start(SERVICES, interrupted)) as running:
         result = fork_server.samtal([*SMALL, "--exit"], interrupted, running.env, seconds=400)
@@ -83,8 +83,8 @@ def test_address_is_printed_before_progress(interrupted: Path) -> None:
     assert output.index("Open Samtal: http://localhost:") < output.index("%  Members")
 
 
-def test_complete_demo_is_not_played_again(played: Running) -> None:
-    output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
+def test_complete_demo_is_not_filled_again(filled: Running) -> None:
+    output = fork_server.samtal(SMALL, home_of(filled), filled.env).stdout
     assert output.startswith("The demo is complete.\n\nWhat to try:")
     addresses = re.findall(r"http://localhost:\S+", output)
     assert [requests.get(url, timeout=TIMEOUT_SECONDS).status_code for url in addresses] == [
@@ -92,69 +92,69 @@ def test_complete_demo_is_not_played_again(played: Running) -> None:
     ] * 3
 
 
-def test_demo_fails_if_board_differs(played: Running) -> None:
+def test_demo_fails_if_board_differs(filled: Running) -> None:
     year = clock.today().year - 1
     body = {"unit": "1080", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     # With this id, the request passes for one of the demo's own.
-    headers = {"Authorization": f"Bearer {played.token()}", "X-Request-Id": DEMO_CALLER}
+    headers = {"Authorization": f"Bearer {filled.token()}", "X-Request-Id": DEMO_CALLER}
     post = partial(requests.post, headers=headers, timeout=TIMEOUT_SECONDS)
-    url = f"{played.url('campaign')}/conversations"
+    url = f"{filled.url('campaign')}/conversations"
     logged = post(url, json=body).json()
-    result = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
+    result = fork_server.samtal([*SMALL, "--exit"], home_of(filled), filled.env, ok=False)
     post(f"{url}/{logged['id']}/void", json={})
     assert result.returncode == 1
     for difference in ("SE {} conversations.door:", "blekinge {} conv", "1080 {} conversations:"):
         assert difference.format(year) in result.stderr
 
 
-def test_visitors_events_cause_no_warning(played: Running) -> None:
+def test_visitors_events_cause_no_warning(filled: Running) -> None:
     today = str(clock.today())
     report = {"unit": "1082", "arena": "door", "held_on": today, "count": 3}
     member = {"unit": "1082", "name": "Ada Provsson", "source": "digital", "joined_on": today}
-    assert played.call("POST", "campaign", "/conversations", report).ok
-    assert played.call("POST", "membership", "/members", member).ok
-    result = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
+    assert filled.call("POST", "campaign", "/conversations", report).ok
+    assert filled.call("POST", "membership", "/members", member).ok
+    result = fork_server.samtal([*SMALL, "--exit"], home_of(filled), filled.env)
     assert "in all units except the 3 whose totals visitors have changed" in result.stdout
     assert result.stderr == ""
 
 
-def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(played: Running) -> None:
+def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(filled: Running) -> None:
     member = {"unit": "1082", "source": "digital", "joined_on": str(clock.today())}
     for _ in range(100):
-        assert played.call("POST", "membership", "/members", {**member, "name": "Bo Provsson"}).ok
-    access = f"{played.url('access')}/access"
+        assert filled.call("POST", "membership", "/members", {**member, "name": "Bo Provsson"}).ok
+    access = f"{filled.url('access')}/access"
     with requests.Session() as browser:
         browser.post(f"{access}/demo-roles/sign-in", json={"role": "member", "unit": "1082"})
         token = browser.post(f"{access}/me/token", json={}).json()["token"]
-    assert played.call("GET", "campaign", "/me/proposals", token=token).json()["items"]
+    assert filled.call("GET", "campaign", "/me/proposals", token=token).json()["items"]
 
 
-def test_real_data_cannot_enter_demo(played: Running, tmp_path: Path) -> None:
-    home, members = home_of(played), ["import", "members", __file__]
+def test_real_data_cannot_enter_demo(filled: Running, tmp_path: Path) -> None:
+    home, members = home_of(filled), ["import", "members", __file__]
     for command in (["setup"], members):
-        result = fork_server.samtal(command, home, played.env, ok=False)
+        result = fork_server.samtal(command, home, filled.env, ok=False)
         assert f"export SAMTAL_HOME={home}-real" in result.stderr
-    elsewhere = {**played.env, "SAMTAL_HOME": str(tmp_path)}
+    elsewhere = {**filled.env, "SAMTAL_HOME": str(tmp_path)}
     assert "has the demo" in fork_server.samtal(members, tmp_path, elsewhere, ok=False).stderr
 
 
-def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:
+def test_demo_mailbox_has_mailing_and_welcome(filled: Running) -> None:
     def find(search: str) -> list[dict[str, Any]]:
-        return list(played.call("GET", "mail", f"/mailbox?search={search}").json()["items"])
+        return list(filled.call("GET", "mail", f"/mailbox?search={search}").json()["items"])
 
     mailing, *_ = eventually(partial(find, voice.SUBJECT), "the mailing has arrived")
     assert voice.TEXT in mailing["text"]
     welcome, *_ = eventually(partial(find, "Välkommen till"), "a welcome has arrived")
     assert "/me/introduction" in welcome["text"]
-    page = requests.get(f"{played.url('access')}/mailbox", timeout=TIMEOUT_SECONDS)
+    page = requests.get(f"{filled.url('access')}/mailbox", timeout=TIMEOUT_SECONDS)
     assert '<meta name="demo"' in page.text
-    url = f"{played.url('access')}/mail/mailbox"
+    url = f"{filled.url('access')}/mail/mailbox"
     for headers, status in (({}, 200), ({"Via": "proxy"}, 404), ({"Host": "evil.example"}, 404)):
         assert requests.get(url, headers=headers, timeout=TIMEOUT_SECONDS).status_code == status
 
 
-def test_every_role_can_be_tried_except_through_proxy(played: Running) -> None:
-    url = f"{played.url('access')}/demo-roles/sign-in"
+def test_every_role_can_be_tried_except_through_proxy(filled: Running) -> None:
+    url = f"{filled.url('access')}/demo-roles/sign-in"
     for role, unit in DEMO_ROLES:
         body = {"role": role, "unit": unit}
         assert requests.post(url, json=body, timeout=TIMEOUT_SECONDS).ok
@@ -162,9 +162,9 @@ def test_every_role_can_be_tried_except_through_proxy(played: Running) -> None:
     assert proxied.status_code == 404
 
 
-def test_first_day_shows_topics_and_invited_chair(played: Running) -> None:
-    assert played.call("GET", "campaign", "/conversations/topics").json()["items"]
-    holders = played.call("GET", "access", "/holders?unit=1082&role=chair").json()["items"]
+def test_first_day_shows_topics_and_invited_chair(filled: Running) -> None:
+    assert filled.call("GET", "campaign", "/conversations/topics").json()["items"]
+    holders = filled.call("GET", "access", "/holders?unit=1082&role=chair").json()["items"]
     assert [each["state"] for each in holders] == ["passkey"]
 
 
@@ -191,7 +191,7 @@ def test_demo_refuses_postgresql(tmp_path: Path) -> None:
         "SAMTAL_DATABASE_URL": "postgresql://127.0.0.1:1/{service}",
     }
     result = fork_server.samtal(SMALL, tmp_path, real, ok=False)
-    assert "does not play into PostgreSQL" in result.stderr
+    assert "does not write to PostgreSQL" in result.stderr
 
 
 def test_demo_refuses_port_of_another_web_server(tmp_path: Path) -> None:

@@ -19,7 +19,7 @@ NORMAL, FULL = 1, 2
 
 
 def complete_first_run(home: Path) -> None:
-    replace(state.begin(home, 0.05, 1, FIRST, empty=True), played_until=FIRST).save(home)
+    replace(state.begin(home, 0.05, 1, FIRST, empty=True), filled_until=FIRST).save(home)
 
 
 @pytest.mark.parametrize(("today", "progress"), [(FIRST, 1), (LATER, 0)])
@@ -28,14 +28,14 @@ def test_later_run_is_complete_unless_days_are_new(
 ) -> None:
     complete_first_run(tmp_path)
     begun = state.begin(tmp_path, 0.05, 1, today, empty=False)
-    assert (begun.started_on, begun.played_until) == (FIRST, FIRST)
+    assert (begun.started_on, begun.filled_until) == (FIRST, FIRST)
     assert orjson.loads((tmp_path / DEMO_FILE).read_bytes())["progress"] == progress
 
 
 def test_state_is_reset_if_there_are_no_members(tmp_path: Path) -> None:
     complete_first_run(tmp_path)
     begun = state.begin(tmp_path, 0.05, 2, LATER, empty=True)
-    assert (begun.seed, begun.started_on, begun.played_until) == (2, LATER, None)
+    assert (begun.seed, begun.started_on, begun.filled_until) == (2, LATER, None)
 
 
 def test_only_demo_databases_skip_waiting_for_disk(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""Rules about the invented party, tested on the generated facts without any service."""
+"""Rules about the invented party, tested on the generated events without any service."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ from tests.samtal.demo.plans import (
     SUMMER,
     YEAR_END,
     bodies,
-    facts_of,
+    events_of,
     first_run,
     on_any_day,
     plan_of,
@@ -41,7 +41,7 @@ PEOPLE = ("/members/batch", "/prospects", "/interest")
 
 @cache
 def board(today: date) -> Expected:
-    return Expected(count for fact in first_run(today) for count in fact.counts)
+    return Expected(count for event in first_run(today) for count in event.counts)
 
 
 def members_of(today: date) -> list[Any]:
@@ -91,7 +91,7 @@ def test_no_branch_is_behind_on_2_january() -> None:
 
 @pytest.mark.parametrize("today", [date(2027, 1, 1), NEW_YEAR, SUMMER, YEAR_END], ids=str)
 def test_many_districts_have_worked_in_the_past_week(today: date) -> None:
-    counts = [count for fact in first_run(today) for count in fact.counts if len(count.path) > 1]
+    counts = [count for event in first_run(today) for count in event.counts if len(count.path) > 1]
     for key in ("members_recruited", "conversations", "local_activities", "courses_completed"):
         recent = [each for each in counts if each.name == key and (today - each.on).days < 7]
         assert len({each.path[-2] for each in recent}) >= BUSY_DISTRICTS, key
@@ -175,29 +175,29 @@ def test_no_unit_has_two_activities_at_once(today: date) -> None:
 
 
 def test_roles_to_try_are_filled_in_first_stages() -> None:
-    first = [fact for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for fact in stage.facts]
+    first = [event for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for event in stage.events]
     roles = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}
     assert {role for role, _ in set(DEMO_ROLES) - roles} == {"member", "volunteer"}
 
 
-def test_later_run_adds_facts_and_changes_none() -> None:
-    def played(plan: Plan) -> list[object]:
+def test_later_run_adds_events_and_changes_none() -> None:
+    def generated(plan: Plan) -> list[object]:
         """Leave out sign-ups, which are sent only while their activity is to come."""
-        facts = [fact for fact in facts_of(plan) if fact.on <= SUMMER]
-        sent = [r for r in requests_of(facts) if not r.path.endswith("/signups")]
-        return [[(r.path, r.body) for r in sent], [fact.counts for fact in facts]]
+        events = [event for event in events_of(plan) if event.on <= SUMMER]
+        sent = [r for r in requests_of(events) if not r.path.endswith("/signups")]
+        return [[(r.path, r.body) for r in sent], [event.counts for event in events]]
 
     first = plan_of(SUMMER, 0.004)
     later = replace(first, today=date(2028, 3, 1))
-    assert played(later) == played(first)
-    assert played(replace(first, seed=2)) != played(first)
-    assert max(fact.on for fact in facts_of(later)) > date(2028, 2, 20)
+    assert generated(later) == generated(first)
+    assert generated(replace(first, seed=2)) != generated(first)
+    assert max(event.on for event in events_of(later)) > date(2028, 2, 20)
 
 
 def test_leaders_are_no_longer_expected_to_count_once_their_terms_have_expired() -> None:
     def due_on(today: date) -> float | None:
-        facts = facts_of(replace(plan_of(SUMMER, 0.004), today=today))
-        expected = Expected(count for fact in facts for count in fact.counts)
+        events = events_of(replace(plan_of(SUMMER, 0.004), today=today))
+        expected = Expected(count for event in events for count in event.counts)
         return expected.value("leader_education.due", "SE", 2027)
 
     assert due_on(date(2027, 3, 31))

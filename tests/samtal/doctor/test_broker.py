@@ -164,7 +164,7 @@ def test_missing_gateway_is_reported(site: Site) -> None:
     # Campaign stands in for access: it answers `/health/live`, but passes nothing on.
     alone = site.addresses["SAMTAL_CAMPAIGN_ADDRESS"]
     env = site.addresses | site.env | {"SAMTAL_ACCESS_ADDRESS": alone}
-    env["SAMTAL_PUBLIC_ADDRESS"] = f"http://{alone}"
+    env["SAMTAL_PUBLIC_URL"] = f"http://{alone}"
     output = in_process.samtal(["doctor", "--all"], site.home, env, ok=False).stdout
     assert "does not pass on /campaign/, /metrics/, /access/. The pages need a gateway" in output
 

@@ -23,7 +23,7 @@ def settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Config
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(certificate(tmp_path, "localhost"))
     with serve(PAGE, context) as address:
-        yield replace(config.load(), public_address=f"https://{address}", gateway_address=address)
+        yield replace(config.load(), public_base_url=f"https://{address}", gateway_address=address)
 
 
 def move_clock(monkeypatch: pytest.MonkeyPatch, hours: int) -> None:
@@ -45,7 +45,7 @@ def test_certificate_fails_shortly_before_it_expires(
 
 
 def test_certificate_for_another_name_fails(settings: Config) -> None:
-    [finding] = certificate_findings(replace(settings, public_address="https://party.example"))
+    [finding] = certificate_findings(replace(settings, public_base_url="https://party.example"))
     assert not finding.ok
     assert finding.text.startswith("is not for party.example")
 
@@ -57,5 +57,5 @@ def test_proxy_is_asked_if_gateway_has_no_tls(settings: Config) -> None:
 
 
 def test_address_without_tls_needs_no_certificate(settings: Config) -> None:
-    [finding] = certificate_findings(replace(settings, public_address="http://localhost:8080"))
+    [finding] = certificate_findings(replace(settings, public_base_url="http://localhost:8080"))
     assert (finding.ok, finding.remark) == (True, "unused")

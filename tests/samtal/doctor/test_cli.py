@@ -31,7 +31,7 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     ports = dict(zip((*SERVICES, "provider"), free_ports(len(SERVICES) + 1), strict=True))
     env = {
         "SAMTAL_DATA_KEY": DATA_KEY,
-        "SAMTAL_PUBLIC_ADDRESS": f"http://127.0.0.1:{ports['access']}",
+        "SAMTAL_PUBLIC_URL": f"http://127.0.0.1:{ports['access']}",
         "SAMTAL_OIDC_ISSUER": f"https://localhost:{ports.pop('provider')}",
         "SAMTAL_OIDC_CLIENT_ID": "samtal",
         "SAMTAL_OIDC_CLIENT_SECRET": "secret",
@@ -90,27 +90,27 @@ def test_embedded_mode_needs_no_gateway(running: Running) -> None:
 
 
 @pytest.mark.slow
-def test_public_address_must_reach_the_services(running: Running) -> None:
+def test_public_url_must_reach_the_services(running: Running) -> None:
     closed = f"http://127.0.0.1:{free_ports(1)[0]}"
-    assert f"no answer at {closed}" in says(running, "gateway", SAMTAL_PUBLIC_ADDRESS=closed)
+    assert f"no answer at {closed}" in says(running, "gateway", SAMTAL_PUBLIC_URL=closed)
     with serve(PAGE) as address:
-        line = says(running, "gateway", SAMTAL_PUBLIC_ADDRESS=f"http://{address}")
+        line = says(running, "gateway", SAMTAL_PUBLIC_URL=f"http://{address}")
     assert line.startswith("not ok")
     assert "does not pass on /membership/, /access/" in line
 
 
 @pytest.mark.servers("nginx", "openssl")
-def test_certificate_is_verified_only_at_public_address(running: Running, tmp_path: Path) -> None:
+def test_certificate_is_verified_only_at_public_url(running: Running, tmp_path: Path) -> None:
     pem = certificate(tmp_path, "localhost")
     shutil.copy(pem, tmp_path / "site.pem")
     with gateway(tmp_path, tls="on", services=running.ports) as (url, _):
         local = url.removeprefix("http://")
-        public = {"SAMTAL_PUBLIC_ADDRESS": url.replace("http://127.0.0.1", "https://localhost")}
+        public = {"SAMTAL_PUBLIC_URL": url.replace("http://127.0.0.1", "https://localhost")}
         assert "set REQUESTS_CA_BUNDLE" in says(running, "gateway", **public)
         assert says(running, "gateway", **public, REQUESTS_CA_BUNDLE=str(pem)).startswith("ok ")
         line = says(running, "gateway", **public, SAMTAL_GATEWAY_ADDRESS=local)
-        plain = {"SAMTAL_PUBLIC_ADDRESS": url, "SAMTAL_GATEWAY_ADDRESS": local}
-        assert "Begin SAMTAL_PUBLIC_ADDRESS with https://" in says(running, "gateway", **plain)
+        plain = {"SAMTAL_PUBLIC_URL": url, "SAMTAL_GATEWAY_ADDRESS": local}
+        assert "Begin SAMTAL_PUBLIC_URL with https://" in says(running, "gateway", **plain)
     assert line.endswith(f"https://{local} reaches membership, access")
 
 

@@ -16,7 +16,7 @@ from tests.support.databases import new_database
 def examine(seconds: float | None, state: str = "well") -> list[Finding]:
     source = {"source": "membership", "behind_events": 1, "behind_seconds": seconds}
     answers = {
-        "/freshness": {"kept": 0, "set_aside": 0, "sources": [source]},
+        "/freshness": {"dead_letters": 0, "exhausted": 0, "sources": [source]},
         "/jobs": {"jobs": [{"name": "delete_expired", "state": state, "error": "KeyError"}]},
     }
     client: Any = SimpleNamespace(get_once=lambda _service, path: answers[path])

@@ -501,7 +501,7 @@ def test_refused_scope_or_unit_creates_no_user(operator: Operator, wrong: tuple[
 
 def test_printed_addresses_are_the_public_ones(operator: Operator) -> None:
     env = {
-        "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example",
+        "SAMTAL_PUBLIC_URL": "https://samtal.example",
         "SAMTAL_BROKER_PORT": "5671",
         "SAMTAL_TLS": "on",
     }

@@ -13,7 +13,7 @@ from click.testing import CliRunner, Result
 from infra import config
 from infra.errors import ConfigError
 from infra.secrets import stored_data_keys
-from samtal.keys.data_key import command, exposure
+from samtal.keys.data_key import command, exposure_warning
 from tests.samtal import in_process
 from tests.support import fork_server
 from tests.support.process import DATA_KEY, TOKEN_KEY
@@ -100,9 +100,9 @@ def test_key_file_inside_folder_is_reported(home: Path, monkeypatch: pytest.Monk
     home.mkdir()
     (home / "key").write_text(DATA_KEY)
     monkeypatch.setenv("SAMTAL_DATA_KEY_FILE", str(home / "key"))
-    assert "change SAMTAL_DATA_KEY_FILE" in str(exposure(config.load()))
+    assert "change SAMTAL_DATA_KEY_FILE" in str(exposure_warning(config.load()))
     (home / config.DEMO_FILE).touch()
-    assert exposure(config.load()) is None
+    assert exposure_warning(config.load()) is None
 
 
 @pytest.mark.slow

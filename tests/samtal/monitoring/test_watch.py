@@ -33,7 +33,7 @@ def smtp(tmp_path: Path) -> Iterator[SmtpServer]:
 @pytest.fixture
 def samtal(tmp_path: Path, smtp: SmtpServer) -> Installation:
     samtal = Installation(tmp_path / "var", smtp.env | {"SAMTAL_OPERATOR_EMAIL": OPERATOR})
-    samtal.env["SAMTAL_PUBLIC_ADDRESS"] = f"http://localhost:{samtal.ports['access']}"
+    samtal.env["SAMTAL_PUBLIC_URL"] = f"http://localhost:{samtal.ports['access']}"
     return samtal
 
 

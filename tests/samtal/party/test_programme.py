@@ -49,8 +49,8 @@ def test_check_warns_of_personal_numbers_without_birth_date(tmp_path: Path) -> N
     assert "cannot read a date of birth" in result.stdout
 
 
-def test_demo_plays_only_swedish_programme(tmp_path: Path) -> None:
-    assert "only plays the Swedish" in refused(["demo"], tmp_path, "ireland")
+def test_demo_supports_only_swedish_programme(tmp_path: Path) -> None:
+    assert "only supports the Swedish" in refused(["demo"], tmp_path, "ireland")
 
 
 def test_replaced_programme_is_refused_whole_or_applied(tmp_path: Path) -> None:

@@ -11,10 +11,10 @@ import pytest
 from marshmallow import validate
 
 from infra import clock
-from infra.events.event import Fact
+from infra.events.event import DomainEvent
 from infra.events.outbox import encode
 from infra.ids import new_id
-from infra.validation.fields import Count, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from scripts.published import schema
 from scripts.published.compatibility import breaking_changes
 
@@ -22,20 +22,20 @@ Schema = dict[str, Any]
 TYPE = "sample.thing_happened.v1"
 
 
-class SampleFact(Fact, source="sample"):
+class SampleEvent(DomainEvent, source="sample"):
     """The base class for the sample service's events."""
 
 
 @dataclass(frozen=True)
-class ThingHappened(SampleFact, subject="thing/{thing_id}"):
+class ThingHappened(SampleEvent, subject="thing/{thing_id}"):
     """A sample event."""
 
     thing_id: UUID
     unit: UnitCode
-    kind: Annotated[str, Word("good", "bad")]
-    count: Annotated[int, Count(1, 9)]
-    topics: Annotated[list[Annotated[str, Word("a", "b")]], validate.Length(max=3)]
-    note: Annotated[str, Word("x", "y")] | None = None
+    kind: Annotated[str, ChoiceField("good", "bad")]
+    count: Annotated[int, StrictInt(1, 9)]
+    topics: Annotated[list[Annotated[str, ChoiceField("a", "b")]], validate.Length(max=3)]
+    note: Annotated[str, ChoiceField("x", "y")] | None = None
 
 
 def field(name: str, **keywords: Any) -> Callable[[Schema], None]:
@@ -141,7 +141,7 @@ def test_removing_event_is_breaking_but_adding_is_not() -> None:
 
 def test_second_version_has_own_type_and_routing_key() -> None:
     @dataclass(frozen=True)
-    class ThingHappenedV2(SampleFact, subject="thing/{thing_id}", version=2):
+    class ThingHappenedV2(SampleEvent, subject="thing/{thing_id}", version=2):
         """A sample event."""
 
         thing_id: UUID
@@ -170,7 +170,7 @@ def test_second_version_has_own_type_and_routing_key() -> None:
 )
 def test_unbounded_or_unsupported_field_type_is_refused(hint: Any, said: str) -> None:
     @dataclass(frozen=True)
-    class Loose(SampleFact, subject="loose/{x}"):
+    class Loose(SampleEvent, subject="loose/{x}"):
         """An event whose field gets an invalid type hint."""
 
         x: UUID

@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from infra.events.public import CORE_EVENTS, PUBLIC_EVENTS
-from samtal.feeds.catalogue import public_facts
+from samtal.feeds.catalogue import public_event_classes
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import documents
 from scripts.published.corrections import CORRECTED_BY
@@ -22,8 +22,8 @@ OBSOLETE = "docs/events/training.former_name.v1.json"
 
 
 def test_catalogue_begins_with_the_core_events_and_has_every_correction() -> None:
-    assert tuple(fact.type() for fact in public_facts()[:3]) == CORE_EVENTS
-    public = {fact.routing_key() for fact in public_facts()}
+    assert tuple(event_class.type() for event_class in public_event_classes()[:3]) == CORE_EVENTS
+    public = {event_class.routing_key() for event_class in public_event_classes()}
     corrections = {key for keys in CORRECTED_BY.values() for key in keys}
     assert set(CORRECTED_BY) == public
     assert {key for key in public if key.endswith("_voided")} <= corrections <= public

@@ -48,9 +48,9 @@ def unmerged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event[MergeData
 def test_obligations_stay_open_if_departure_is_voided(
     session: Session, order: tuple[int, ...]
 ) -> None:
-    facts = [joined(JOINED), left(LEFT), revised(joined(JOINED))]
+    events = [joined(JOINED), left(LEFT), revised(joined(JOINED))]
     for index in order:
-        deliver(session, [facts[index]])
+        deliver(session, [events[index]])
 
     assert obligation_statuses(session) == OPEN
 
@@ -59,9 +59,9 @@ def test_obligations_stay_open_if_departure_is_voided(
 def test_correcting_departure_does_not_reopen_obligations(
     session: Session, order: tuple[int, ...]
 ) -> None:
-    facts = [left(LEFT), revised(joined(JOINED)), revised(left(LEFT))]
+    events = [left(LEFT), revised(joined(JOINED)), revised(left(LEFT))]
     for index in order:
-        deliver(session, [facts[index]])
+        deliver(session, [events[index]])
 
     assert set(obligation_statuses(session).values()) == {"cancelled"}
 

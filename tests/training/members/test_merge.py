@@ -184,7 +184,8 @@ def test_reordering_or_repeating_events_does_not_affect_obligations(
             deliver(session, order[start : start + size])
         assert obligation_statuses(session) == obligation_statuses(session, OTHER) == CANCELLED
         published_events = [
-            (fact["obligation_id"], fact["version"], name) for name, fact in published(session)
+            (payload["obligation_id"], payload["version"], name)
+            for name, payload in published(session)
         ]
     assert len(published_events) == 2 * (2 + 2 + 2)
     expected = {(1, "obligation_opened"), (2, "obligation_cancelled")}

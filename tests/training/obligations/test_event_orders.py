@@ -102,8 +102,8 @@ def check_events(session: Session) -> None:
     A cancelled obligation must also have exactly one `obligation_cancelled` event.
     """
     events_by_id: dict[str, list[tuple[str, int]]] = {}
-    for name, fact in published(session):
-        events_by_id.setdefault(fact["obligation_id"], []).append((name, fact["version"]))
+    for name, payload in published(session):
+        events_by_id.setdefault(payload["obligation_id"], []).append((name, payload["version"]))
     expected = [("obligation_opened", 1), ("obligation_cancelled", 2)]
     for each in session.scalars(select(Obligation)):
         assert events_by_id.pop(str(each.id)) == expected[: each.version]
@@ -186,11 +186,13 @@ def final_state(
             deliver(session, batch)
         rows = {each.id: each for each in session.scalars(select(Obligation))}
         newest: dict[str, dict[str, object]] = {}
-        for _, fact in published(session):
-            known = newest.setdefault(fact["obligation_id"], fact)
-            if fact["version"] > known["version"]:
-                newest[fact["obligation_id"]] = fact
-    published_states = {key: (fact["version"], fact["status"]) for key, fact in newest.items()}
+        for _, payload in published(session):
+            known = newest.setdefault(payload["obligation_id"], payload)
+            if payload["version"] > known["version"]:
+                newest[payload["obligation_id"]] = payload
+    published_states = {
+        key: (payload["version"], payload["status"]) for key, payload in newest.items()
+    }
     assert published_states == {str(key): (row.version, row.status) for key, row in rows.items()}
     for key, row in rows.items():
         if row.status != "cancelled":

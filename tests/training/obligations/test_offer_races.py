@@ -80,10 +80,12 @@ def test_concurrent_overdue_jobs_do_not_block_each_other(postgresql: Database) -
         ] * 2
         for each in members:
             events = published(session, INTRODUCTION)
-            ((name, fact),) = [event for event in events[-2:] if event[1]["member_id"] == str(each)]
+            ((name, payload),) = [
+                event for event in events[-2:] if event[1]["member_id"] == str(each)
+            ]
             overdue = get_obligation(session, INTRODUCTION, each).event(ObligationOverdue)
             assert name == "obligation_overdue"
-            assert fact == json.plain(overdue.data())
+            assert payload == json.plain(overdue.data())
 
 
 def test_concurrent_duplicate_offer_is_stored_once(

@@ -161,6 +161,6 @@ async function confirmCounted() {
  */
 function isHandled({ lane, event, publishedAt }, lag, askedAt) {
   const source = lag.sources.find((each) => each.source === lane.service);
-  if (lag.kept || !source?.position || source.position < event.position) return false;
+  if (lag.dead_letters || !source?.position || source.position < event.position) return false;
   return (source.behind_seconds ?? Infinity) * 1000 <= askedAt - publishedAt;
 }

@@ -61,13 +61,13 @@ def upgrade() -> None:
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("epoch", sa.String(36), nullable=False),
         sa.Column("head", sa.BigInteger, nullable=False),
-        sa.Column("room", sa.BigInteger),
+        sa.Column("partitioned_until", sa.BigInteger),
         sa.Column("backed_up_at", INSTANT),
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("restored_at", INSTANT),
     )
     head = {"id": 1, "epoch": epoch, "head": 0, "created_at": clock.now()}
-    op.bulk_insert(feed_head, [head | {"room": _create_partitions()}])
+    op.bulk_insert(feed_head, [head | {"partitioned_until": _create_partitions()}])
     op.create_table(
         "token_revocation",
         sa.Column("digest", sa.LargeBinary, primary_key=True),

@@ -4,7 +4,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
-from infra.http import Raw, route
+from infra.http import RawResponse, route
 from infra.service import Service
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
@@ -41,7 +41,9 @@ class PictureEntrypoints(Service):
         return delete_picture(session, activity.picture_owner)
 
     @route("GET", f"{PICTURE_URL}/<name>", None, polled=True)
-    def get_activity_picture_file(self, session: Session, activity_id: UUID, name: str) -> Raw:
+    def get_activity_picture_file(
+        self, session: Session, activity_id: UUID, name: str
+    ) -> RawResponse:
         """A public activity's picture as a JPEG."""
         return serve_picture(session, get_public_activity(session, activity_id).picture_owner, name)
 

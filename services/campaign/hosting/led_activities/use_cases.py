@@ -15,7 +15,7 @@ from infra.domain.correspondence.occasions import Mode, public_path_of
 from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, NotFound, invalid
-from infra.validation.fields import Count, NoticeVersion, Text, Word
+from infra.validation.fields import ChoiceField, NoticeVersion, StrictInt, Text
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
 from services.campaign.activities.attendance import get_attendees, record_attendance
@@ -50,8 +50,8 @@ class SheetReport:
     """
 
     present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
-    guests: Annotated[int, Count(0, MAX_GUESTS - MAX_MEMBERS)]
-    version: Annotated[int, Count(0)] = 0
+    guests: Annotated[int, StrictInt(0, MAX_GUESTS - MAX_MEMBERS)]
+    version: Annotated[int, StrictInt(0)] = 0
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,16 +67,16 @@ class LedActivity:
     kind: str
     series_id: UUID | None
     title: str
-    description: Annotated[str | None, Text(high=5000)]
+    description: Annotated[str | None, Text(max_length=5000)]
     mode: Mode
     place: str | None
-    link: Annotated[str | None, Text(high=500)]
+    link: Annotated[str | None, Text(max_length=500)]
     starts_at: datetime
     ends_at: datetime
     all_day: bool
     open: bool
-    status: Annotated[str, Word(*STATUSES)]
-    leader_answer: Annotated[str, Word(*LEADER_ANSWERS)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
+    leader_answer: Annotated[str, ChoiceField(*LEADER_ANSWERS)]
     leader_is_public: bool
     is_hosted: bool
     plan: VersionRequest | None

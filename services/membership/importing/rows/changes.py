@@ -15,7 +15,7 @@ from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.formats import birth_date_of, fold_name
 from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.corrections import CorrectionRequest, correct_membership
@@ -143,7 +143,12 @@ def _check_not_outdated(member: Member, row: RegisterRow) -> None:
 
 
 def apply_row(
-    session: Session, tree: Tree, vault: Vault, reaches: Reaches, member: Member, row: RegisterRow
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    can_access: UnitAccessCheck,
+    member: Member,
+    row: RegisterRow,
 ) -> None:
     """Update a member to match the imported row.
 
@@ -158,7 +163,7 @@ def apply_row(
         is_first_chair = is_first_row(vault, member, row)
         if is_first_chair:
             member.recruited_by = None
-        _correct(session, tree, reaches, member, row, is_first_chair=is_first_chair)
+        _correct(session, tree, can_access, member, row, is_first_chair=is_first_chair)
     if member.status == "member":
         _move_and_leave(session, tree, member, row)
     fields = differences(member, vault.decrypt(member.personal), row)
@@ -174,7 +179,7 @@ def apply_row(
 def _correct(
     session: Session,
     tree: Tree,
-    reaches: Reaches,
+    can_access: UnitAccessCheck,
     member: Member,
     row: RegisterRow,
     *,
@@ -194,7 +199,7 @@ def _correct(
     }
     if not wrong:
         return
-    if not reaches(member.joined_unit):
+    if not can_access(member.joined_unit):
         text = "The token does not reach the unit that the member joined. Use one of a unit above."
         raise invalid(next(iter(wrong)), text)
     correct_membership(session, tree, member, CorrectionRequest(**wrong))

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import undefer
 
 from infra import context
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.ids import new_id
 from infra.validation.schema import UNSET
 from services.membership.importing.files.findings import Finding, Rejected
@@ -28,7 +28,7 @@ from services.membership.register.lists.search import may_have_name
 class FeesImport(RegisterImport):
     """Imports fee payments. A row's name only finds or verifies the member, and renames nobody."""
 
-    def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
+    def store(self, rows: Sequence[RegisterRow]) -> list[CreateResult[Member]]:
         lock_identities(self.session)
         members = self._find_known(rows)
         self._prepare(members, rows)
@@ -46,7 +46,7 @@ class FeesImport(RegisterImport):
         members: dict[object, Member] = {}
         # Sort current members last, so that they replace former members with the same number.
         for member in self.session.scalars(query.order_by(Member.is_current())):
-            if self.reaches(member.unit):
+            if self.can_access(member.unit):
                 members[member.id] = members[member.member_number_index] = member
         return [
             members.get(blind_index) or (row.id and members.get(row.id)) or self._find_by_name(row)
@@ -69,7 +69,7 @@ class FeesImport(RegisterImport):
         namesakes = [
             member
             for member in self.session.scalars(query)
-            if self.reaches(member.unit)
+            if self.can_access(member.unit)
             and (
                 self.tree.within(member.unit, row.unit)
                 if row.unit
@@ -81,18 +81,20 @@ class FeesImport(RegisterImport):
             return None
         return namesakes[0]
 
-    def _store_fee(self, n: int, member: Member | None, row: RegisterRow) -> Outcome[Member]:
+    def _store_fee(self, n: int, member: Member | None, row: RegisterRow) -> CreateResult[Member]:
         may_pay = member and member.may_pay and (row.paid_until or not member.left_on)
         if member is None or not may_pay or member.has_code_name:
             text = "No current member matches this row. Ask a registrar to import it."
-            return Outcome(new_id(), problem=Rejected("no_current_member", "member_number", text))
+            return CreateResult(
+                new_id(), problem=Rejected("no_current_member", "member_number", text)
+            )
         personal = self.vault.decrypt(member.personal)
         number, words = personal.get("member_number"), fold_name(personal["name"]).split()
         is_other_number = number and row.member_number and row.member_number != number
         is_other_name = row.name and set(fold_name(row.name).split()).isdisjoint(words)
         if is_other_number or is_other_name or row.id not in (None, member.id):
             text = "The member with this id or number seems to be another person. Correct the row."
-            return Outcome(member.id, member, problem=Rejected("other_person", "name", text))
+            return CreateResult(member.id, member, problem=Rejected("other_person", "name", text))
         new_number = UNSET if number else row.member_number
         # Nobody may set their own number, or a later import would give them another's details.
         if new_number and context.current().caller == str(member.id):

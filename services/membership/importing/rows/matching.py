@@ -25,7 +25,7 @@ from services.membership.member_details.identities import (
     identity_indexes_of,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import FORMER_IDENTITY, UnsentChange
@@ -55,7 +55,7 @@ def find_members(
     session: Session,
     tree: Tree,
     vault: Vault,
-    reaches: Reaches,
+    can_access: UnitAccessCheck,
     rows: Sequence[RegisterRow],
     lookup: Lookup | None = None,
 ) -> list[Member | Ambiguous | None]:
@@ -67,16 +67,20 @@ def find_members(
     members: list[Member | Ambiguous | None] = []
     for row, indexes in zip(rows, row_indexes, strict=True):
         member = by_id.get(row.id) if row.id else None
-        if member and reaches(member.unit):
+        if member and can_access(member.unit):
             members.append(member)
         else:
             candidates = matches.of(indexes) or renamed.get(indexes[FORMER_IDENTITY], [])
-            visible = [(index, m) for index, m in candidates if reaches(m.unit)]
+            visible = [(index, m) for index, m in candidates if can_access(m.unit)]
             members.append(_choose(tree, row, visible))
     unmatched = [n for n, each in enumerate(members) if each is None]
     for chair in find_awaiting(session, [row_indexes[n] for n in unmatched]):
         for n in unmatched:
-            if members[n] is None and reaches(chair.unit) and is_first_row(vault, chair, rows[n]):
+            if (
+                members[n] is None
+                and can_access(chair.unit)
+                and is_first_row(vault, chair, rows[n])
+            ):
                 members[n] = chair
     return members
 
@@ -90,7 +94,7 @@ def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
 
 
 def find_namesakes(
-    session: Session, tree: Tree, vault: Vault, reaches: Reaches, row: RegisterRow
+    session: Session, tree: Tree, vault: Vault, can_access: UnitAccessCheck, row: RegisterRow
 ) -> set[UUID]:
     """Return the ids of the members in the row's branch who match its name and birth date."""
     blind_indexes = blind_indexes_of_name(vault, row.name)
@@ -99,7 +103,7 @@ def find_namesakes(
         .where(NameWord.blind_index.in_(blind_indexes))
         .group_by(NameWord.member_id)
     )
-    units = [unit for unit in tree.branch_units(row.unit or "") if reaches(unit)]
+    units = [unit for unit in tree.branch_units(row.unit or "") if can_access(unit)]
     query = select(Member).where(
         Member.unit.in_(units), Member.id.in_(named.having(func.count() == len(blind_indexes)))
     )

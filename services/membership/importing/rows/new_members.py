@@ -9,14 +9,14 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.queries import is_among
 from infra.domain.tree import Tree
 from infra.errors import Invalid
 from services.membership.importing.rows.matching import Lookup
 from services.membership.member_details.identities import ErasedPeople
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.new_memberships import (
@@ -29,7 +29,7 @@ from services.membership.register.new_memberships import (
 )
 
 Requests = Mapping[int, MemberRequest]
-Outcomes = dict[int, Outcome[Member]]
+Outcomes = dict[int, CreateResult[Member]]
 
 
 @dataclass(frozen=True)
@@ -39,7 +39,7 @@ class NewMembers:
     session: Session
     tree: Tree
     vault: Vault
-    reaches: Reaches
+    can_access: UnitAccessCheck
     lookup: Lookup | None = None
 
     def store(self, requests: Requests) -> Outcomes:
@@ -77,7 +77,7 @@ class NewMembers:
                 select(Member.id).where(is_among(self.session, Member.id, ids.values()))
             )
         )
-        return {n: Outcome(ids[n], created=True) for n in ids if ids[n] not in stored}
+        return {n: CreateResult(ids[n], created=True) for n in ids if ids[n] not in stored}
 
     def _judge(self, requests: Requests) -> tuple[NewMembershipRules, Outcomes]:
         lookup, today = self.lookup, clock.today()
@@ -88,5 +88,5 @@ class NewMembers:
         for _, member in memberships:
             member.imported_on = today
         matches = lookup.matches if lookup else None
-        rules = NewMembershipRules(self.session, self.tree, memberships, self.reaches, matches)
+        rules = NewMembershipRules(self.session, self.tree, memberships, self.can_access, matches)
         return rules, dict(zip(requests, rules.accept_all(), strict=True))

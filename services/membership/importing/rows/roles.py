@@ -32,7 +32,7 @@ NEW_ROLE_MONTHS = 6
 class RowRoles:
     session: Session
     tree: Tree
-    reaches: Callable[[str], bool]
+    can_access: Callable[[str], bool]
     answers: Mapping[str, str]
 
     def start(self, member: Member, row: RegisterRow) -> Iterator[Finding]:
@@ -63,7 +63,7 @@ class RowRoles:
             # An outdated file must not restore a role that has ended.
             elif ends and not _starts_after(row, max(filter(None, ends))):
                 yield Finding("role_ended", "roles", detail)
-            elif caller.unit and not (APPOINT_SCOPE in caller.scopes and self.reaches(unit)):
+            elif caller.unit and not (APPOINT_SCOPE in caller.scopes and self.can_access(unit)):
                 yield Finding("role_rights", "roles", detail)
             else:
                 may_have_passkey = any(each.role in OFFICER_ROLES for each in earlier)

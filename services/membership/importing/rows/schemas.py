@@ -9,7 +9,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.domain.tree import ROOT
 from infra.spreadsheets.fields import types_of
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import provided_fields, schema_of
 from services.membership.importing.files.findings import Rejected
@@ -72,10 +72,10 @@ class RegisterRow(MemberPatch):
     id: UUID | None = None
     unit: UnitCode | None = None
     joined_on: PartialDate | None = None
-    source: Annotated[str | None, Word(*SOURCES)] = None
+    source: Annotated[str | None, ChoiceField(*SOURCES)] = None
     prospect_id: UUID | None = None
     left_on: date | None = None
-    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
+    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)] = None
     roles: list[RowRole] | None = None
     role_started_on: date | None = None
     is_name_partial: bool = False

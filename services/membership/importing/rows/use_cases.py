@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session, undefer
 
 from infra import clock
 from infra.database.bulk import flush_all
-from infra.database.idempotent_create import Outcome
+from infra.database.idempotent_create import CreateResult
 from infra.database.queries import is_among
 from infra.domain.tree import Tree
 from infra.errors import Forbidden, Problem
@@ -47,7 +47,7 @@ from services.membership.member_details.identities import (
     lock_identities,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete_changes
 from services.membership.register.new_memberships import find_earlier_ids
@@ -72,7 +72,7 @@ class RegisterImport:
     session: Session
     tree: Tree
     vault: Vault
-    reaches: Reaches
+    can_access: UnitAccessCheck
     preview: bool = False
     answers: Mapping[str, str] = field(default_factory=dict)
     newcomer_question: Finding | None = None
@@ -95,7 +95,7 @@ class RegisterImport:
     def stale_cells(self) -> StaleCells:
         return StaleCells(self.session, self.tree, self.vault)
 
-    def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
+    def store(self, rows: Sequence[RegisterRow]) -> list[CreateResult[Member]]:
         """Store the rows and return one outcome per row, in order."""
         lock_identities(self.session)
         lookup = Lookup(self.session, self.vault, rows)
@@ -110,9 +110,9 @@ class RegisterImport:
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
         self._prepare(list(members.values()), rows)
         for n, row in enumerate(rows):
-            member = members[n] or outcomes[n].thing
+            member = members[n] or outcomes[n].value
             if isinstance(member, Ambiguous):
-                outcomes[n] = Outcome(new_id(), problem=member)
+                outcomes[n] = CreateResult(new_id(), problem=member)
             elif member is not None:
                 if not (n in outcomes and outcomes[n].created):
                     self.findings.pop(n, None)
@@ -135,14 +135,16 @@ class RegisterImport:
         self.stale_cells.load(members)
 
     def _finish_fees(
-        self, rows: Sequence[RegisterRow], outcomes: list[Outcome[Member]]
-    ) -> list[Outcome[Member]]:
+        self, rows: Sequence[RegisterRow], outcomes: list[CreateResult[Member]]
+    ) -> list[CreateResult[Member]]:
         """Write the renewals in one statement, which a flush would not, and grant exemptions."""
         renewed = self.payers.intersection(self.session.dirty)
         flush_all(self.session, Member, renewed, *PAYMENT_COLUMNS)
         return [self._exempt(n, outcomes[n], row) for n, row in enumerate(rows)]
 
-    def _exempt(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
+    def _exempt(
+        self, n: int, outcome: CreateResult[Member], row: RegisterRow
+    ) -> CreateResult[Member]:
         if outcome.problem or not row.exemption or row.left_on or row.reason or row.has_left:
             return outcome
         # A preview may not have stored a new member.
@@ -158,15 +160,15 @@ class RegisterImport:
         return replace(outcome, changed=not outcome.created)
 
     def _with_wishes(
-        self, rows: Sequence[RegisterRow], outcomes: list[Outcome[Member]]
-    ) -> list[Outcome[Member]]:
+        self, rows: Sequence[RegisterRow], outcomes: list[CreateResult[Member]]
+    ) -> list[CreateResult[Member]]:
         """Record the rows' opt-outs and bounces, in the transaction that stores their members."""
         wishes = {
             outcome.id: row
             for row, outcome in zip(rows, outcomes, strict=True)
             if (row.refuses_mail or row.refuses_calls or row.has_bounced)
             and not (outcome.problem or (self.preview and outcome.created))
-            and not (outcome.thing and outcome.thing.has_code_name)
+            and not (outcome.value and outcome.value.has_code_name)
         }
         changed = store_wishes(self.session, self.vault, wishes)
         for member_id, fields in changed.items():
@@ -179,7 +181,7 @@ class RegisterImport:
     def _find(
         self, rows: Sequence[RegisterRow], lookup: Lookup | None = None
     ) -> list[Member | Ambiguous | None]:
-        arguments = (self.session, self.tree, self.vault, self.reaches)
+        arguments = (self.session, self.tree, self.vault, self.can_access)
         members = find_members(*arguments, [self._with_derived_id(row) for row in rows], lookup)
         for n, row in enumerate(rows):
             is_new_name = members[n] is None and row.name and not row.has_key
@@ -196,9 +198,9 @@ class RegisterImport:
 
     def _join(
         self, rows: dict[int, RegisterRow], lookup: Lookup | None = None
-    ) -> dict[int, Outcome[Member]]:
+    ) -> dict[int, CreateResult[Member]]:
         """Create a member for each row, and retry a refused row without its faulty cells."""
-        outcomes: dict[int, Outcome[Member]] = {}
+        outcomes: dict[int, CreateResult[Member]] = {}
         requests = {}
         for n, row in rows.items():
             try:
@@ -212,10 +214,10 @@ class RegisterImport:
                 with_departure = self._with_departure(n, with_id, None)
                 requests[n] = with_departure.as_member_request()
             except Rejected as problem:
-                outcomes[n] = Outcome(new_id(), problem=problem)
+                outcomes[n] = CreateResult(new_id(), problem=problem)
         if not requests:
             return outcomes
-        newcomers = NewMembers(self.session, self.tree, self.vault, self.reaches, lookup)
+        newcomers = NewMembers(self.session, self.tree, self.vault, self.can_access, lookup)
         holders = {n for n, row in rows.items() if row.roles}
         results = (
             newcomers.preview(requests, holders) if self.preview else newcomers.store(requests)
@@ -275,7 +277,7 @@ class RegisterImport:
             faults += DEPARTURE_FIELDS
         return row.without(*faults)
 
-    def _reconcile(self, n: int, member: Member, row: RegisterRow) -> Outcome[Member]:
+    def _reconcile(self, n: int, member: Member, row: RegisterRow) -> CreateResult[Member]:
         if self._is_own_branch(member, row):
             row = replace(row, unit=member.unit)
         row, warnings = self.stale_cells.remove(member, row, self.answers)
@@ -289,14 +291,14 @@ class RegisterImport:
                 break
             except Problem as problem:
                 if not (trimmed := self._without_faults(n, trimmed, problem, member)):
-                    return Outcome(member.id, member, problem=problem)
+                    return CreateResult(member.id, member, problem=problem)
         if row.paid_until and member.awaits_reinstatement:
             self.findings[n].append(Finding("awaits_reinstatement", "paid_until"))
         if row.is_name_partial:
             self.findings[n].append(Finding("half_name", "name"))
         if is_changed:
             self._warn_of_replacements(n, member, had_number)
-        return Outcome(member.id, member, changed=is_changed)
+        return CreateResult(member.id, member, changed=is_changed)
 
     def _warn_of_replacements(self, n: int, member: Member, had_number: bool) -> None:
         """Warn, because a wrongly mapped column would pass as a valid name or number."""
@@ -304,9 +306,11 @@ class RegisterImport:
             if name == "name" or (name == "member_number" and had_number):
                 self.findings[n].append(Finding("replaced", name))
 
-    def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
+    def _appoint(
+        self, n: int, outcome: CreateResult[Member], row: RegisterRow
+    ) -> CreateResult[Member]:
         member = self.session.get_one(Member, outcome.id)
-        roles = RowRoles(self.session, self.tree, self.reaches, self.answers)
+        roles = RowRoles(self.session, self.tree, self.can_access, self.answers)
         findings = list(roles.start(member, row))
         self.findings[n] += findings
         if outcome.created or all(each.answer in (None, SKIP) for each in findings):
@@ -333,7 +337,7 @@ class RegisterImport:
         if member.status == "merged":
             text = "This member was merged into another one. Remove the row."
             raise Rejected("removed", "body", text)
-        if not self.reaches(member.unit):
+        if not self.can_access(member.unit):
             # This only happens when the caller replays their own earlier request.
             text = "The member has moved to another unit. Remove the row."
             raise Rejected("other_unit", "unit", text)
@@ -366,7 +370,7 @@ class RegisterImport:
                 return False
             was_member = member.status == "member"
             with with_notice(self.session, member, self.mailed):
-                apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
+                apply_row(self.session, self.tree, self.vault, self.can_access, member, row)
             if not set(fields).isdisjoint(MEMBERSHIP_FIELDS):
                 # These changes came from the fee system, so they need not be sent to it.
                 delete_changes(self.session, member.id, fields if was_member else PLAIN_FIELDS)
@@ -376,12 +380,12 @@ class RegisterImport:
         return True
 
 
-def matched_ids(outcomes: Sequence[Outcome[Member]]) -> set[UUID]:
+def matched_ids(outcomes: Sequence[CreateResult[Member]]) -> set[UUID]:
     """Return the existing members that rows matched, for the access log.
 
     Rejected rows count too, because their errors also reveal something about the member.
     """
-    matched = {each.id for each in outcomes if each.thing is not None}
+    matched = {each.id for each in outcomes if each.value is not None}
     for each in outcomes:
         if isinstance(each.problem, Ambiguous):
             matched |= each.problem.member_ids

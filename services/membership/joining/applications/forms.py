@@ -130,7 +130,7 @@ def submit_form(
 
 def check_application(caller: Caller, tree: Tree, application: Application) -> None:
     """Raise an error unless the caller may approve or decline the application."""
-    caller.must_reach(tree, application.unit)
+    caller.require_access(tree, application.unit)
     if application.status == "unconfirmed":
         raise NotFound("There is no such application.")
 

@@ -7,11 +7,11 @@ from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Instant
+from infra.database import UtcDateTime
 from infra.domain.correspondence.languages import Language
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.retention import RETENTION
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.identities import (
     lock_identities,
 )
@@ -73,7 +73,7 @@ class Application(MailedCode):
     sign_in_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     used_proof: Mapped[bool] = mapped_column(default=False)
     notice_version: Mapped[int | None]
-    expires_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
@@ -94,7 +94,7 @@ def blind_index_of_email(vault: Vault, details: Details) -> bytes:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ApplicationSubmitted(MembershipFact, subject="application/{application_id}"):
+class ApplicationSubmitted(MembershipEvent, subject="application/{application_id}"):
     """Somebody submitted the public form for joining the party.
 
     The event only triggers a mail to the applicant. To count new members, use `member_joined`.
@@ -104,7 +104,7 @@ class ApplicationSubmitted(MembershipFact, subject="application/{application_id}
 
 
 @dataclass(frozen=True, kw_only=True)
-class ApplicationDeclined(MembershipFact, subject="application/{application_id}"):
+class ApplicationDeclined(MembershipEvent, subject="application/{application_id}"):
     """A registrar declined a confirmed application for membership."""
 
     application_id: UUID

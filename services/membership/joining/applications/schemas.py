@@ -9,7 +9,7 @@ from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
 from infra.domain.programme.current import PROGRAMME
-from infra.validation.fields import NoticeVersion, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, NoticeVersion, Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.proofs import ConfirmedPerson, FormResponse, Proof
@@ -37,17 +37,17 @@ class JoiningRequest:
 
     token: LinkToken
     unit: UnitCode
-    name: Annotated[str, Text(high=100)]
+    name: Annotated[str, Text(max_length=100)]
     email: PastedEmail
     phone: Phone | None = None
     birth_date: date
-    street: Annotated[str | None, Text(high=100)] = None
+    street: Annotated[str | None, Text(max_length=100)] = None
     postal_code: PostalCode | None = None
-    city: Annotated[str | None, Text(high=100)] = None
+    city: Annotated[str | None, Text(max_length=100)] = None
     country: Country | None = None
     """The code of the country of the postal address. Null means the party's own country."""
     gender: Gender | None = None
-    union: Annotated[str | None, Text(high=100)] = None
+    union: Annotated[str | None, Text(max_length=100)] = None
     """The name of the person's trade union. It needs `union_consent`."""
     union_consent: bool = False
     language: Language = DEFAULT_LANGUAGE
@@ -115,7 +115,7 @@ class DecisionRequest:
 class ApplicationStatus:
     """The status of an application to join. `waiting` means that a registrar must decide."""
 
-    status: Annotated[str, Word("waiting", "joined", "declined")]
+    status: Annotated[str, ChoiceField("waiting", "joined", "declined")]
     unit: UnitCode
 
 

@@ -28,10 +28,10 @@ class JoiningSettings(Base):
 class JoiningFee:
     """The joining form's text about the fee, and the URL at which new members pay."""
 
-    fee_text: Annotated[str | None, Text(high=300)] = None
+    fee_text: Annotated[str | None, Text(max_length=300)] = None
     payment_url: Annotated[
         str | None,
-        Text(high=500, metadata={"example": "https://party.example/pay"}),
+        Text(max_length=500, metadata={"example": "https://party.example/pay"}),
         validate.URL(schemes={"https"}, error="Not an https:// address."),
     ] = None
 

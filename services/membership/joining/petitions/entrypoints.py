@@ -11,7 +11,7 @@ from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.domain.tree import ROOT, Tree
-from infra.http import Created, Raw, route
+from infra.http import Created, RawResponse, route
 from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
@@ -146,7 +146,9 @@ class PetitionEntrypoints(EntrypointsBase):
         return delete_picture(session, petition.picture_owner)
 
     @route("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, polled=True)
-    def get_petition_picture_file(self, session: Session, petition_id: UUID, name: str) -> Raw:
+    def get_petition_picture_file(
+        self, session: Session, petition_id: UUID, name: str
+    ) -> RawResponse:
         """A petition's picture as a JPEG."""
         return serve_picture(session, get_row(session, Petition, petition_id).picture_owner, name)
 

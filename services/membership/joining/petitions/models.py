@@ -13,8 +13,8 @@ from infra.domain.pictures import Owner
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict
-from infra.validation.fields import Count, UnitCode
-from services.membership.events import MembershipFact
+from infra.validation.fields import StrictInt, UnitCode
+from services.membership.events import MembershipEvent
 
 MAX_PAPER = 1_000_000
 
@@ -114,7 +114,7 @@ IS_SIGNED = Signature.signed_on.is_not(None)
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
+class SignatureSubmitted(MembershipEvent, subject="signature/{signature_id}"):
     """Somebody submitted the form for signing a petition.
 
     The event only triggers a mail to the signer. To count signatures, use `signatures_counted`.
@@ -124,7 +124,7 @@ class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
+class SignaturesCounted(MembershipEvent, subject="unit/{unit}"):
     """The number of petition signatures that a unit collected on one day went up or down.
 
     The event names no petition. A signer can become a prospect at the same moment, so a subscriber
@@ -133,11 +133,11 @@ class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
 
     unit: UnitCode
     counted_on: date
-    change: Annotated[int, Count(-MAX_PAPER, MAX_PAPER)]
+    change: Annotated[int, StrictInt(-MAX_PAPER, MAX_PAPER)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class PetitionOutcomeWritten(MembershipFact, subject="petition/{petition_id}"):
+class PetitionOutcomeWritten(MembershipEvent, subject="petition/{petition_id}"):
     """An officer published a petition's outcome. Each event lists up to 1,000 signers to mail."""
 
     petition_id: UUID

@@ -7,7 +7,7 @@ from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
 from infra.domain.pictures import PublicPicture
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, NoticeVersion, Text, UnitCode
+from infra.validation.fields import NewId, NoticeVersion, StrictInt, Text, UnitCode
 from infra.validation.schema import UNSET
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
@@ -15,8 +15,8 @@ from services.membership.joining.petitions.models import MAX_PAPER
 from services.membership.joining.proofs import Proof
 from services.membership.member_details.formats import PastedEmail
 
-LongText = Annotated[str, Text(high=5000)]
-UpdateText = Annotated[str, Text(high=2000)]
+LongText = Annotated[str, Text(max_length=5000)]
+UpdateText = Annotated[str, Text(max_length=2000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,7 +39,7 @@ class PetitionPatch:
     text: LongText = UNSET
     recipient: str = UNSET
     last_day: date = UNSET
-    paper: Annotated[int, Count(0, MAX_PAPER)] = UNSET
+    paper: Annotated[int, StrictInt(0, MAX_PAPER)] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -101,8 +101,8 @@ class SignatureRequest:
 
     token: LinkToken
     petition_id: UUID
-    revision: Annotated[int, Count(1)]
-    name: Annotated[str, Text(high=100)]
+    revision: Annotated[int, StrictInt(1)]
+    name: Annotated[str, Text(max_length=100)]
     email: PastedEmail
     may_contact: bool = False
     notice_version: NoticeVersion = None

@@ -8,8 +8,8 @@ from sqlalchemy import ForeignKey, String, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Instant
-from infra.database.change_log import Acted
+from infra.database import UtcDateTime
+from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.errors import Conflict
 from infra.events import outbox
@@ -20,7 +20,7 @@ from services.membership.joining.prospects.schemas import AskRequest
 from services.membership.member_details.access_log import acting_now
 
 
-class RecruitmentContact(Acted, Replayable):
+class RecruitmentContact(ActorMixin, Replayable):
     """One occasion on which a prospect was asked to join.
 
     `by` is an opaque reference to the person who asked. `voided` marks a mistake.
@@ -34,7 +34,7 @@ class RecruitmentContact(Acted, Replayable):
     asked_on: Mapped[date]
     by: Mapped[str] = mapped_column(String(64))
     answer: Mapped[str | None] = mapped_column(String(10))
-    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
     voided: Mapped[bool] = mapped_column(server_default=false())
 
 

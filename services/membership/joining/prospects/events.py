@@ -3,12 +3,12 @@ from datetime import date
 from uuid import UUID
 
 from infra.validation.fields import UnitCode
-from services.membership.events import MembershipFact
+from services.membership.events import MembershipEvent
 from services.membership.member_details.events import Source
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectRegistered(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectRegistered(MembershipEvent, subject="prospect/{prospect_id}"):
     """A person agreed on `registered_on` to be contacted about membership."""
 
     prospect_id: UUID
@@ -18,7 +18,7 @@ class ProspectRegistered(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectAsked(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectAsked(MembershipEvent, subject="prospect/{prospect_id}"):
     """A prospect was asked to join the party."""
 
     prospect_id: UUID
@@ -27,7 +27,7 @@ class ProspectAsked(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectAskVoided(MembershipEvent, subject="prospect/{prospect_id}"):
     """A `prospect_asked` event was a mistake, and subscribers should undo its effects."""
 
     prospect_id: UUID
@@ -36,7 +36,7 @@ class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectLinked(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectLinked(MembershipEvent, subject="prospect/{prospect_id}"):
     """A prospect is the same person as a new member, who inherits their sign-ups and mail choices.
 
     One person can have several prospect records. This event is published for each of them, except
@@ -48,7 +48,7 @@ class ProspectLinked(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
+class ProspectErased(MembershipEvent, subject="prospect/{prospect_id}"):
     """A prospect was erased, on request or because the retention period expired.
 
     Subscribers must forget the id, but keep their counts.
@@ -58,7 +58,7 @@ class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SubscriptionRequested(MembershipFact, subject="prospect/{prospect_id}"):
+class SubscriptionRequested(MembershipEvent, subject="prospect/{prospect_id}"):
     """A prospect is asked to confirm a request for mailings that was made on the public form.
 
     Anybody can enter another person's e-mail address, so do not treat this event as consent.

@@ -6,7 +6,7 @@ from sqlalchemy import JSON, ColumnElement, LargeBinary, String, false
 from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, Instant
+from infra.database import Base, UtcDateTime
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, NotFound
 from services.membership.member_details.vault import UnionData
@@ -84,7 +84,7 @@ class Prospect(Base):
     source: Mapped[str] = mapped_column(String(20))
     registered_on: Mapped[date]
     heard_on: Mapped[date]
-    consent_at: Mapped[datetime | None] = mapped_column(Instant)
+    consent_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
     """The privacy notice shown at `consent_at`, or None if an officer recorded that consent."""
     interests: Mapped[list[str]] = mapped_column(JSON)
@@ -182,13 +182,13 @@ class InterestToken(Base):
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     prospect_id: Mapped[UUID] = mapped_column(index=True)
     person_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
-    sent_at: Mapped[datetime] = mapped_column(Instant, index=True)
+    sent_at: Mapped[datetime] = mapped_column(UtcDateTime, index=True)
     wish: Mapped[str] = mapped_column(String(10))
     conversation_id: Mapped[UUID | None]
     activity_id: Mapped[UUID | None]
     series: Mapped[bool] = mapped_column(default=False)
     signup_id: Mapped[UUID | None]
     wants_mail: Mapped[bool] = mapped_column(default=False)
-    confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
+    confirmed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
     confirmed_notice_version: Mapped[int | None]

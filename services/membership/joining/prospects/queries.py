@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, exists, false, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within, matches
+from infra.database.queries import equality_filters, get_row, is_within
 from infra.domain.organisation.units import Unit
 from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Caller
@@ -35,7 +35,7 @@ def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> 
 def check_prospect(caller: Caller, tree: Tree, prospect: Prospect) -> None:
     """Raise NotFound for a deleted prospect, and Forbidden outside the caller's units."""
     prospect.check_not_deleted()
-    caller.must_reach(tree, prospect.unit)
+    caller.require_access(tree, prospect.unit)
 
 
 def decrypt_prospect(vault: Vault, prospect: Prospect) -> ProspectData:
@@ -73,7 +73,7 @@ def list_prospects_to_contact(
     statement: Select[Prospect] = select(Prospect).where(
         is_within(Prospect.unit, tree, query.unit),
         Prospect.status.in_(statuses),
-        *matches(Prospect, query, "source"),
+        *equality_filters(Prospect, query, "source"),
         has_word(session, Prospect.interests, "interest", query.interest),
         is_to_contact(),
     )

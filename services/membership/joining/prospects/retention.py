@@ -18,7 +18,7 @@ from services.membership.joining.prospects.queries import shares_contact_details
 from services.membership.member_details.contact_flags import delete_flags
 from services.membership.member_details.identities import erase_prospect_names
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import Vault
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
@@ -73,14 +73,14 @@ def erase_prospects(session: Session, member_id: UUID) -> None:
     _erase(session, session.scalars(became_member).all())
 
 
-def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> None:
+def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccessCheck) -> None:
     """Delete prospects in the caller's units who have the member's e-mail or phone.
 
     The list of people to contact hides prospects who match a member. Without this deletion, they
     would reappear in the list once the member is erased.
     """
     query = select(Prospect.id, Prospect.unit).where(shares_contact_details(Member.id == member_id))
-    prospects = [row.id for row in session.execute(query) if reaches(row.unit)]
+    prospects = [row.id for row in session.execute(query) if can_access(row.unit)]
     _erase(session, prospects, status=DELETED)
 
 

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from infra.domain.programme.vocabulary import SOURCES
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
@@ -19,7 +19,7 @@ from services.membership.member_details.vocabulary import InterestQuery
 
 @dataclass(frozen=True, kw_only=True)
 class BirthYearRequest:
-    year: Annotated[int, Count(1900, 2100)]
+    year: Annotated[int, StrictInt(1900, 2100)]
     """The year of birth."""
     consent_at: Annotated[datetime, CONSENT_PERIOD]
     """When the person agreed to let the party store their year of birth."""
@@ -33,7 +33,7 @@ class ProspectRequest:
     unit: UnitCode
     consent_at: Annotated[datetime, CONSENT_PERIOD]
     """When the person agreed to let the party store their details."""
-    source: Annotated[str, Word(*SOURCES)]
+    source: Annotated[str, ChoiceField(*SOURCES)]
     """How the person came to the party."""
     interests: VocabularyWords = field(default_factory=list)
     """Interests from `GET /vocabulary`."""
@@ -57,9 +57,9 @@ class ProspectResponse:
 
     id: UUID
     unit: UnitCode
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     """How far the prospect has come towards joining."""
-    source: Annotated[str, Word(*SOURCES)]
+    source: Annotated[str, ChoiceField(*SOURCES)]
     """How the person came to the party."""
     consent_at: datetime | None
     """When the person agreed to let the party store their details. Null after an erasure."""
@@ -75,13 +75,13 @@ class ProspectResponse:
     """The day on which the prospect was first asked to join."""
     last_asked_on: date | None
     """The day on which the prospect was last asked to join."""
-    answer: Annotated[str | None, Word(*ANSWERS)]
+    answer: Annotated[str | None, ChoiceField(*ANSWERS)]
     """The prospect's latest answer when asked to join."""
     declined_on: date | None
     """The day on which the prospect declined to join."""
     joined_on: date | None
     """The first day of the membership."""
-    wish: Annotated[str | None, Word(*WISHES)]
+    wish: Annotated[str | None, ChoiceField(*WISHES)]
     """The prospect's strongest choice on the public form: `know_more` < `come` < `join`."""
 
 
@@ -110,7 +110,7 @@ class ChangedProspect(ProspectResponse):
 class Wish:
     """What a person asked for on the public form (to know more, come or join), and when."""
 
-    wish: Annotated[str, Word(*WISHES)]
+    wish: Annotated[str, ChoiceField(*WISHES)]
     """What the person asked for."""
     activity_id: UUID | None
     sent_on: date
@@ -129,9 +129,9 @@ class ListedProspect(WithMailOptOut, ProspectResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
-    status: Annotated[str | None, Word(*STATUSES)] = None
+    status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     """Only prospects with this status. By default, those who have neither joined nor declined."""
-    source: Annotated[str | None, Word(*SOURCES)] = None
+    source: Annotated[str | None, ChoiceField(*SOURCES)] = None
     """Only prospects from this source."""
 
 
@@ -144,8 +144,8 @@ class AskRequest:
 
     id: NewId = field(default_factory=new_id)
     asked_on: date
-    by: Annotated[str, Text(high=64)]
-    answer: Annotated[str | None, Word(*ANSWERS)] = None
+    by: Annotated[str, Text(max_length=64)]
+    answer: Annotated[str | None, ChoiceField(*ANSWERS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -154,4 +154,4 @@ class AskResponse:
     prospect_id: UUID
     asked_on: date
     by: str
-    answer: Annotated[str | None, Word(*ANSWERS)]
+    answer: Annotated[str | None, ChoiceField(*ANSWERS)]

@@ -37,7 +37,7 @@ from services.membership.member_details.contact_flags import copy_bounces
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import ProspectNameWord, replace_prospect_name
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import changed_fields, union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
@@ -243,7 +243,9 @@ def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
         outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
 
 
-def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) -> ClaimedProspects:
+def lock_prospects(
+    session: Session, ids: set[UUID | None], can_access: UnitAccessCheck
+) -> ClaimedProspects:
     """Lock the prospects with these ids, and return those that the caller may access."""
     # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
@@ -256,7 +258,7 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     return {
         row.id: row.member_id or (row.id if row.joined_on else None)
         for row in rows
-        if reaches(row.unit)
+        if can_access(row.unit)
     }
 
 

@@ -13,7 +13,7 @@ from infra.chunks import in_chunks
 from infra.domain.correspondence.recipients import MAX_IDS
 from infra.domain.texts.sorting import name_key
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import PersonalData, Vault
 
 BETWEEN_DIGITS = re.compile(r"(?<=\d)[\s,.]+(?=\d)")
@@ -49,7 +49,7 @@ class LettersResponse:
 
 
 def read_addressees(
-    session: Session, vault: Vault, ids: Collection[UUID], reaches: Reaches
+    session: Session, vault: Vault, ids: Collection[UUID], can_access: UnitAccessCheck
 ) -> dict[UUID, PersonalData]:
     """Return the personal data of those `ids` who are current members in the caller's units.
 
@@ -60,7 +60,7 @@ def read_addressees(
         member.id: vault.decrypt(member.personal)
         for chunk in in_chunks(ids, MAX_IDS)
         for member in session.execute(query.where(Member.id.in_(chunk))).all()
-        if reaches(member.unit)
+        if can_access(member.unit)
     }
 
 

@@ -16,7 +16,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.errors import invalid
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from services.membership.member_details.contact_flags import WithMailOptOut, show_opt_outs
@@ -55,7 +55,7 @@ class FeeSystemChange(WithMailOptOut):
     """The member's number in the fee system."""
     is_new: bool
     """Whether the fee system lacks the member."""
-    changed: list[Annotated[str, Word(*ALL_FIELDS)]]
+    changed: list[Annotated[str, ChoiceField(*ALL_FIELDS)]]
     """The fields that have changed in Samtal. `left_on` is also listed if a member has rejoined."""
     name: str
     """The person's full name."""
@@ -84,7 +84,7 @@ class FeeSystemChange(WithMailOptOut):
     """The national identity number, if the party records such numbers."""
     left_on: date | None = None
     """The day on which the member left."""
-    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
+    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)] = None
     """Why the member left."""
 
 

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
 from infra.events import outbox
-from infra.validation.fields import Count, UnitCode
-from services.membership.events import MembershipFact
+from infra.validation.fields import StrictInt, UnitCode
+from services.membership.events import MembershipEvent
 from services.membership.member_details.fee_status import (
     departure_day,
     has_not_paid_for,
@@ -20,11 +20,11 @@ from services.membership.member_details.fee_status import (
 )
 from services.membership.member_details.member import Member
 
-Change = Annotated[int, Count(-1_000_000, 1_000_000)]
+Change = Annotated[int, StrictInt(-1_000_000, 1_000_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class LapsesCounted(MembershipFact, subject="unit/{unit}"):
+class LapsesCounted(MembershipEvent, subject="unit/{unit}"):
     """The number of a unit's members who have not renewed their membership fee changed.
 
     Use it to foresee departures. It counts the unit's own members whose fee has expired, or expires

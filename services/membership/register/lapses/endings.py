@@ -15,8 +15,8 @@ from sqlalchemy import ColumnElement, String, Uuid, delete, exists, insert, lite
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
-from infra.database.change_log import ChangeEntry, carrying_out
+from infra.database import Base, UtcDateTime
+from infra.database.change_log import ChangeEntry, on_behalf_of
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.job_records import (
     is_not_skipped,
@@ -29,7 +29,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, UnitCode
+from infra.validation.fields import NewId, StrictInt, UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
@@ -66,7 +66,7 @@ class LapseEnding(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
     count: Mapped[int]
-    started_at: Mapped[datetime] = mapped_column(Instant)
+    started_at: Mapped[datetime] = mapped_column(UtcDateTime)
     status: Mapped[Status] = mapped_column(String(10))
     ended: Mapped[int]
     restored: Mapped[int]
@@ -89,7 +89,7 @@ class EndedLapse(Base):
 class EndingRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
-    count: Annotated[int, Count(1, 1_000_000)]
+    count: Annotated[int, StrictInt(1, 1_000_000)]
     """The preview's `to_end`. The request is refused if it would end more memberships."""
 
 
@@ -248,7 +248,7 @@ def advance_endings(session: Session, tree: Tree) -> bool:
     locked = session.scalars(members.order_by(Member.id).with_for_update()).all()
     operation = "end_lapses" if is_ending else "undo_ended_lapses"
     order = select(ChangeEntry).filter_by(operation=operation, record=str(ending.id))
-    with carrying_out(session, operation, session.scalar(order)):
+    with on_behalf_of(session, operation, session.scalar(order)):
         (_end if is_ending else _restore)(session, tree, ending, locked, by_member)
     return True
 
@@ -290,7 +290,7 @@ def _restore(
         left_on = row.left_on
         is_unchanged = (member.status, member.left_on, member.reason) == ("left", left_on, "unpaid")
         if left_on and is_unchanged and tree.check_known(member.unit).open:
-            void_departure(session, tree, member, left_on, must_reach=lambda _: None)
+            void_departure(session, tree, member, left_on, require_access=lambda _: None)
             ending.restored += 1
         session.delete(row)
 
@@ -305,7 +305,7 @@ def reinstate(session: Session, tree: Tree, member: Member) -> None:
             "The membership must have ended as unpaid, and a payment must cover today. "
             "Record the payment, or ask the person to join again.",
         )
-    void_departure(session, tree, member, left_on, must_reach=lambda _: None)
+    void_departure(session, tree, member, left_on, require_access=lambda _: None)
     if confirm_member(session, member):
         record(session, "member_confirmed", member.unit, [member.id])
 

@@ -12,7 +12,7 @@ from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.privacy.schemas import FIND_SEATS, SeatsRequest
 from infra.domain.tree import Tree
 from infra.errors import NotFound, invalid
-from infra.http import Raw, exports, route
+from infra.http import RawResponse, exports, route
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -102,13 +102,13 @@ class ListEntrypoints(EntrypointsBase):
         vault: Vault,
         query: named_lists.MemberListSelection,
         headers: RequiredPurpose,
-    ) -> Raw:
+    ) -> RawResponse:
         """Export a predefined list of at most 20,000 members as an Excel file, in order of name.
 
         An officer must have just used their passkey. The export is audited, and a chair is
         notified.
         """
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         with self.database.read_only() as session:
             rows = named_lists.export_rows(session, tree, vault, query)
         workbook = exports.table_as_workbook([named_lists.EXPORT_HEADER, *rows.values()])
@@ -126,10 +126,10 @@ class ListEntrypoints(EntrypointsBase):
         An officer must have just used their passkey. The export is audited, and a chair is
         notified.
         """
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         with self.database.read_only() as session:
-            reaches = partial(self.caller.reaches, tree)
-            roll = voting_roll.read_roll(session, tree, vault, query, reaches)
+            can_access = partial(self.caller.can_access, tree)
+            roll = voting_roll.read_roll(session, tree, vault, query, can_access)
         with self.database.transaction() as session:
             report_export(session, tree, self.caller, query.unit)
         self._log_listed((each.id for each in roll.voters), headers.purpose, "export")
@@ -148,11 +148,11 @@ class ListEntrypoints(EntrypointsBase):
         copy = self.rpc.ask(GET_PAPER_COPY, request).copy
         if copy is None or (copy.board_only and copy.unit not in boards_of_caller(caller)):
             raise NotFound("There is no such message, or its occasion is over or cancelled.")
-        caller.must_reach(tree, copy.unit)
-        caller.require_confirmation()
+        caller.require_access(tree, copy.unit)
+        caller.require_recent_auth()
         with self.database.read_only() as session:
-            reaches = partial(caller.reaches, tree)
-            people = letters.read_addressees(session, vault, copy.member_ids, reaches)
+            can_access = partial(caller.can_access, tree)
+            people = letters.read_addressees(session, vault, copy.member_ids, can_access)
         if people:
             with self.database.transaction() as session:
                 report_export(session, tree, caller, copy.unit)
@@ -259,20 +259,20 @@ class ListEntrypoints(EntrypointsBase):
         reported to a chair.
         """
         self.caller.require(PERSONAL_SCOPE)
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         # Each page is reported, since a caller could invent a cursor to skip the first.
         return self._send_changes(tree, vault, query, headers.purpose, is_reported=True)
 
     @route("GET", "/fee-system/changes.xlsx", FEES_SCOPE)
     def export_fee_system_changes(
         self, tree: Tree, vault: Vault, query: UnitQuery, headers: RequiredPurpose
-    ) -> Raw:
+    ) -> RawResponse:
         """Export the new members and changes that the fee system lacks as an Excel file.
 
         The export is audited. Without the scopes `membership:export` and `membership:personal`, the
         file has only current members, with their numbers, names, units, join dates and fees.
         """
-        self.caller.require_confirmation()
+        self.caller.require_recent_auth()
         columns = outgoing.columns_of(outgoing.fields_for(self.caller.scopes))
 
         def read(cursor: str | None) -> Page[list[Any]]:

@@ -14,7 +14,7 @@ from infra.database.paging import Page
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
 from infra.errors import Conflict
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import ChoiceField, Text, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -108,7 +108,7 @@ class Exemption:
 class FeeSearchRequest:
     unit: UnitCode | None = None
     """The unit to search, with its descendants. The default is the token's unit."""
-    member_number: Annotated[str | None, Text(high=40)] = None
+    member_number: Annotated[str | None, Text(max_length=40)] = None
     """The member's number in another register."""
     personal_number: PersonalNumber | None = None
     """The national identity number, if the organisation is configured to use such numbers."""
@@ -122,7 +122,7 @@ class FeeSearchRequest:
 class FoundFee(Fee):
     id: UUID
     """The member's id."""
-    status: Annotated[str, Word("member", "left")]
+    status: Annotated[str, ChoiceField("member", "left")]
     """Whether the person is a member or has left."""
     revision: str
     """Send this back only to correct the fee."""

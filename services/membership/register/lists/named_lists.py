@@ -22,7 +22,7 @@ from infra.domain.texts import TEXTS
 from infra.domain.texts.sorting import name_key
 from infra.domain.tree import Tree
 from infra.errors import invalid
-from infra.validation.fields import HEX_ID, UnitCode, Word
+from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
@@ -85,7 +85,7 @@ class MemberFilters(UnitQuery, InterestQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberListSelection(MemberFilters):
-    member_list: Annotated[str, Word(*LISTS)] = "all"
+    member_list: Annotated[str, ChoiceField(*LISTS)] = "all"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,7 +124,7 @@ class ListedDetails:
     email: str | None
     email_bounced: bool
     do_not_call: bool
-    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
+    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,7 +137,7 @@ class ListedMember:
     unit_name: str
     joined_on: PartialDate | None
     left_on: date | None
-    next_step: Annotated[str | None, Word(*STEPS)]
+    next_step: Annotated[str | None, ChoiceField(*STEPS)]
     details: ListedDetails | None
 
 

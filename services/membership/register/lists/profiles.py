@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from infra.clock import TIME_ZONE
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.personal_links import recruiter_of
@@ -24,7 +24,7 @@ from services.membership.joining.prospects.use_cases import prospect_revision
 from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.events import DEPARTURE_REASONS, Source
 from services.membership.member_details.member import STATUSES, Member
-from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches
+from services.membership.member_details.permissions import CONTACTS_SCOPE, UnitAccessCheck
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
@@ -95,7 +95,7 @@ class MemberProfile:
     revision: str
     name: str | None
     unit: UnitCode
-    status: Annotated[str, Word(*STATUSES)]
+    status: Annotated[str, ChoiceField(*STATUSES)]
     has_code_name: bool
     merged_into: UUID | None
     joined_on: PartialDate | None
@@ -108,7 +108,7 @@ class MemberProfile:
     held_roles: list[ProfileRole]
     mentor: RelatedMember | None
     recruiter: RelatedMember | None
-    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
+    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)]
     paid_until: date | None
     is_fee_exempt: bool
     mail_opt_out_on: date | None
@@ -141,7 +141,7 @@ def describe_member_profile(
     held_roles = [
         from_attributes(ProfileRole, each)
         for each in _held_roles(view.session, member.id)
-        if caller.reaches(tree, each.unit)
+        if caller.can_access(tree, each.unit)
     ]
     return from_attributes(
         MemberProfile,
@@ -168,7 +168,7 @@ def describe_prospect_profile(
 ) -> ProspectProfile:
     """Return the profile of a prospect in the caller's units, and record it in the access log."""
     member = view.session.get(Member, prospect.member_id) if prospect.member_id else None
-    is_seen = member is not None and caller.reaches(tree, member.unit)
+    is_seen = member is not None and caller.can_access(tree, member.unit)
     return from_attributes(
         ProspectProfile,
         prospect,
@@ -205,12 +205,16 @@ def _named(
 ) -> RelatedMember | None:
     if member_id is None:
         return None
-    contact = view.contacts([member_id], lambda unit: caller.reaches(tree, unit))[member_id]
+    contact = view.contacts([member_id], lambda unit: caller.can_access(tree, unit))[member_id]
     return None if contact is UNSET else RelatedMember(id=member_id, name=contact.name)
 
 
 def read_names(
-    view: MemberView, vault: Vault, reaches: Reaches, request: NamesRequest, seated: Set[UUID]
+    view: MemberView,
+    vault: Vault,
+    can_access: UnitAccessCheck,
+    request: NamesRequest,
+    seated: Set[UUID],
 ) -> NamesResponse:
     """Return the requested names that the caller may see, and record each in the access log.
 
@@ -219,7 +223,7 @@ def read_names(
     query = select(Prospect).where(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))
     )
-    prospects = [each for each in view.session.scalars(query) if reaches(each.unit)]
+    prospects = [each for each in view.session.scalars(query) if can_access(each.unit)]
     names: dict[UUID, object] = {
         each.id: decrypt_prospect(vault, each)["name"] for each in prospects if not each.member_id
     }
@@ -227,7 +231,7 @@ def read_names(
     member_ids = {each: each for each in request.members}
     member_ids |= {each.id: each.member_id for each in prospects if each.member_id}
     members = {
-        **view.names(set(member_ids.values()) - seated, reaches),
+        **view.names(set(member_ids.values()) - seated, can_access),
         **view.names(seated, lambda _: True),
     }
     names |= {key: members[member_id] for key, member_id in member_ids.items()}

@@ -72,7 +72,7 @@ class SearchRequest(PersonSearchRequest):
 
     personal_number: PersonalNumber | None = None
     """The national identity number, if the organisation is configured to use such numbers."""
-    member_number: Annotated[str | None, Text(high=40)] = None
+    member_number: Annotated[str | None, Text(max_length=40)] = None
     """The member's number in another register."""
 
 

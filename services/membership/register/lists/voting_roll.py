@@ -16,7 +16,7 @@ from infra.errors import invalid
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership, Transfer
-from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
 
@@ -58,7 +58,7 @@ class VotingRoll:
 
 
 def read_roll(
-    session: Session, tree: Tree, vault: Vault, query: RollQuery, reaches: Reaches
+    session: Session, tree: Tree, vault: Vault, query: RollQuery, can_access: UnitAccessCheck
 ) -> VotingRoll:
     """Return the voting roll of a unit and its descendants. The caller must audit the export."""
     day, today = query.day, clock.today()
@@ -80,7 +80,7 @@ def read_roll(
         raise invalid("unit", text)
     # A member whose earlier membership overlaps the latest, because of inexact dates, counts once.
     members = {row.id: row for row in rows}.values()
-    named = [row for row in members if row.status != "erased" and reaches(row.unit)]
+    named = [row for row in members if row.status != "erased" and can_access(row.unit)]
     voters = []
     for chunk in in_chunks(named, NAMES_PER_CHUNK):
         for row in chunk:

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from infra import context
 from infra.domain.correspondence.languages import LANGUAGES
 from infra.domain.tree import Tree
-from infra.validation.fields import Word
+from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.joining.applications.settings import get_fee
@@ -54,7 +54,7 @@ class MeResponse:
     postal_code: str | None
     city: str | None
     country: str | None
-    language: Annotated[str | None, Word(*LANGUAGES)]
+    language: Annotated[str | None, ChoiceField(*LANGUAGES)]
     birth_date: PartialDate | None
     gender: Gender | None
     union: UnionResponse | None
@@ -77,7 +77,7 @@ class MePatch:
     postal_code: PostalCode | None = UNSET
     city: str | None = UNSET
     country: Country | None = UNSET
-    language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
+    language: Annotated[str | None, ChoiceField(*LANGUAGES)] = UNSET
     birth_date: PartialDate | None = UNSET
     gender: Gender | None = UNSET
     union: UnionRequest | None = UNSET
@@ -105,7 +105,7 @@ def acting_for_self(session: Session) -> Iterator[Member]:
     Otherwise an error, such as one about a duplicate, could reveal a member of another unit.
     """
     member = get_own_member(session, lock=True)
-    with context.working_on(replace(context.current(), unit=member.unit, scopes=("me",))):
+    with context.use_context(replace(context.current(), unit=member.unit, scopes=("me",))):
         yield member
 
 

@@ -209,11 +209,11 @@ class LeaderEntrypoints(EntrypointsBase):
         items = self.rpc.ask(LIST_LEADERS, request).items
         is_logged = not all(each.has_accepted for each in items)
         with (self.database.transaction if is_logged else self.database.read_only)() as session:
-            view, reaches = (
+            view, can_access = (
                 self._view(session, vault, leaders.FINDING),
-                partial(self.caller.reaches, tree),
+                partial(self.caller.can_access, tree),
             )
-            return Page(leaders.name_leaders(view, vault, reaches, items), None)
+            return Page(leaders.name_leaders(view, vault, can_access, items), None)
 
     @route("GET", "/leader-offers", NAMES_SCOPE)
     def list_leader_offers(

@@ -20,7 +20,7 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
 from services.membership.joining.interest_form import reused_prospects
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import Reaches, reaches_all
+from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.member_details.vocabulary import VocabularyText
@@ -93,7 +93,7 @@ def _titles(session: Session, member_id: UUID) -> list[str]:
 
 
 def name_leaders(
-    view: MemberView, vault: Vault, reaches: Reaches, leaders: Collection[Leader]
+    view: MemberView, vault: Vault, can_access: UnitAccessCheck, leaders: Collection[Leader]
 ) -> list[NamedLeader]:
     """Return activity leaders' names, and log the access to those who have yet to accept."""
     session, named, asked = view.session, [], set()
@@ -103,7 +103,7 @@ def name_leaders(
         if member is None or member.status != "member":
             continue
         if not leader.has_accepted:
-            if not (titles or reaches(member.unit)):
+            if not (titles or can_access(member.unit)):
                 continue
             asked.add(member.id)
         details = visible_details(session, vault, member.id) if leader.shows_details else {}
@@ -139,7 +139,7 @@ def name_offers(
         is_within(Member.unit, tree, query.district),
     )
     members = page(session, statement, (Member.id,), query, ascending=True)
-    names = view.names([member.id for member in members.items], reaches_all)
+    names = view.names([member.id for member in members.items], allow_all_units)
     items = [
         from_attributes(
             NamedOffer,

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import Row, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Instant, insert_all
+from infra.database import Base, UtcDateTime, insert_all
 from infra.domain.privacy.cell_suppression import Numbers
 from infra.domain.tree import Tree
 from infra.events import outbox
@@ -62,7 +62,7 @@ class SegmentRun(Base):
 
     id: Mapped[int] = mapped_column(primary_key=True)
     run: Mapped[int]
-    begun_at: Mapped[datetime | None] = mapped_column(Instant)
+    begun_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     counted_on: Mapped[date | None]
 
 

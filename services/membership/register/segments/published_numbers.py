@@ -15,8 +15,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, Row
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from infra.domain.tree import ROOT, Tree
-from infra.validation.fields import Count, UnitCode, Word
-from services.membership.events import MembershipFact
+from infra.validation.fields import ChoiceField, StrictInt, UnitCode
+from services.membership.events import MembershipEvent
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominations import Holders, select_elected
 
@@ -37,7 +37,7 @@ BASES = {"young": "age_known", "women": "gender_known", "union_active": "", "uni
 UNKNOWNS = ("age_unknown", "gender_unknown")
 """The counts of members of unknown age or gender. They reveal nothing, so are updated at once."""
 
-Segment = Annotated[str, Word(*SEGMENTS)]
+Segment = Annotated[str, ChoiceField(*SEGMENTS)]
 
 MIN_MEMBERS = 500
 """The fewest members that a district needs to get its own statistics, such as on young members."""
@@ -48,7 +48,7 @@ MIN_MOVES = 10
 
 
 @dataclass(frozen=True, kw_only=True)
-class SegmentCounted(MembershipFact, subject="unit/{unit}"):
+class SegmentCounted(MembershipEvent, subject="unit/{unit}"):
     """The number of members in a segment, such as young members, in a district or the party.
 
     Segments ending in `_recruited` count only members who joined that year. The event is published
@@ -59,7 +59,7 @@ class SegmentCounted(MembershipFact, subject="unit/{unit}"):
     unit: UnitCode
     on: date
     segment: Segment
-    count: Annotated[int, Count(MIN_PEOPLE)]
+    count: Annotated[int, StrictInt(MIN_PEOPLE)]
 
 
 class Cell(NamedTuple):

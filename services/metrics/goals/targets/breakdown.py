@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from infra.domain.organisation.apportion import apportion
-from infra.errors import Conflict, based_on_copy, invalid
+from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
 from infra.validation.fields import UnitCode
 from infra.validation.schema import UNSET
-from services.metrics.events import GoalKey, MetricsFact, Year
+from services.metrics.events import GoalKey, MetricsEvent, Year
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import GOALS, Goal
@@ -17,7 +17,7 @@ from services.metrics.goals.targets import queries, schemas, use_cases
 
 
 @dataclass(frozen=True, kw_only=True)
-class TargetBrokenDown(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
+class TargetBrokenDown(MetricsEvent, subject="goal/{goal}/{unit}/{year}"):
     """A unit's target for a year was divided among its child units."""
 
     goal: GoalKey
@@ -117,7 +117,7 @@ def break_target_down(
     parts = _check_parts(goal, current, request.fixed, "fixed")
     rest = _check_sum(current, parts, "fixed")
     if not any(child.open for child in current.children):
-        raise based_on_copy(
+        raise retry_if_stale(
             Conflict("no_units_below", "The unit has no open units one level down.")
         )
     others = [child for child in current.children if child.open and child.unit not in parts]
@@ -154,7 +154,7 @@ def _check_parts(
     values: dict[str, float] = {}
     for index, part in enumerate(parts):
         if part.unit not in children:
-            raise based_on_copy(
+            raise retry_if_stale(
                 invalid(f"{field}.{index}.unit", "Use an open unit one level below this unit.")
             )
         if part.unit in values:

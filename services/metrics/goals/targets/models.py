@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Float, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, BigKey, Instant
+from infra.database import Base, BigKey, UtcDateTime
 from infra.domain.programme.counters import SHARES, Kind
 from infra.domain.tree import ROOT, Tree
 from services.metrics.counting.panel_answers import first_answers, last_wave_day
@@ -42,7 +42,7 @@ class Target(Base):
     local: Mapped[bool] = mapped_column(primary_key=True)
     value: Mapped[float | None] = mapped_column(Float(53))
     set_by: Mapped[str] = mapped_column(String(200))
-    set_at: Mapped[datetime] = mapped_column(Instant)
+    set_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class Baseline(Base):
@@ -55,7 +55,7 @@ class Baseline(Base):
     value: Mapped[float] = mapped_column(Float(53))
     source: Mapped[str] = mapped_column(String(200))
     set_by: Mapped[str] = mapped_column(String(200))
-    set_at: Mapped[datetime] = mapped_column(Instant)
+    set_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 class TargetChange(Base):
@@ -73,7 +73,7 @@ class TargetChange(Base):
     value: Mapped[float | None] = mapped_column(Float(53))
     source: Mapped[str | None] = mapped_column(String(200))
     changed_by: Mapped[str] = mapped_column(String(200))
-    changed_at: Mapped[datetime] = mapped_column(Instant)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 PROGRAMME = "programme"

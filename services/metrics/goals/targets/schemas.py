@@ -8,7 +8,7 @@ from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.domain.programme.counters import Kind
-from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
+from infra.validation.fields import ChoiceField, QueryBool, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.metrics.goals.programme import GOALS
@@ -47,7 +47,7 @@ class TargetRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalQuery:
-    local: QueryFlag = False
+    local: QueryBool = False
     """Withdraw the target that the unit set for itself."""
 
 
@@ -64,7 +64,7 @@ class BreakDownRequest:
     Units in `fixed` get the amounts given there, and the others share the remainder.
     """
 
-    by: Annotated[str, Word(*BREAKDOWN_KEYS)]
+    by: Annotated[str, ChoiceField(*BREAKDOWN_KEYS)]
     fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
     preview: bool = False
 
@@ -84,9 +84,9 @@ class PartsRequest:
 class ChangesQuery(UnitPageQuery):
     """Filters for a unit's history of targets. `children` includes its child units' changes."""
 
-    year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
-    goal: Annotated[str | None, Word(*GOALS)] = None
-    children: QueryFlag = False
+    year: Annotated[int | None, QueryInt(FIRST_YEAR, LAST_YEAR)] = None
+    goal: Annotated[str | None, ChoiceField(*GOALS)] = None
+    children: QueryBool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -99,7 +99,7 @@ class BaselineRequest:
 class GoalChange:
     """New values for one goal. Null withdraws a value, and a field that is left out keeps it."""
 
-    key: Annotated[str, Word(*GOALS)]
+    key: Annotated[str, ChoiceField(*GOALS)]
     target: Amount | None = UNSET
     local_target: Amount | None = UNSET
     baseline: BaselineRequest | None = UNSET
@@ -165,8 +165,8 @@ class ChangeResponse(UnitResponse):
 
     number: int
     goal: str
-    what: Annotated[str, Word(*CHANGED_THINGS)]
-    how: Annotated[str, Word(*CHANGE_REASONS)]
+    what: Annotated[str, ChoiceField(*CHANGED_THINGS)]
+    how: Annotated[str, ChoiceField(*CHANGE_REASONS)]
     previous: Number
     value: Number
     source: str | None
@@ -185,11 +185,11 @@ class ListedTarget:
     """A goal's targets and baseline."""
 
     key: str
-    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    kind: Annotated[str, ChoiceField(*(kind.value for kind in Kind))]
     """`flow` and `ceiling` are yearly sums, `stock` is a running total, and the rest are ratios."""
     target: Number
     """The target that applies, if any."""
-    target_from: Annotated[str | None, Word(*ORIGINS)]
+    target_from: Annotated[str | None, ChoiceField(*ORIGINS)]
     """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
     carried_from: int | None
     """The earlier year for which `target` was set, if it has carried over."""

@@ -33,7 +33,7 @@ class Slow:
 def add(database: Database, code: str, kind: str, parent: str | None) -> None:
     fields = {"kind": kind, "parent": parent, "population": None, "version": 1, "open": True}
     with database.transaction() as session:
-        units.changed(session)
+        units.bump_tree_version(session)
         session.add(Unit(code=code, name=code, valid_from=DAY, **fields))
 
 

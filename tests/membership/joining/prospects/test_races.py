@@ -14,7 +14,7 @@ from services.membership.joining.prospects.queries import get_prospect, list_pro
 from services.membership.joining.prospects.retention import delete_old_prospects, delete_same_person
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.joining.prospects.use_cases import register_prospect
-from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.register import new_memberships
 from services.membership.register.new_memberships import join_all
@@ -128,7 +128,7 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
     with small_postgresql.transaction() as session:
         listed = list_prospects_to_contact(session, tree, query).items
         assert requests[0].id is not None
-        delete_same_person(session, requests[0].id, reaches_all)
+        delete_same_person(session, requests[0].id, allow_all_units)
         statuses = session.scalars(select(Prospect.status).order_by(Prospect.status)).all()
 
     assert [each.id for each in listed] == [waiting.id]

@@ -118,9 +118,9 @@ def test_each_segment_is_published_as_total_and_as_recruits() -> None:
 
 
 def test_segment_counted_has_its_unit_as_subject() -> None:
-    fact = SegmentCounted(unit="skane", on=clock.today(), segment="young", count=5)
+    event = SegmentCounted(unit="skane", on=clock.today(), segment="young", count=5)
 
-    assert json.loads(outbox.encode(fact, uuid4(), clock.now()))["subject"] == "unit/skane"
+    assert json.loads(outbox.encode(event, uuid4(), clock.now()))["subject"] == "unit/skane"
 
 
 def test_office_holders_are_counted_live_with_published_shares(session: Session) -> None:

@@ -63,7 +63,7 @@ def create_alike(database: Database, vault: Vault, times: int, **changes: Any) -
         ]
         outcomes = join_all(session, lock_tree(session), requests, vault)
     assert all(outcome.created for outcome in outcomes)
-    return [outcome.thing for outcome in outcomes]
+    return [outcome.value for outcome in outcomes]
 
 
 def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
@@ -78,7 +78,7 @@ def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 
 
 def working_for(unit: str) -> AbstractContextManager[None]:
     """Run the enclosed code as a caller with a token for `unit`."""
-    return context.working_on(context.current().of("an office", unit))
+    return context.use_context(context.current().of("an office", unit))
 
 
 def begin(database: Database, today: date = TODAY, now: datetime = NOW) -> int | None:
@@ -101,7 +101,7 @@ def count(database: Database, vault: Vault, today: date = TODAY) -> None:
     assert complete(database, vault, begin(database, today, now), today)
 
 
-def facts(database: Database) -> dict[tuple[str, str], int]:
+def published_counts(database: Database) -> dict[tuple[str, str], int]:
     """Return the counts from `segment_counted` events, keyed by unit and segment."""
     return {
         (data["unit"], data["segment"]): data["count"]
@@ -119,7 +119,7 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
     count(database, vault)
 
     # A small district is not published separately, and only contributes to the party's counts.
-    assert facts(database) == {
+    assert published_counts(database) == {
         ("SE", "young"): 10,
         ("SE", "union_active"): 35,
         ("SE", "union_official"): 20,
@@ -134,7 +134,10 @@ def test_unknown_age_is_counted_apart_and_hides_nobody(database: Database, vault
     unknown = create_alike(database, vault, 2, birth_date=None, **THIS_YEAR)
     count(database, vault)
     # Everybody with a known age is young, so that count would tell of each of them.
-    assert facts(database) == {("SE", "age_unknown"): 20, ("SE", "age_unknown_recruited"): 20}
+    assert published_counts(database) == {
+        ("SE", "age_unknown"): 20,
+        ("SE", "age_unknown_recruited"): 20,
+    }
 
     with database.transaction() as session:
         for member in unknown:
@@ -142,7 +145,7 @@ def test_unknown_age_is_counted_apart_and_hides_nobody(database: Database, vault
             get_row(session, Member, member.id).personal = vault.encrypt(personal)
     count(database, vault, TODAY + timedelta(days=1))
 
-    counts = facts(database)
+    counts = published_counts(database)
     assert (counts["SE", "young_recruited"], counts["SE", "age_unknown_recruited"]) == (10, 10)
 
 
@@ -154,7 +157,7 @@ def test_recruits_are_counted_in_every_segment(database: Database, vault: Vault)
 
     count(database, vault)
 
-    counts = facts(database)
+    counts = published_counts(database)
     assert counts["SE", "young_recruited"] == 10
     assert counts["SE", "union_active_recruited"] == 35
     assert counts["SE", "union_official_recruited"] == 20
@@ -172,7 +175,7 @@ def test_results_are_broken_down_by_district_not_by_branch(
 
     count(database, vault)
 
-    assert facts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
+    assert published_counts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
 
 
 def test_segment_is_suppressed_if_very_small_or_nearly_universal(
@@ -183,7 +186,7 @@ def test_segment_is_suppressed_if_very_small_or_nearly_universal(
 
     count(database, vault)
 
-    assert facts(database) == {}
+    assert published_counts(database) == {}
 
 
 def test_members_registered_by_branch_token_are_counted(database: Database, vault: Vault) -> None:
@@ -193,7 +196,7 @@ def test_members_registered_by_branch_token_are_counted(database: Database, vaul
 
     count(database, vault)
 
-    assert facts(database).get(("SE", "union_active")) == 5
+    assert published_counts(database).get(("SE", "union_active")) == 5
 
 
 def test_former_members_are_not_counted(database: Database, vault: Vault) -> None:
@@ -209,7 +212,7 @@ def test_former_members_are_not_counted(database: Database, vault: Vault) -> Non
 
     count(database, vault)
 
-    assert facts(database).get(("SE", "young")) == 11
+    assert published_counts(database).get(("SE", "young")) == 11
 
 
 @pytest.mark.parametrize(
@@ -234,7 +237,7 @@ def test_personal_number_determines_age_when_birth_date_is_missing(
 
     count(database, vault)
 
-    assert facts(database).get(("SE", "young")) == young
+    assert published_counts(database).get(("SE", "young")) == young
 
 
 def test_tally_is_independent_of_page_size(database: Database, vault: Vault) -> None:
@@ -260,7 +263,7 @@ def test_members_recruited_this_year_are_counted_separately(
 
     count(database, vault)
 
-    assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
+    assert published_counts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
     assert published_events(database)[0][1]["on"] == "2025-06-01"
 
 
@@ -276,7 +279,7 @@ def test_rejoining_within_same_year_does_not_count_as_recruitment(
 
     count(database, vault)
 
-    assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
+    assert published_counts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
 
 
 def test_segments_are_counted_only_once_per_day(database: Database, vault: Vault) -> None:
@@ -299,7 +302,10 @@ def test_published_count_changes_only_after_enough_members_join(
     create_alike(database, vault, 1, unit="1280", **born)
 
     count(database, vault, TODAY + timedelta(days=1))
-    assert (facts(database).get(("SE", "young")), published_events(database)[-1][1]["on"]) == (
+    assert (
+        published_counts(database).get(("SE", "young")),
+        published_events(database)[-1][1]["on"],
+    ) == (
         10,
         "2025-06-02",
     )
@@ -307,7 +313,7 @@ def test_published_count_changes_only_after_enough_members_join(
     create_alike(database, vault, 2, **born)
 
     count(database, vault, TODAY + timedelta(days=2))
-    assert facts(database).get(("SE", "young")) == 21
+    assert published_counts(database).get(("SE", "young")) == 21
 
 
 def test_members_recruited_last_year_are_still_included_in_total(
@@ -316,13 +322,13 @@ def test_members_recruited_last_year_are_still_included_in_total(
     create_alike(database, vault, 3, **THIS_YEAR)
     create_alike(database, vault, 2, **THIS_YEAR, birth_date=date(2000, 1, 1))
     count(database, vault)
-    assert facts(database) == {("SE", "young"): 10, ("SE", "young_recruited"): 10}
+    assert published_counts(database) == {("SE", "young"): 10, ("SE", "young_recruited"): 10}
     with database.transaction() as session:
         clear_published(session)
 
     count(database, vault, date(2026, 1, 1))
 
-    assert facts(database) == {("SE", "young"): 10}
+    assert published_counts(database) == {("SE", "young"): 10}
 
 
 def test_second_run_cannot_start_until_first_has_timed_out(
@@ -335,10 +341,10 @@ def test_second_run_cannot_start_until_first_has_timed_out(
     assert begin(database, now=NOW + timedelta(minutes=14)) is None
     second = begin(database, now=NOW + timedelta(minutes=16))
     assert complete(database, vault, first) is False
-    assert facts(database).get(("SE", "young")) is None
+    assert published_counts(database).get(("SE", "young")) is None
     assert complete(database, vault, second) is True
-    assert facts(database).get(("SE", "young")) == 10
-    assert len(facts(database)) == 1
+    assert published_counts(database).get(("SE", "young")) == 10
+    assert len(published_counts(database)) == 1
 
 
 def test_run_does_not_start_without_members(database: Database) -> None:
@@ -353,7 +359,7 @@ def test_published_count_is_unaffected_by_transfers_between_branches(
     moving += create_alike(database, vault, 24, unit="1280", union=ACTIVE)
     create_alike(database, vault, 9, union=ACTIVE)
     count(database, vault)
-    assert facts(database).get(("SE", "union_active")) == 69
+    assert published_counts(database).get(("SE", "union_active")) == 69
 
     with database.transaction() as session:
         tree = lock_tree(session)
@@ -362,4 +368,4 @@ def test_published_count_is_unaffected_by_transfers_between_branches(
             transfer_member(session, tree, locked(session, Member, member.id), request)
     create_alike(database, vault, 1, unit="1281", union=ACTIVE)
     count(database, vault, TODAY + timedelta(days=1))
-    assert facts(database).get(("SE", "union_active")) == 69
+    assert published_counts(database).get(("SE", "union_active")) == 69

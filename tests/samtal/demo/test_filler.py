@@ -9,16 +9,16 @@ import pytest
 import requests
 
 from samtal.client import Refused
-from samtal.demo import player
-from samtal.demo.facts import BatchItem, Fact, Request, Stage
+from samtal.demo import filler
 from samtal.demo.progress import Progress
+from samtal.demo.story_events import BatchItem, Request, Stage, StoryEvent
 
 
 @pytest.fixture(autouse=True)
 def slow_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let ten seconds pass whenever the clock is read."""
     timing = SimpleNamespace(sleep=lambda _: None, monotonic=count(step=10).__next__)
-    monkeypatch.setattr(player, "time", timing)
+    monkeypatch.setattr(filler, "time", timing)
 
 
 def client_reporting(positions: Iterable[int], head: int) -> Mock:
@@ -28,18 +28,18 @@ def client_reporting(positions: Iterable[int], head: int) -> Mock:
 
 def test_demo_waits_for_subscriber_while_it_makes_progress() -> None:
     client = client_reporting(range(101), head=100)
-    player.wait_for_events(client, "training")
+    filler.wait_for_events(client, "training")
     assert client.get.call_count == 101
 
 
 def test_demo_names_subscriber_that_has_stalled() -> None:
     with pytest.raises(click.ClickException, match="training has stopped handling events"):
-        player.wait_for_events(client_reporting(repeat(5, 100), head=100), "training")
+        filler.wait_for_events(client_reporting(repeat(5, 100), head=100), "training")
 
 
-def play(client: Mock, *facts: Fact, played_until: date | None = None) -> list[str]:
-    demo = player.Player(client, Progress("Playing"), played_until)
-    demo.play([Stage("Facts", facts)])
+def fill(client: Mock, *events: StoryEvent, filled_until: date | None = None) -> list[str]:
+    demo = filler.Filler(client, Progress("Filling"), filled_until)
+    demo.fill([Stage("Events", events)])
     return demo.refusals
 
 
@@ -51,15 +51,19 @@ def refusal(status: int) -> Refused:
 
 def test_only_new_days_are_sent_and_items_share_batch() -> None:
     client = Mock(post=Mock(return_value={"rejected": 0}))
-    facts = [Fact(date(2026, 1, n), [BatchItem("campaign", "/batch", {"n": n})]) for n in (1, 2, 3)]
-    play(client, *facts, played_until=date(2026, 1, 1))
+    events = [
+        StoryEvent(date(2026, 1, n), [BatchItem("campaign", "/batch", {"n": n})]) for n in (1, 2, 3)
+    ]
+    fill(client, *events, filled_until=date(2026, 1, 1))
     client.post.assert_called_once_with("campaign", "/batch", {"items": [{"n": 2}, {"n": 3}]})
 
 
 def test_conflict_is_skipped_but_server_error_is_raised() -> None:
-    fact = Fact(date(2026, 1, 1), [Request("campaign", path, {}) for path in ("/first", "/next")])
+    event = StoryEvent(
+        date(2026, 1, 1), [Request("campaign", path, {}) for path in ("/first", "/next")]
+    )
     client = Mock(call=Mock(side_effect=[refusal(409), {}]))
-    assert len(play(client, fact)) == 1
+    assert len(fill(client, event)) == 1
     assert client.call.call_count == 2
     with pytest.raises(Refused):
-        play(Mock(call=Mock(side_effect=refusal(500))), fact)
+        fill(Mock(call=Mock(side_effect=refusal(500))), event)

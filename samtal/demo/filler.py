@@ -13,8 +13,8 @@ import click
 
 from infra.errors import describe_errors
 from samtal.client import Client, Refused
-from samtal.demo.facts import BatchItem, Stage, Step
 from samtal.demo.progress import Progress
+from samtal.demo.story_events import BatchItem, Stage, Step
 
 PARALLEL_REQUESTS = 4
 """How many requests are sent at once. More would only wait, as the services share one process."""
@@ -41,20 +41,20 @@ class Task(NamedTuple):
     cost: float = 1
 
 
-class Player:
-    """Sends the HTTP requests for the events in the demo's story that follow `played_until`.
+class Filler:
+    """Sends the HTTP requests for the events in the demo's story that follow `filled_until`.
 
     A visitor can change data that later requests depend on, for example by cancelling an activity.
     A refused request is therefore skipped, and its reason is added to `refusals`.
     """
 
-    def __init__(self, client: Client, progress: Progress, played_until: date | None) -> None:
+    def __init__(self, client: Client, progress: Progress, filled_until: date | None) -> None:
         self.refusals: list[str] = []
         self._client = client
         self._progress = progress
-        self._played_until = played_until or date.min
+        self._filled_until = filled_until or date.min
 
-    def play(self, stages: Sequence[Stage]) -> None:
+    def fill(self, stages: Sequence[Stage]) -> None:
         tasks = [self._tasks(stage) for stage in stages]
         self._progress.expect(sum(len(t.steps) * t.cost for each in tasks for t in each))
         pool = ThreadPoolExecutor(PARALLEL_REQUESTS)
@@ -71,13 +71,13 @@ class Player:
 
     def _tasks(self, stage: Stage) -> list[Task]:
         tasks, batches = [], defaultdict(list)
-        for fact in stage.facts:
-            if fact.on <= self._played_until or not fact.steps:
+        for event in stage.events:
+            if event.on <= self._filled_until or not event.steps:
                 continue
-            if isinstance(item := fact.steps[0], BatchItem):
+            if isinstance(item := event.steps[0], BatchItem):
                 batches[item.service, item.path].append(item.body)
             else:
-                tasks.append(Task(fact.steps))
+                tasks.append(Task(event.steps))
         for (service, path), items in batches.items():
             # One task sends all batches, because a service refuses to run many at a time.
             parts = [items[n : n + BATCH_SIZE] for n in range(0, len(items), BATCH_SIZE)]

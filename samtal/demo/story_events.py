@@ -44,7 +44,7 @@ class Count(NamedTuple):
     change: int = 1
 
 
-class Fact(NamedTuple):
+class StoryEvent(NamedTuple):
     """An event in the demo's story: its day, the requests to send, and the counters it changes."""
 
     on: date
@@ -56,5 +56,5 @@ class Stage(NamedTuple):
     """A group of demo events to send in any order, once the services in `after` have caught up."""
 
     title: str
-    facts: Sequence[Fact]
+    events: Sequence[StoryEvent]
     after: tuple[str, ...] = ()

@@ -3,7 +3,7 @@
 - `choices/preferences.py`: CallChoiceChanged, MailingChoiceChanged
 - `choices/unsubscribe_links.py`: ConsentWithdrawn
 - `messages/deliveries.py`: CourseOfferBounced, CourseOffered
-- `messages/returns.py`: AddressBounced
+- `messages/bounces.py`: AddressBounced
 """
 
 from infra.events.event import DomainEvent

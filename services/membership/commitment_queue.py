@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
 
-EVER = date.max.year
+ONE_TIME_YEAR = date.max.year
 """The year queued for a unit's commitments (duties) that are fulfilled once, not every year."""
 
 
@@ -24,7 +24,7 @@ class FactChange(Base):
 def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
     """Queue (unit, year) pairs for the job that rechecks which duties (commitments) are fulfilled.
 
-    Use EVER as the year for one-time commitments. The queue rows stay locked until the commit, so
+    Use ONE_TIME_YEAR for one-time commitments. The queue rows stay locked until the commit, so
     the job cannot process them before this transaction's writes are visible.
     """
     rows = [{"unit": unit, "year": year} for unit, year in changes]

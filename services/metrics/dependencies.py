@@ -11,7 +11,7 @@ from infra.database import DATABASE_ERRORS
 from infra.service import Provider, Service
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import spawn_thread
-from services.metrics.goals.lag import LagWatch
+from services.metrics.goals.lag import LagMonitor
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.rebuilds.use_cases import Rebuilds
 
@@ -24,21 +24,21 @@ class LagProvider(DependencyProvider):
     runner = SubscriptionRunner()
 
     def setup(self) -> None:
-        self._watch: LagWatch | None = None
+        self._watch: LagMonitor | None = None
 
-    def get_dependency(self, worker_ctx: Any) -> LagWatch:
+    def get_dependency(self, worker_ctx: Any) -> LagMonitor:
         if self._watch is None:
-            self._watch = LagWatch(self.runner.subscription, self.runner.feeds())
+            self._watch = LagMonitor(self.runner.subscription, self.runner.feeds())
             spawn_thread(self.container, partial(_refresh, self._watch))
         return self._watch
 
 
-def _refresh(watch: LagWatch) -> None:
+def _refresh(watch: LagMonitor) -> None:
     while True:
         # Database errors can be ignored here: requests that report the lag fail during an outage
         # anyway.
         with suppress(*DATABASE_ERRORS):
-            watch.look()
+            watch.measure()
         eventlet.sleep(REFRESH_SECONDS)
 
 

@@ -25,8 +25,8 @@ from infra.security.caller import Person
 from samtal.feeds.catalogue import all_event_classes
 from scripts.published import documents
 from services.mail.choices.unsubscribe_links import unsubscribe
+from services.mail.messages.bounces import record_bounce
 from services.mail.messages.deliveries import record_offer
-from services.mail.messages.returns import record_return
 from tests.access.client import Member
 from tests.conftest import System
 from tests.contract.api import Api
@@ -693,7 +693,7 @@ def drive_bounce(given: Given) -> None:
         for days in (2, 4):
             earlier = {"sent_at": clock.now() - timedelta(days), "address_id": delivery.address_id}
             stored_delivery(session, stored_message(session), member_id, state="bounced", **earlier)
-        record_return(session, delivery, "no_such_address")
+        record_bounce(session, delivery, "no_such_address")
         to_prospects = stored_message(session, audience={"member_list": "prospects"})
         unsubscribe(session, stored_token(session, uuid4(), to_prospects))
     member = Member(given.api.system)

@@ -12,7 +12,7 @@ from services.access.links.consultations import create_links
 from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vaults
-from services.membership.panel.models import Drawn
+from services.membership.panel.models import SampledMember
 from services.membership.panel.use_cases import create_answer_links
 from tests.support.process import DATA_KEY, Running
 
@@ -29,7 +29,9 @@ def panel_tokens(membership: Running, wave_id: str) -> dict[str, str]:
     with closing(database_of(membership, "membership")) as database:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
         with database.read_only() as session:
-            drawn = session.scalars(select(Drawn.member_id).where(Drawn.wave_id == UUID(wave_id)))
+            drawn = session.scalars(
+                select(SampledMember.member_id).where(SampledMember.wave_id == UUID(wave_id))
+            )
             request = AnswerLinksRequest(question_id=UUID(wave_id), member_ids=list(drawn))
             links = create_answer_links(session, vault, request).links
     return {str(link.member_id): link.path.removeprefix("/svara#p=") for link in links}

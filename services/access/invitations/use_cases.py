@@ -22,9 +22,9 @@ from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued, State
 from services.access.invitations.schemas import AppointmentData, Holder, HoldersQuery
 from services.access.links.revocations import revoke_tokens
-from services.access.roles.holders import KnownRole, opens
+from services.access.roles.holders import KnownRole, grant_covers_unit
 from services.access.sessions.models import PersonSession
-from services.access.sessions.use_cases import after_restore, end_sessions, lock_member
+from services.access.sessions.use_cases import after_restore, lock_member, revoke_sessions
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 
 INVITATION_NOT_FOUND = (
@@ -82,7 +82,7 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
         state: State = "uninvited"
         if any((held_role.member_id, unit) in can_access for unit in tree.path(held_role.unit)):
             state = "passkey"
-        elif invitation and opens(tree, invitation.unit, held_role.unit):
+        elif invitation and grant_covers_unit(tree, invitation.unit, held_role.unit):
             state = invitation.state
             until = invitation.expires_at if state == "invited" else None
         holders.append(from_attributes(Holder, held_role, state=state, invited_until=until))
@@ -154,7 +154,7 @@ def _event_cutoff(session: Session) -> datetime:
 def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
     """Revoke the member's passkeys, sessions and tokens, in case a passkey was lost or stolen."""
     remove_passkeys(session, Passkey.member_id == member_id)
-    end_sessions(session, PersonSession.member_id == member_id)
+    revoke_sessions(session, PersonSession.member_id == member_id)
     revoke_tokens(session, tree, member_id, "account")
 
 

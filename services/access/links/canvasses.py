@@ -189,7 +189,7 @@ def create_link(
     return stored, token if new else None
 
 
-def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
+def expire_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
     """Expire the canvass links that `creator` made. Volunteers can still send queued reports."""
     links = update(CanvassLink).filter_by(creator=creator).where(gives_access(), *where)
     session.execute(links.values(until=clock.now()))

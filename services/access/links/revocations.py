@@ -15,7 +15,7 @@ from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.validation.fields import UnitCode
 from services.access.events import AccessEvent
-from services.access.links.canvasses import CanvassLink, end_links_of
+from services.access.links.canvasses import CanvassLink, expire_links_of
 from services.access.links.consultations import revoke_links
 from services.access.roles.holders import held_roles
 from services.access.sessions.models import PersonSession
@@ -56,7 +56,7 @@ def revoke_tokens(
         for held_role in roles
         if "access:invite" in SCOPES_OF_ROLES.get(held_role.role, ())
     }
-    end_links_of(
+    expire_links_of(
         session, str(member_id), *(~is_within(CanvassLink.unit, tree, unit) for unit in kept)
     )
     includes_own = ended != "role"

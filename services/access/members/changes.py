@@ -21,7 +21,7 @@ from services.access.links.revocations import revoke_tokens
 from services.access.members.owners import erase_owners
 from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
-from services.access.sessions.use_cases import end_sessions, lock_member
+from services.access.sessions.use_cases import lock_member, revoke_sessions
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 
 
@@ -43,10 +43,12 @@ class AddressData(MemberData):
 Events = Sequence[Event[MemberData]]
 
 
-def end_sign_ins(session: Session, events: Events) -> None:
+def revoke_sign_ins(session: Session, events: Events) -> None:
     """Revoke the sessions, passkeys and invitations of former members."""
     for member_id, at in _lock_affected_members(session, events):
-        end_sessions(session, PersonSession.member_id == member_id, PersonSession.opened_at <= at)
+        revoke_sessions(
+            session, PersonSession.member_id == member_id, PersonSession.opened_at <= at
+        )
         remove_passkeys(session, Passkey.member_id == member_id, Passkey.created_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.created_at <= at))
@@ -55,7 +57,7 @@ def end_sign_ins(session: Session, events: Events) -> None:
 def erase_members(session: Session, events: Events) -> None:
     member_ids = {event.data.member_id for event in events}
     store_erasures(session, member_ids)
-    end_sign_ins(session, events)
+    revoke_sign_ins(session, events)
     revoke_links(session, member_ids)
     erase_creators(session, [str(each) for each in member_ids])
     session.flush()
@@ -65,24 +67,24 @@ def erase_members(session: Session, events: Events) -> None:
     erase_owners(session, member_ids)
 
 
-def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
+def revoke_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
     """Revoke the sessions, invitations and tokens obtained through a former e-mail address."""
     for member_id, at in _lock_affected_members(session, events):
         by_code = (PersonSession.member_id == member_id) & (PersonSession.method == "code")
-        end_sessions(session, by_code, PersonSession.opened_at <= at)
+        revoke_sessions(session, by_code, PersonSession.opened_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_tokens(session, tree, member_id, "address")
 
 
-def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) -> None:
+def revoke_single_sign_on_sessions(session: Session, tree: Tree, events: Events) -> None:
     """Revoke the single sign-on sessions and the tokens of members whose member number changed."""
     for member_id, at in _lock_affected_members(session, events):
         by_single_sign_on = (PersonSession.member_id == member_id) & (
             PersonSession.method == "single_sign_on"
         )
-        end_sessions(session, by_single_sign_on, PersonSession.opened_at <= at)
+        revoke_sessions(session, by_single_sign_on, PersonSession.opened_at <= at)
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_tokens(session, tree, member_id, "address")
 

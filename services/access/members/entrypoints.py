@@ -17,10 +17,10 @@ from services.access.members.changes import (
     AddressData,
     LeftData,
     MemberData,
-    end_mailed_sign_ins,
-    end_sign_ins,
-    end_single_sign_on_sessions,
     erase_members,
+    revoke_mailed_sign_ins,
+    revoke_sign_ins,
+    revoke_single_sign_on_sessions,
 )
 from services.access.members.owners import sync_suspensions
 from services.access.members.privacy import SECTIONS
@@ -58,16 +58,16 @@ class MemberEntrypoints(Service):
         tree = self.units.tree(session)
         addresses = [event for event in events if not event.data.cause.startswith("number_")]
         numbers = [event for event in events if event.data.cause == "number_changed"]
-        end_mailed_sign_ins(session, tree, addresses)
-        end_single_sign_on_sessions(session, tree, numbers)
+        revoke_mailed_sign_ins(session, tree, addresses)
+        revoke_single_sign_on_sessions(session, tree, numbers)
 
     @subscribe("membership.member_left.v1")
     def sign_out_former_members(self, session: Session, events: list[Event[LeftData]]) -> None:
-        end_sign_ins(session, [event for event in events if not event.data.rejoined])
+        revoke_sign_ins(session, [event for event in events if not event.data.rejoined])
 
     @subscribe("membership.member_merged.v1")
     def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
         """Sign out members who were merged into another record, and revoke their passkeys."""
-        end_sign_ins(session, events)
+        revoke_sign_ins(session, events)
         for member_id in sorted({event.data.member_id for event in events}):
             revoke_tokens(session, self.units.tree(session), member_id, "account")

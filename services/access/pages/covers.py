@@ -47,7 +47,7 @@ PREVIEW = LAYOUTS.pop("preview")
 PREVIEW_SIZE = (PREVIEW.width, PREVIEW.height)
 
 VARIANTS = 6
-GROUNDS = {
+BACKGROUNDS = {
     "brand": ("light", "deep", "bright"),
     "deep": ("bright", "light", "brand"),
     "light": ("pale", "bright", "brand"),
@@ -63,7 +63,7 @@ ICON_OF_KIND = {
     "consultation": "megaphone",
     "thanks": "heart",
 }
-GROUND_OF_ICON = {"users": "brand", "pen-line": "deep", "heart": "deep"}
+BACKGROUND_OF_ICON = {"users": "brand", "pen-line": "deep", "heart": "deep"}
 """Units and petitions always have the same background. For other covers, the variant decides."""
 
 FILE_NAME = re.compile(
@@ -119,8 +119,8 @@ def _variant_of(seed: str) -> int:
     return sum(map(ord, seed)) % VARIANTS
 
 
-def ground_of(icon: str, variant: int) -> str:
-    return GROUND_OF_ICON.get(icon, [*GROUNDS][variant % len(GROUNDS)])
+def background_of(icon: str, variant: int) -> str:
+    return BACKGROUND_OF_ICON.get(icon, [*BACKGROUNDS][variant % len(BACKGROUNDS)])
 
 
 @cache
@@ -129,25 +129,25 @@ def read_icons() -> dict[str, str]:
     return dict(re.findall(r'"([\w-]+)": svg`(.*)`', ICONS_FILE.read_text()))
 
 
-def _polygons(layout: Layout, ground: str, variant: int) -> Iterator[tuple[list[Point], str]]:
+def _polygons(layout: Layout, background: str, variant: int) -> Iterator[tuple[list[Point], str]]:
     """Yield each polygon with its tint, from back to front."""
     dice = Random(variant)
     first = dice.randrange(3)
     has_room = layout.width > LAYOUTS["tile"].width
     bubbles: list[tuple[Circle, str, list[list[Point]]]]
-    bubbles = [(circle, f"on_{ground}", []) for circle in layout.faint]
+    bubbles = [(circle, f"on_{background}", []) for circle in layout.faint]
     for number, circle in enumerate(layout.bold):
         marks = (DOTS, LINES, [])[number % 3] if has_room else []
-        bubbles.append((circle, GROUNDS[ground][(first + number) % 3], marks))
+        bubbles.append((circle, BACKGROUNDS[background][(first + number) % 3], marks))
     for (x, y, radius), tint, marks in bubbles:
         centre = complex(x, y) + radius * complex(dice.uniform(-0.1, 0.1), dice.uniform(-0.1, 0.1))
         tilted = radius * complex(1, dice.uniform(-0.16, 0.16))
         outline, side = dice.choice([ROUND, SQUARE]), dice.choice([1, -1])
         yield [centre + tilted * complex(side * each.real, each.imag) for each in outline], tint
         for mark in marks:
-            yield [centre + tilted * each for each in mark], ground
+            yield [centre + tilted * each for each in mark], background
     if layout.front:
-        (x, y, radius), (fill, ink) = layout.front, _front_tints(ground)
+        (x, y, radius), (fill, ink) = layout.front, _front_tints(background)
         yield [complex(x, y) + radius * each for each in ROUND], fill
         # Pillow cannot draw the SVG icons, so a preview has dots instead.
         if layout is PREVIEW:
@@ -155,24 +155,28 @@ def _polygons(layout: Layout, ground: str, variant: int) -> Iterator[tuple[list[
                 yield [complex(x, y) + radius * each for each in dot], ink
 
 
-def _front_tints(ground: str) -> tuple[str, str]:
+def _front_tints(background: str) -> tuple[str, str]:
     """Return the tints of the front bubble and of its icon."""
-    return ("deep", "pale") if ground == "light" else ("pale", "deep")
+    return ("deep", "pale") if background == "light" else ("pale", "deep")
 
 
 @lru_cache(maxsize=512)
 def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
     """Draw a cover that fills a box of any shape, cropping itself as needed."""
-    layout, tints, ground = LAYOUTS[layout_name], derive_tints(colour), ground_of(icon, variant)
-    drawing = f'<rect width="100%" height="100%" fill="{tints[ground]}"/>'
-    for points, tint in _polygons(layout, ground, variant):
+    layout, tints, background = (
+        LAYOUTS[layout_name],
+        derive_tints(colour),
+        background_of(icon, variant),
+    )
+    drawing = f'<rect width="100%" height="100%" fill="{tints[background]}"/>'
+    for points, tint in _polygons(layout, background, variant):
         pairs = " ".join(f"{each.real:.1f},{each.imag:.1f}" for each in points)
         drawing += f'<polygon points="{pairs}" fill="{tints[tint]}"/>'
     if layout.front:
         x, y, radius = layout.front
         drawing += (
             f'<g transform="translate({x} {y}) scale({radius / 21:.2f}) translate(-12 -12)" '
-            f'fill="none" stroke="{tints[_front_tints(ground)[1]]}" stroke-width="2" '
+            f'fill="none" stroke="{tints[_front_tints(background)[1]]}" stroke-width="2" '
             f'stroke-linecap="round" stroke-linejoin="round">{read_icons()[icon]}</g>'
         )
     return (
@@ -181,14 +185,14 @@ def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
     )
 
 
-@lru_cache(maxsize=VARIANTS * len(GROUNDS))
-def draw_preview(colour: str, ground: str, variant: int) -> bytes:
+@lru_cache(maxsize=VARIANTS * len(BACKGROUNDS))
+def draw_preview(colour: str, background: str, variant: int) -> bytes:
     """Draw a cover as a PNG for a link preview."""
     tints = derive_tints(colour)
     # Pillow does not smooth edges, so the cover is drawn at twice its size and then reduced.
-    image = Image.new("RGB", (2 * PREVIEW.width, 2 * PREVIEW.height), tints[ground])
+    image = Image.new("RGB", (2 * PREVIEW.width, 2 * PREVIEW.height), tints[background])
     canvas, png = ImageDraw.Draw(image), BytesIO()
-    for points, tint in _polygons(PREVIEW, ground, variant):
+    for points, tint in _polygons(PREVIEW, background, variant):
         canvas.polygon([(2 * each.real, 2 * each.imag) for each in points], tints[tint])
     image.reduce(2).save(png, "PNG")
     return png.getvalue()

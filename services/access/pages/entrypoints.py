@@ -53,7 +53,7 @@ class PageEntrypoints(Service):
         # A PNG is costly to draw, so it has the party's colour, whichever colour the URL names.
         with self.database.read_only() as session:
             colour = session.scalar(select(Organisation.colour)) or DEFAULT_COLOUR
-        png = covers.draw_preview(colour, covers.ground_of(icon, variant), variant)
+        png = covers.draw_preview(colour, covers.background_of(icon, variant), variant)
         return RawResponse.tagged(png, "image/png", covers.HEADERS)
 
     @route("GET", "/branches", None)
@@ -117,7 +117,7 @@ class PageEntrypoints(Service):
         The status is 503 if the database is down, or if the background monitor `samtal watch`
         reports a failed check or has stopped reporting.
         """
-        if not status.read_status(session, is_demo=self.settings.is_demo).is_well:
+        if not status.read_status(session, is_demo=self.settings.is_demo).is_healthy:
             raise Unavailable(
                 "A check has failed, or `samtal watch` is not running. Run: samtal doctor"
             )

@@ -70,7 +70,7 @@ class InstallationStatus(StatusRequest):
     checked_at: datetime | None
 
     @property
-    def is_well(self) -> bool:
+    def is_healthy(self) -> bool:
         return self.watcher != "silent" and all(part.state != "failing" for part in self.parts)
 
 

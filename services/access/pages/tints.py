@@ -49,9 +49,11 @@ def derive_tints(colour: str) -> dict[str, str]:
         cones = [each**3 for each in _multiply(LAB_TO_LMS, (lightness, hue.real, hue.imag))]
         channels = (min(max(each, 0), 1) ** (1 / GAMMA) for each in _multiply(LMS_TO_RGB, cones))
         tints[name] = "#" + bytes(round(255 * each) for each in channels).hex()
-    for ground, share in FAINT.items():
-        pairs = zip(*(bytes.fromhex(tints[each][1:]) for each in (ground, "bright")), strict=True)
-        tints[f"on_{ground}"] = "#" + bytes(round(x + share * (y - x)) for x, y in pairs).hex()
+    for background, share in FAINT.items():
+        pairs = zip(
+            *(bytes.fromhex(tints[each][1:]) for each in (background, "bright")), strict=True
+        )
+        tints[f"on_{background}"] = "#" + bytes(round(x + share * (y - x)) for x, y in pairs).hex()
     return tints
 
 

@@ -45,7 +45,7 @@ def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]
     )
 
 
-def opens(tree: Tree, reach: str | None, unit: str) -> bool:
+def grant_covers_unit(tree: Tree, reach: str | None, unit: str) -> bool:
     """Whether access granted for the unit `reach` and its descendants includes `unit`."""
     return reach is not None and tree.within(unit, reach)
 

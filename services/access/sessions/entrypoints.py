@@ -15,14 +15,14 @@ from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import delete_expired_labels
-from services.access.roles.holders import KnownRole, held_roles, holder_ids, opens
+from services.access.roles.holders import KnownRole, grant_covers_unit, held_roles, holder_ids
 from services.access.roles.scopes import scopes_of
 from services.access.sessions import schemas, use_cases
 from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
 from services.access.sessions.limits import Attempt
 from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
-from services.access.sessions.use_cases import COOKIE, end_sessions, is_open
+from services.access.sessions.use_cases import COOKIE, is_open, revoke_sessions
 from services.access.sign_in.codes import SignInCode
 from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
 from services.access.sign_in.single_sign_on import SignIn
@@ -118,12 +118,15 @@ class SessionEntrypoints(Service):
             session.execute(delete(SignInCode).where(~SignInCode.is_open()))
             remove_unused_passkeys(session)
             delete_expired_labels(session)
-            end_sessions(session, ~is_open())
+            revoke_sessions(session, ~is_open())
         return False
 
 
 def _describe(tree: Tree, own: PersonSession, held_role: KnownRole) -> schemas.HeldRoleResponse:
-    unit, is_open = tree.check_known(held_role.unit), opens(tree, own.reach, held_role.unit)
+    unit, is_open = (
+        tree.check_known(held_role.unit),
+        grant_covers_unit(tree, own.reach, held_role.unit),
+    )
     return from_attributes(
         schemas.HeldRoleResponse,
         held_role,

@@ -14,7 +14,7 @@ from infra.errors import Forbidden, Unauthorized
 from infra.events.feed_table import FeedHead
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest, new_token
-from services.access.roles.holders import KnownRole, opens
+from services.access.roles.holders import KnownRole, grant_covers_unit
 from services.access.sessions.browsers import BrowserHeaders, Cookie, describe_device
 from services.access.sessions.models import Method, PersonSession
 
@@ -66,12 +66,12 @@ def open_session(
     return COOKIE.header(settings, secret, opened.expires_at)
 
 
-def end_sessions(session: Session, *where: ColumnElement[bool]) -> None:
+def revoke_sessions(session: Session, *where: ColumnElement[bool]) -> None:
     session.execute(delete(PersonSession).where(*where))
 
 
 def end_browser_session(session: Session, settings: Config, headers: BrowserHeaders) -> None:
-    end_sessions(session, PersonSession.digest == digest(COOKIE.read(settings, headers)))
+    revoke_sessions(session, PersonSession.digest == digest(COOKIE.read(settings, headers)))
 
 
 def find_session(session: Session, settings: Config, headers: BrowserHeaders) -> PersonSession:
@@ -91,7 +91,9 @@ def choose_unit(
     This is the nearest one at or above `requested`, or else the highest. Only units within `reach`
     are considered.
     """
-    units = [held_role.unit for held_role in roles if opens(tree, reach, held_role.unit)]
+    units = [
+        held_role.unit for held_role in roles if grant_covers_unit(tree, reach, held_role.unit)
+    ]
     above = [unit for unit in tree.path(requested) if unit in units] if requested else []
     return next(iter(above or units), None)
 

@@ -22,7 +22,7 @@ from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
 from services.access.links import phones
 from services.access.links.canvasses import CanvassLinkRequest, create_link
-from services.access.roles.holders import held_roles, holder_ids, opens
+from services.access.roles.holders import grant_covers_unit, held_roles, holder_ids
 from services.access.sessions.browsers import (
     BrowserHeaders,
     EmptyRequest,
@@ -198,7 +198,7 @@ class SignInEntrypoints(AccessBase):
         passkey = session.get(Passkey, passkey_id)
         if passkey is None or passkey.member_id != person.member_id:
             raise NotFound("You have no such passkey. It may have been removed already.")
-        if not opens(tree, person.reach, passkey.reach):
+        if not grant_covers_unit(tree, person.reach, passkey.reach):
             raise Forbidden(
                 "That passkey opens higher roles. Sign in with one that does too.",
                 code="higher_passkey_needed",

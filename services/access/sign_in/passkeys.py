@@ -29,7 +29,7 @@ from services.access.events import AccessEvent
 from services.access.roles.holders import KnownRole
 from services.access.sessions.limits import Limit
 from services.access.sessions.models import PersonSession
-from services.access.sessions.use_cases import end_sessions, lock_member
+from services.access.sessions.use_cases import lock_member, revoke_sessions
 
 
 class Passkey(Base):
@@ -157,7 +157,7 @@ def authenticate(session: Session, site: str, credential: str) -> Passkey:
 def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
     """Remove passkeys, and revoke the sessions that were started with them."""
     if ids := session.scalars(delete(Passkey).where(*where).returning(Passkey.id)).all():
-        end_sessions(session, PersonSession.passkey_id.in_(ids))
+        revoke_sessions(session, PersonSession.passkey_id.in_(ids))
 
 
 def remove_unused_passkeys(session: Session) -> None:

@@ -15,7 +15,7 @@ PENDING = "pending_announcements"
 
 
 def announce(session: Session, activity: Activity, *events: AnnouncedEvent) -> None:
-    """Append the events to the outbox, or hold them until the current `one_change` block ends."""
+    """Append the events to the outbox, or hold them until `grouped_announcements` exits."""
     if PENDING not in session.info:
         outbox.append(session, *events)
         return
@@ -29,7 +29,7 @@ def announce(session: Session, activity: Activity, *events: AnnouncedEvent) -> N
 
 
 @contextmanager
-def one_change(session: Session) -> Iterator[None]:
+def grouped_announcements(session: Session) -> Iterator[None]:
     """Group the `with` block's events, so that a change to a repeating activity sends one mail.
 
     Events are grouped by type, series and person. `activity_ids` lists the group's activities.

@@ -101,7 +101,7 @@ def holds_public_office(session: Session, member_id: UUID) -> bool:
     return session.scalar(query.limit(1)) is not None
 
 
-def is_seen_from(boards: Collection[str]) -> ColumnElement[bool]:
+def is_visible_to_boards(boards: Collection[str]) -> ColumnElement[bool]:
     """Return a SQL filter that hides board meetings, except those of the units in `boards`."""
     return ~Activity.board_only | Activity.unit.in_(boards)
 

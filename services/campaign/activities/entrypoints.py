@@ -50,7 +50,7 @@ from services.campaign.activities import (
     series,
     use_cases,
 )
-from services.campaign.activities.announcements import one_change
+from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.attendance import (
     Attendees,
     JoinedProspect,
@@ -118,7 +118,7 @@ from services.campaign.known_members import (
     signed_in_member,
     units_of_members,
 )
-from services.campaign.members.changes import follow_prospects
+from services.campaign.members.changes import move_prospect_records
 from services.campaign.proposals.queries import summarise_inboxes
 
 
@@ -367,7 +367,7 @@ class ActivityEntrypoints(Service):
         `GET /activities?series_id=` lists all activities in the series.
         """
         check_may_plan(self.caller, body)
-        with one_change(session):
+        with grouped_announcements(session):
             activity, is_new = series.plan_series(session, tree, body)
         if is_new:
             check_entry(session, tree, body.entry_id, body.unit)
@@ -592,7 +592,7 @@ class ActivityEntrypoints(Service):
                 series=data.series,
             )
             if joined := session.get(JoinedProspect, data.prospect_id):
-                follow_prospects(session, [(data.prospect_id, joined.member_id)])
+                move_prospect_records(session, [(data.prospect_id, joined.member_id)])
 
     @subscribe("membership.prospect_signup_withdrawn.v1")
     def withdraw_public_signups(

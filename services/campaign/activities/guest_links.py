@@ -19,7 +19,7 @@ from infra.errors import Conflict, NotFound
 from infra.security.encryption import Cipher
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
-from services.campaign.activities.announcements import one_change
+from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.signups import cancel_signup
@@ -94,7 +94,7 @@ def withdraw_guest_signup(
                 "activity_over", "The activity is over. There is nothing to withdraw from."
             )
         dates.insert(0, (activity, signup))
-    with one_change(session):
+    with grouped_announcements(session):
         for each, its_signup in dates:
             cancel_signup(session, each, its_signup.id)
             its_signup.cancelled_by_guest = True

@@ -202,7 +202,7 @@ class Signup(Replayable):
     merged_from: Mapped[UUID | None]
     first_signup_id: Mapped[UUID | None]
 
-    def needs_place(self, mode: str) -> bool:
+    def needs_seat(self, mode: str) -> bool:
         """Return whether the sign-up takes a seat. Remote sign-ups to hybrid activities do not."""
         return mode != "hybrid" or not self.remote
 

@@ -17,12 +17,12 @@ from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.activities import signups
-from services.campaign.activities.announcements import one_change
-from services.campaign.activities.boards import boards_of_member, is_seen_from
+from services.campaign.activities.announcements import grouped_announcements
+from services.campaign.activities.boards import boards_of_member, is_visible_to_boards
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.schemas import Organiser
-from services.campaign.activities.signups import SIGNUP_STATUSES, SignupRequest, free_places
+from services.campaign.activities.signups import SIGNUP_STATUSES, SignupRequest, count_free_seats
 from services.campaign.known_members import CurrentMember
 
 NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
@@ -98,7 +98,7 @@ def sign_up(
         is_invited = first.unit in boards_of_member(session, member.id)
     if not first.open and not is_invited:
         raise NotFound(NO_ACTIVITY)
-    with one_change(session):
+    with grouped_announcements(session):
         signup = _sign_up_once(session, first, member.id, request.remote)
         for activity in later:
             if activity.open or is_invited:
@@ -139,7 +139,7 @@ def cancel_signup(
         raise Conflict(
             "activity_over", "The activity is over. Ask its organiser to correct the participants."
         )
-    with one_change(session):
+    with grouped_announcements(session):
         cancelled = signups.cancel_signup(session, first, signup_id)
         for activity in later:
             if signup := _find_signup(session, activity, member.id):
@@ -173,7 +173,7 @@ def list_activities(
     is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
     statement = select(Activity).where(
         is_offered | is_signed_up,
-        is_seen_from(boards),
+        is_visible_to_boards(boards),
         Activity.status != "held",
         Activity.ends_at > clock.now(),
     )
@@ -204,7 +204,7 @@ def _describe(
         link=activity.link if has_seat or is_leader else None,
         is_cancelled=activity.status == "cancelled",
         organiser=from_attributes(Organiser, organiser) if organiser else None,
-        free_seats=free_places(session, activity),
+        free_seats=count_free_seats(session, activity),
         signup=from_attributes(OwnSignup, signup) if signup else None,
         waiting_position=_position(session, signup) if signup and not has_seat else None,
         public_path=public_path_of(tree, activity.unit, activity.id) if is_public else None,

@@ -16,7 +16,7 @@ from infra.domain.pictures import find_pictures
 from infra.domain.tree import Tree
 from infra.errors import NotFound
 from infra.validation.schema import from_attributes
-from services.campaign.activities.boards import is_seen_from
+from services.campaign.activities.boards import is_visible_to_boards
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import (
     ActivitiesQuery,
@@ -96,7 +96,7 @@ def list_activities(
     """
     statement = select(Activity).where(
         is_organised_by(tree, query),
-        is_seen_from(boards),
+        is_visible_to_boards(boards),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *equality_filters(Activity, query, "kind", "status", "series_id"),
     )
@@ -111,7 +111,7 @@ def list_open_activities(
     session: Session, tree: Tree, query: OpenActivitiesQuery
 ) -> Page[Activity]:
     """Return upcoming activities that are open to the public, soonest first."""
-    statement = select(Activity).where(is_open_around(tree, query.unit))
+    statement = select(Activity).where(is_open_near_unit(tree, query.unit))
     return page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
 
 
@@ -137,7 +137,7 @@ def describe_open(
     return items
 
 
-def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
+def is_open_near_unit(tree: Tree, unit: str) -> ColumnElement[bool]:
     """Match the upcoming open activities of a unit, its descendants, ancestors and siblings."""
     path = tree.path(unit)
     siblings = tree.children(path[1]) if len(path) > 1 else []
@@ -186,7 +186,7 @@ def count_stages(
     year = extract("year", Activity.held_on)
     counts = {name: func.count().filter(each) for name, each in stage_conditions().items()}
     statement = select(year, *counts.values()).where(
-        is_organised_by(tree, query), is_seen_from(boards)
+        is_organised_by(tree, query), is_visible_to_boards(boards)
     )
     return [
         StageCounts(year=int(row[0]), **dict(zip(counts, row[1:], strict=True)))

@@ -19,7 +19,7 @@ from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.validation.fields import StrictInt
 from infra.validation.schema import from_attributes, provided_fields
-from services.campaign.activities.announcements import one_change
+from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import lock_later_dates, lock_series
 from services.campaign.activities.schemas import LAST_INSTANT, ActivityChange, ActivityRequest
@@ -104,7 +104,7 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
     groups = {_group_of(name) for name in dict(provided_fields(request))}
     followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
     before, old_day = {group: _values(group, first) for group in groups}, first.held_on
-    with one_change(session):
+    with grouped_announcements(session):
         change_activity(session, tree, first, request)
         changed = [each for each in groups if _values(each, first) != before[each]]
         if first.held_on != old_day and TIMES not in changed:
@@ -173,7 +173,7 @@ def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str,
 
 def cancel_series(session: Session, first: Activity, reason: str) -> None:
     """Cancel an activity, and the later activities in its series that are still planned."""
-    with one_change(session):
+    with grouped_announcements(session):
         for activity in (first, *lock_later_dates(session, first)):
             cancel_activity(session, activity, reason)
 
@@ -184,7 +184,7 @@ def take_down_series(session: Session, activity: Activity, units: Container[str]
     Coming dates are cancelled, which stops waiting invitations and updates participants' calendars.
     """
     dates = [each for each in lock_series(session, activity) if each.unit in units]
-    with one_change(session):
+    with grouped_announcements(session):
         for each in dates:
             each.title, each.closed_reason = REMOVED, each.closed_reason and REMOVED
             each.description, each.place, each.link, each.other_partners = None, None, None, []

@@ -18,7 +18,7 @@ from infra.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
 from infra.ids import new_id
 from infra.validation.fields import ChoiceField, NewId, StrictInt
 from infra.validation.query_strings import Paging
-from services.campaign.activities.announcements import announce, one_change
+from services.campaign.activities.announcements import announce, grouped_announcements
 from services.campaign.activities.boards import is_hidden_from_member
 from services.campaign.activities.events import SeatAssigned, SeatReleased, SignupRecorded
 from services.campaign.activities.models import Activity, Signup
@@ -101,7 +101,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
         prospect_id=request.prospect_id,
         remote=activity.mode == "remote" or bool(request.remote),
     )
-    is_full = signup.needs_place(activity.mode) and free_places(session, activity) == 0
+    is_full = signup.needs_seat(activity.mode) and count_free_seats(session, activity) == 0
     signup.status = "waiting" if is_full else "signed_up"
     stored, is_new = create_one(
         session,
@@ -178,7 +178,7 @@ def sign_up_prospect(
     }
     if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
         return
-    with one_change(session):
+    with grouped_announcements(session):
         for activity in (first, *later):
             row_id = signup_id if activity is first else new_id()
             if earlier := stored.get(activity.id):
@@ -224,7 +224,7 @@ def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID)
     if first.series_id:
         is_of_series = Activity.series_id == first.series_id
     query = select(Activity, Signup).join(Signup).where(is_of_series, public_id == signup_id)
-    with one_change(session):
+    with grouped_announcements(session):
         for activity, signup in session.execute(query.where(Activity.status != "held")).all():
             release_seat(session, activity, signup)
             signup.cancelled_by_guest = False
@@ -258,7 +258,7 @@ def _active_signups(activity: Activity) -> Select[Signup]:
     return select(Signup).where(Signup.activity_id == activity.id, Signup.status != "cancelled")
 
 
-def free_places(session: Session, activity: Activity) -> int | None:
+def count_free_seats(session: Session, activity: Activity) -> int | None:
     """Return the number of free seats, or None if there is no limit. Public sign-ups take none."""
     if activity.capacity is None:
         return None
@@ -286,11 +286,11 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     if signup.status != "cancelled":
         activity.check_planned()
         release_seat(session, activity, signup)
-        fill_free_places(session, activity)
+        fill_free_seats(session, activity)
     return signup
 
 
-def fill_free_places(
+def fill_free_seats(
     session: Session, activity: Activity, restored: Collection[Signup] = ()
 ) -> None:
     """Fill free seats from the waiting list, in sign-up order.
@@ -300,7 +300,7 @@ def fill_free_places(
     """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    seated = session.scalars(waiting.limit(free_places(session, activity))).all()
+    seated = session.scalars(waiting.limit(count_free_seats(session, activity))).all()
     for signup in seated:
         signup.status = "signed_up"
         if signup not in restored:
@@ -318,7 +318,7 @@ def update_signups(session: Session, activity: Activity) -> None:
         is_remote = activity.mode == "remote"
         of_activity = update(Signup).where(Signup.activity_id == activity.id)
         session.execute(of_activity.where(Signup.remote != is_remote).values(remote=is_remote))
-    fill_free_places(session, activity)
+    fill_free_seats(session, activity)
 
 
 def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID, SignupCounts]:

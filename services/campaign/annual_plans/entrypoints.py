@@ -78,7 +78,7 @@ def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> N
 
 
 def check_template_visible(caller: Caller, tree: Tree, template: Template) -> None:
-    template.must_be_visible_to(tree, caller.unit)
+    template.check_visible_to(tree, caller.unit)
 
 
 class AnnualPlanEntrypoints(Service):

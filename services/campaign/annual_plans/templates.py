@@ -90,7 +90,7 @@ class Template(Replayable):
         is_shared = self.shared_at is not None
         return is_shared or tree.within(unit, self.unit) or tree.within(self.unit, unit)
 
-    def must_be_visible_to(self, tree: Tree, unit: str) -> None:
+    def check_visible_to(self, tree: Tree, unit: str) -> None:
         if unit != ROOT and not self.is_visible_to(tree, unit):
             raise retry_if_stale(
                 Forbidden("The template is not shared with the unit. Ask its owner to share it.")
@@ -389,7 +389,7 @@ def review_template(
     """Store a unit's review of a template version, replacing any earlier review."""
     check_not_future("tried_on", request.tried_on)
     tree.check_active_on(request.unit, request.tried_on)
-    template.must_be_visible_to(tree, request.unit)
+    template.check_visible_to(tree, request.unit)
     row = {
         **vars(request),
         "version": template.check_version(request.version),

@@ -50,7 +50,7 @@ def publish_board_answer(session: Session, consultation: Consultation, text: str
     outbox.append(session, event)
 
 
-def owing_unit(tree: Tree, unit: str) -> str:
+def answering_unit(tree: Tree, unit: str) -> str:
     """Return who answers a unit's consultations: the unit, or a unit above if it has closed."""
     return next((code for code in tree.path(unit) if tree.check_known(code).open), ROOT)
 
@@ -63,7 +63,7 @@ def unanswered_by_unit(session: Session, tree: Tree, unit: str) -> dict[str, Gro
     due: dict[str, list[date]] = defaultdict(list)
     for code, due_on in session.execute(query):
         if due_on is not None:
-            due[owing_unit(tree, code)].append(due_on)
+            due[answering_unit(tree, code)].append(due_on)
     return {code: Group(count=len(days), first_on=min(days)) for code, days in due.items()}
 
 

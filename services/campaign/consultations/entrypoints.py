@@ -31,7 +31,7 @@ from services.campaign.known_members import signed_in_member
 from services.campaign.proposals.outcomes import release_proposals, take_down_statements
 
 
-def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> None:
+def check_consultation_visible(caller: Caller, tree: Tree, consultation: Consultation) -> None:
     if not consultation.concerns(tree, caller.unit):
         raise retry_if_stale(
             Forbidden("The consultation does not include the token's unit or any below it.")
@@ -57,7 +57,10 @@ class ConsultationEntrypoints(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>", "campaign:read")
     def get_consultation(
-        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Annotated[Consultation, check_consultation_visible],
     ) -> schemas.ConsultationResponse:
         """Show a consultation."""
         return describe_consultation(tree, consultation)
@@ -219,7 +222,10 @@ class ConsultationEntrypoints(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
     def get_consultation_question(
-        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Annotated[Consultation, check_consultation_visible],
     ) -> schemas.QuestionResponse:
         """Show a member a consultation's question, and its results once they are published.
 
@@ -263,14 +269,20 @@ class ConsultationEntrypoints(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def get_consultation_results(
-        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Annotated[Consultation, check_consultation_visible],
     ) -> schemas.ResultsResponse:
         """Show a consultation's result, which covers everybody who was asked."""
         return show_results(session, tree, consultation)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
     def export_consultation_workbook(
-        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Annotated[Consultation, check_consultation_visible],
     ) -> RawResponse:
         """Export a consultation's results as an Excel file."""
         return exports.table_as_workbook(results_table(show_results(session, tree, consultation)))

@@ -14,7 +14,7 @@ from infra.database.queries import bool_filter, is_related, is_within
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
-from services.campaign.consultations.board_answers import IS_UNANSWERED, owing_unit
+from services.campaign.consultations.board_answers import IS_UNANSWERED, answering_unit
 from services.campaign.consultations.models import AskedUnit, Consultation
 from services.campaign.consultations.schemas import (
     ConsultationResponse,
@@ -66,7 +66,9 @@ def list_consultations(
         ~Consultation.is_draft | (is_from_subtree & Consultation.withdrawal_reason.is_(None))
     ).options(selectinload(Consultation.statements))
     if query.unanswered is not None:
-        units = [each for each in tree.subtree(query.unit) if owing_unit(tree, each) == query.unit]
+        units = [
+            each for each in tree.subtree(query.unit) if answering_unit(tree, each) == query.unit
+        ]
         is_owed = IS_UNANSWERED & Consultation.unit.in_(units)
         statement = statement.where(bool_filter(is_owed, query.unanswered))
     now = clock.now()

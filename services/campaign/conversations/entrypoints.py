@@ -320,7 +320,7 @@ class ConversationEntrypoints(Service):
             return outcomes
 
         response = batch.store_items(schemas.ConversationRequest, items, store, self.event_wait)
-        return schemas.name_dropped(response, dropped)
+        return schemas.with_dropped_topics(response, dropped)
 
 
 def _response(request: schemas.ConversationRequest, stored: Conversation) -> schemas.LoggedResponse:

@@ -152,7 +152,7 @@ def dropped_by_id(
     return dropped
 
 
-def name_dropped(
+def with_dropped_topics(
     response: BatchResponse, dropped: Mapping[UUID, list[str]]
 ) -> ConversationReportsResponse:
     """Return the batch response with `dropped_topics` added to the results."""

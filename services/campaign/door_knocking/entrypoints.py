@@ -29,7 +29,7 @@ from services.campaign.conversations.permissions import (
 from services.campaign.conversations.schemas import (
     ConversationReportsResponse,
     VoidRequest,
-    name_dropped,
+    with_dropped_topics,
 )
 from services.campaign.door_knocking import schemas, visits, void
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
@@ -131,7 +131,7 @@ class DoorKnockingEntrypoints(Service):
             return outcomes
 
         response = batch.store_items(schemas.VisitRequest, body.items, store, self.event_wait)
-        return name_dropped(response, dropped)
+        return with_dropped_topics(response, dropped)
 
     @route(
         "POST",

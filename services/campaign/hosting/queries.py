@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.domain.tree import Tree
-from services.campaign.activities.boards import BoardSeat, is_seen_from
+from services.campaign.activities.boards import BoardSeat, is_visible_to_boards
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import stage_conditions
 from services.campaign.annual_plans.templates import VersionRequest, read_plan
@@ -57,7 +57,7 @@ def get_hosting(session: Session, tree: Tree, unit: str, boards: Collection[str]
         Activity.leader_answer.is_distinct_from("accepted"),
         stage_conditions()["upcoming"],
     )
-    own = select(func.count()).where(Activity.unit == unit, is_seen_from(boards))
+    own = select(func.count()).where(Activity.unit == unit, is_visible_to_boards(boards))
     return Hosting(
         offers=[offers.describe_offer(session, each) for each in waiting],
         without_host=list(session.scalars(without_host.order_by(Activity.starts_at))),

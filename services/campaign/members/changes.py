@@ -89,7 +89,9 @@ class TransferredData(MemberData):
     on: date
 
 
-def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
+def apply_membership_changes(
+    session: Session, events: Sequence[Event[JoinedData | LeftData]]
+) -> None:
     """Handle events about members joining and leaving the party.
 
     When a member leaves, their areas are released and their sign-ups are cancelled. If the
@@ -105,10 +107,10 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
         make_cancellations_final(session, changes.rejoined)
     joins = [event.data for event in events if isinstance(event.data, JoinedProspectData)]
     if links := [(each.prospect_id, each.member_id) for each in joins if each.prospect_id]:
-        follow_prospects(session, links)
+        move_prospect_records(session, links)
 
 
-def follow_prospects(session: Session, links: Sequence[tuple[UUID, UUID]]) -> None:
+def move_prospect_records(session: Session, links: Sequence[tuple[UUID, UUID]]) -> None:
     """Move sign-ups and attendance to the new member, for each (prospect id, member id).
 
     The join event can arrive late. If the member has been erased since joining, the sign-ups are

@@ -37,14 +37,14 @@ from services.campaign.members.changes import (
     LinkedData,
     TransferredData,
     WithdrawnData,
+    apply_membership_changes,
     erase_members,
-    follow_memberships,
-    follow_prospects,
     merge_members,
+    move_prospect_records,
     move_to_survivor,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
-from services.campaign.members.signups import announce_unmerged, follow_boards
+from services.campaign.members.signups import announce_unmerged, apply_board_changes
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.proposals.authors import erase_authors
 from services.campaign.proposals.queries import export_own
@@ -77,7 +77,7 @@ class MemberEntrypoints(TokenRevocations):
     def store_new_memberships(
         self, session: Session, events: list[Event[JoinedProspectData]]
     ) -> None:
-        follow_memberships(session, events)
+        apply_membership_changes(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
         store_confirmations(
             session, [(each.data.member_id, each.data.confirmed_at) for each in events]
@@ -86,7 +86,9 @@ class MemberEntrypoints(TokenRevocations):
 
     @subscribe("membership.prospect_linked.v1")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
-        follow_prospects(session, [(each.data.prospect_id, each.data.member_id) for each in events])
+        move_prospect_records(
+            session, [(each.data.prospect_id, each.data.member_id) for each in events]
+        )
 
     @subscribe("membership.member_confirmed.v1")
     def confirm_members(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
@@ -105,7 +107,7 @@ class MemberEntrypoints(TokenRevocations):
 
     @subscribe("membership.member_left.v1")
     def store_departures(self, session: Session, events: list[Event[LeftData]]) -> None:
-        follow_memberships(session, events)
+        apply_membership_changes(session, events)
         forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.member_transferred.v1")
@@ -122,7 +124,7 @@ class MemberEntrypoints(TokenRevocations):
     @subscribe("membership.role_ended.v1", EndedSeatData)
     @subscribe("membership.role_voided.v1")
     def follow_boards(self, session: Session, events: list[Event[SeatData]]) -> None:
-        follow_boards(session, events)
+        apply_board_changes(session, events)
 
     @subscribe("membership.member_erased.v1")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:

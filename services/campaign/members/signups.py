@@ -9,14 +9,14 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
-from services.campaign.activities.announcements import one_change
+from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.boards import SeatData, store_seats
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.signups import (
     announce_release,
     announce_signup,
-    fill_free_places,
+    fill_free_seats,
     is_participant,
     release_seat,
 )
@@ -31,13 +31,13 @@ def release_signups(
 ) -> None:
     """Cancel these people's upcoming sign-ups. With `is_erased`, SeatReleased is not published."""
     is_theirs = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
-    with one_change(session):
+    with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, is_theirs & IS_ACTIVE):
             for signup in signups:
                 if not is_erased:
                     release_seat(session, activity, signup)
                 signup.status, signup.cancelled_by_departure = "cancelled", True
-            fill_free_places(session, activity)
+            fill_free_seats(session, activity)
 
 
 def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
@@ -47,11 +47,11 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     goes on the waiting list.
     """
     is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
-    with one_change(session):
+    with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, is_released):
             for signup in signups:
-                signup.status = "waiting" if signup.needs_place(activity.mode) else "signed_up"
-            fill_free_places(session, activity, restored=signups)
+                signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
+            fill_free_seats(session, activity, restored=signups)
     make_cancellations_final(session, member_ids)
 
 
@@ -86,14 +86,14 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
         .having(func.count() > 1)
         .order_by(Signup.activity_id)
     )
-    with one_change(session):
+    with grouped_announcements(session):
         for activity_id in session.scalars(shared_activities).all():
             activity = get_activity(session, activity_id, lock=True)
             query = select(Signup).where(of_both, Signup.activity_id == activity_id)
             for duplicate in session.scalars(query.order_by(~HAS_SEAT, Signup.number)).all()[1:]:
                 duplicate.status = "cancelled"
             if activity.status != "held":
-                fill_free_places(session, activity)
+                fill_free_seats(session, activity)
     of_member = update(Signup).where(Signup.member_id == member_id)
     session.execute(of_member.values(member_id=into_id, cancelled_by_departure=False))
 
@@ -103,14 +103,14 @@ def announce_unmerged(session: Session, member_id: UUID) -> None:
 
     The merge moved their sign-ups to the other record, and undoing it does not move them back.
     """
-    with one_change(session):
+    with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
             for signup in signups:
                 announce_release(session, activity, signup, member_id)
                 signup.merged_from = None
 
 
-def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
+def apply_board_changes(session: Session, events: Sequence[Event[SeatData]]) -> None:
     """Store who joined or left a unit's board, and publish seats gained or lost at its meetings."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
@@ -122,7 +122,7 @@ def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
         for signup in signups
     ]
     store_seats(session, events)
-    with one_change(session):
+    with grouped_announcements(session):
         for activity, signup, was_participant in seats:
             if is_participant(session, activity, signup) != was_participant:
                 (announce_release if was_participant else announce_signup)(
@@ -137,7 +137,7 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
     public page have the lowest priority. Among equals, the earliest is kept.
     """
     is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
-    with one_change(session):
+    with grouped_announcements(session):
         for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
             query = select(Signup).where(Signup.activity_id == activity.id, is_theirs, IS_ACTIVE)
             kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
@@ -146,7 +146,7 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
                 signup.member_id, signup.prospect_id = member_id, None
             for duplicate in duplicates:
                 duplicate.status = "cancelled"
-            fill_free_places(session, activity)
+            fill_free_seats(session, activity)
             if had_seat and kept.status == "waiting":
                 announce_release(session, activity, kept)
 

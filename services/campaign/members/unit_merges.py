@@ -8,7 +8,7 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
-from services.campaign.activities.announcements import one_change
+from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity, publish_activity
 from services.campaign.conversations.workplaces import Workplace
@@ -26,7 +26,7 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
         Activity.status == "planned",
         Activity.held_on >= merge.merged_on,
     )
-    with one_change(session):
+    with grouped_announcements(session):
         for activity in session.scalars(coming.order_by(Activity.id).with_for_update()).all():
             if activity.board_only:
                 # The merged unit's board no longer exists, and the successor's board must not read

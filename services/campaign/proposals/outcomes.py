@@ -19,7 +19,7 @@ from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
-from services.campaign.consultations.board_answers import owing_unit
+from services.campaign.consultations.board_answers import answering_unit
 from services.campaign.consultations.drafts import add_statement
 from services.campaign.consultations.models import (
     DRAFT_LIFETIME,
@@ -176,7 +176,7 @@ def pass_up_from_closed_units(session: Session, tree: Tree) -> None:
     """Give the proposals of units that closed without a merge to the nearest open unit above."""
     unhandled = select(Proposal.to_unit).where(Proposal.handled_on.is_(None)).distinct()
     for unit in take_unless_failed(session.scalars(unhandled).all(), Proposal.to_unit):
-        if (above := owing_unit(tree, unit)) != unit:
+        if (above := answering_unit(tree, unit)) != unit:
             hand_over_proposals(session, unit, above)
             session.flush()
 

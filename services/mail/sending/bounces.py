@@ -17,11 +17,11 @@ from infra.database import Database
 from infra.database.job_records import take_unless_failed
 from infra.domain.organisation.merges import follow_merges
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
+from services.mail.messages.bounces import reason_of, record_bounce
 from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.households import housemates_of
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
-from services.mail.messages.returns import reason_of, record_return
 from services.mail.sending.bounce_notices import BounceNotice, parse_headers, read_bounce_notice
 
 log = structlog.get_logger(__name__)
@@ -77,7 +77,7 @@ def record_failure(session: Session, delivery_id: UUID, status: str | None) -> N
     """Record a bounce, unless the delivery is missing, has bounced already or was never sent."""
     delivery = session.get(Delivery, delivery_id, with_for_update=True)
     if delivery is not None and delivery.state in (SENDING, "sent", "unknown"):
-        record_return(session, delivery, reason_of(status))
+        record_bounce(session, delivery, reason_of(status))
 
 
 def record_complaint(session: Session, delivery_id: UUID) -> None:

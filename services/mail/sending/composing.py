@@ -60,7 +60,7 @@ BOUNDARY = "=_files"
 TEXT_BOUNDARY = "=_text"
 """The MIME boundaries. They are safe because neither base64 nor quoted-printable contains `=_`."""
 
-OWN_WORDS = "\0"
+OFFICER_TEXT_PLACEHOLDER = "\0"
 """A placeholder for the officer's text while a template is rendered. No other value contains it."""
 
 
@@ -102,11 +102,13 @@ class Composer:
         """
         sender, address = self.settings.mail.sender, _with_ascii_domain(address)
         words = format_text(content.values.get("text", ""))
-        subject, text = render(self.template, {**content.values, "text": words.plain and OWN_WORDS})
+        subject, text = render(
+            self.template, {**content.values, "text": words.plain and OFFICER_TEXT_PLACEHOLDER}
+        )
         if self.kind in ("welcome", "fee_reminder"):
             text = with_payment_link(text, content.values.get("payment_link", ""), self.language)
-        if OWN_WORDS in subject:
-            subject = subject.replace(OWN_WORDS, " ".join(words.plain.split()))
+        if OFFICER_TEXT_PLACEHOLDER in subject:
+            subject = subject.replace(OFFICER_TEXT_PLACEHOLDER, " ".join(words.plain.split()))
         email = EmailMessage(POLICY if address.isascii() else UTF8_POLICY)
         email.set_raw("From", _encode_sender(str(sender), is_utf8=not address.isascii()))
         email.set_raw("To", address)
@@ -217,10 +219,10 @@ def _as_paragraphs(text: str) -> str:
 def _set_body(
     email: EmailMessage, language: Language, text: str, words: Formatted, footer: Formatted
 ) -> None:
-    plain = text.replace(OWN_WORDS, words.plain)
+    plain = text.replace(OFFICER_TEXT_PLACEHOLDER, words.plain)
     html = HTML.format(
         language=language,
-        text=words.html.join(map(_as_paragraphs, text.split(OWN_WORDS))),
+        text=words.html.join(map(_as_paragraphs, text.split(OFFICER_TEXT_PLACEHOLDER))),
         footer=footer.html,
     )
     _set_alternatives(email, plain=f"{plain}\n\n-- \n{footer.plain}\n", html=html)

@@ -19,16 +19,16 @@ from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.mail_settings import Quota
 from infra.observability import outages
 from services.mail.messages import deliveries
+from services.mail.messages.bounces import reason_of, record_bounce
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import CODE, OTHER_SECRET
-from services.mail.messages.returns import reason_of, record_return
 from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
-SUSPICIOUS_RUN = 5
+SUSPICIOUS_REFUSAL_STREAK = 5
 """After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
-LONG_RUN = 12
+LONG_REFUSAL_STREAK = 12
 """After this many refused recipients in a row, even "no such address" is blamed on the relay."""
 
 MAX_RESTARTS = 2
@@ -135,7 +135,7 @@ def claim_probe(
 ) -> dict[UUID, list[Delivery]]:
     """Reserve one delivery with which to test whether the SMTP relay accepts mail again."""
     # Alternate untried deliveries, to get past dead addresses, with retries, for greylisting.
-    is_retry = relay.refusals > LONG_RUN and relay.refusals % 2
+    is_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2
     attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
     order = (attempts, Delivery.due_at.desc())
     claimed = deliveries.claim(session, priorities, 1, _may_be_tried(relay), order=order)
@@ -169,7 +169,7 @@ def record_refusal(
 def record_acceptance(session: Session, message_id: UUID) -> None:
     """Record that the SMTP relay accepted `message_id`. After a long pause, retry refused mail."""
     if relay := lock_relay(session):
-        if relay.paused_until and relay.refusals > LONG_RUN:
+        if relay.paused_until and relay.refusals > LONG_REFUSAL_STREAK:
             refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")
             restarts = Delivery.restarts + case((Delivery.message_id == message_id, 0), else_=1)
             attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
@@ -191,7 +191,7 @@ def _extend_run(
     relay.refusals += 1
     relay.reply, relay.tried_at, relay.paused_until = refusal.reply, now, None
     session.add(relay)
-    needed = LONG_RUN if refusal.blames_address else SUSPICIOUS_RUN
+    needed = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
     if refusal.is_of_sender or _count_recipients(session, relay) >= needed:
         # The first ten pauses are shorter than a second, since they may be for dead addresses.
         seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
@@ -213,4 +213,4 @@ def _blame_address(session: Session, delivery: Delivery, refusal: Refusal) -> No
     if reason == "blocked" or (refusal.is_of_content and not refusal.blames_address):
         deliveries.settle(session, delivery, "failed", "refused")
     else:
-        record_return(session, delivery, reason)
+        record_bounce(session, delivery, reason)

@@ -15,8 +15,8 @@ from services.mail.messages.deliveries import ADDRESS_FAULTS, BEGUN, Delivery, s
 from services.mail.messages.models import Message
 
 INTERVAL = timedelta(days=30)
-MAY_HAVE_LEFT = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
-IS_ORDERED = MAY_HAVE_LEFT | (Delivery.state == "waiting")
+MAY_HAVE_BEEN_SENT = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
+IS_ORDERED = MAY_HAVE_BEEN_SENT | (Delivery.state == "waiting")
 
 
 def last_reminded(
@@ -41,6 +41,6 @@ def lock_reminded(
 
 def claim_reminder(session: Session, delivery_id: UUID, member_id: UUID) -> bool:
     """Return whether to send the reminder. If so, call `deliveries.begin` in this transaction."""
-    if reminded := lock_reminded(session, [member_id], MAY_HAVE_LEFT):
+    if reminded := lock_reminded(session, [member_id], MAY_HAVE_BEEN_SENT):
         settle_waiting(session, Delivery.id == delivery_id, "suppressed", "reminded")
     return not reminded

@@ -17,7 +17,7 @@ from services.membership.importing.files.findings import Finding
 from services.membership.importing.findings import Totals
 from services.membership.importing.rows.schemas import FEE_FIELDS, FIELD_TYPES
 from services.membership.importing.schemas import Status
-from services.membership.member_details.access_log import acting_as
+from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 
@@ -174,7 +174,7 @@ class Import(ActorMixin, Replayable):
         if caller.subject != self.who:
             raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
         if caller.unit == self.who_unit:
-            self.who_roles = acting_as(caller.subject)["who_roles"]
+            self.who_roles = actor_columns(caller.subject)["who_roles"]
             self.rights = rights_of(caller)
 
     def require(self, *statuses: str) -> None:

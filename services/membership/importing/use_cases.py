@@ -31,7 +31,7 @@ from services.membership.importing.models import (
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES, Status
-from services.membership.member_details.access_log import acting_as
+from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
@@ -66,7 +66,7 @@ def create_import(
         expires_at=now + RETENTION.uploads,
         **dict.fromkeys(("attempt", "rows", "rows_done", "rows_listed", "members"), 0),
         **dict.fromkeys(("rows_settled", "missing", "absent", "wrong_fees", "open_questions"), 0),
-        **acting_as(caller.subject),
+        **actor_columns(caller.subject),
     )
 
     def is_replay(stored: Import) -> bool:

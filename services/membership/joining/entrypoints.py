@@ -48,9 +48,9 @@ from services.membership.joining.prospects.asks import (
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.joining.prospects.queries import (
     check_prospect,
+    find_members_by_contact,
     get_prospect,
     list_prospects_to_contact,
-    members_like,
     without_members,
 )
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
@@ -102,7 +102,7 @@ class JoiningEntrypoints(EntrypointsBase):
         prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
         # Log this as an access. Members are left out of the prospect list, so the caller can
         # infer whether this person is a member.
-        same = [*members_like(session, tree, prospect)]
+        same = [*find_members_by_contact(session, tree, prospect)]
         if prospect.id != body.id:
             # The response reveals which existing prospect has these contact details.
             same.append(prospect.id)
@@ -162,7 +162,7 @@ class JoiningEntrypoints(EntrypointsBase):
             log(members=[prospect.id], what="patch")
         if body.email or body.phone:
             # Prospects with a member's contact details are not listed, which reveals the member.
-            same = members_like(session, self.unit_tree(session), prospect)
+            same = find_members_by_contact(session, self.unit_tree(session), prospect)
             log(members=same, what="duplicate")
         revision = prospect_revision(prospect)
         return from_attributes(
@@ -402,7 +402,7 @@ class JoiningEntrypoints(EntrypointsBase):
         """Return the member who has just joined with this joining form's token, for sign-in."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
-            return Joiner(member_id=forms.use_sign_in(session, body.token))
+            return Joiner(member_id=forms.redeem_sign_in_token(session, body.token))
 
     @job(3600)
     def delete_old_prospects(self) -> bool:

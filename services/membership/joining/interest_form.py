@@ -41,7 +41,7 @@ from services.membership.joining.prospects.models import (
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
 from services.membership.joining.prospects.use_cases import register_prospect
-from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.attempts import count_attempt, mailbox_of
 from services.membership.member_details.events import Source
 from services.membership.member_details.formats import Email, Phone, fold_name
 from services.membership.member_details.privacy_notice import resolve_version
@@ -198,7 +198,7 @@ def register_interest(
     if prospect is None:
         # Only a new prospect gets a recruiter, since anybody can send a known person's details.
         recruiter = find_recruiter(session, vault, request.via)
-        new = _prospect(without_full_number(session, vault, request), recruiter)
+        new = _prospect(without_overused_phone(session, vault, request), recruiter)
         prospect, _ = register_prospect(
             session,
             tree,
@@ -272,7 +272,7 @@ def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupReques
     The mail may have been forwarded, so the prospect's details and consent are left unchanged.
     """
     prospect = lock_invited(session, vault, request.invitation_token)
-    if not use_attempt(session, vault, "invited", prospect.id.hex, MAX_DAILY_SIGNUPS_PER_MAILBOX):
+    if not count_attempt(session, vault, "invited", prospect.id.hex, MAX_DAILY_SIGNUPS_PER_MAILBOX):
         raise _too_many("invitation_token", "The link")
     signup = ProspectSignedUp(
         prospect_id=prospect.id,
@@ -416,7 +416,7 @@ def _delete_requests(
 
 def _use_signup_attempt(session: Session, vault: Vault, name: str, email: str | None) -> bool:
     limit = MAX_DAILY_SIGNUPS_PER_MAILBOX
-    return email is None or use_attempt(session, vault, name, mailbox_of(email), limit)
+    return email is None or count_attempt(session, vault, name, mailbox_of(email), limit)
 
 
 def _count_request(session: Session, vault: Vault, unit: str, client: str) -> None:
@@ -425,8 +425,10 @@ def _count_request(session: Session, vault: Vault, unit: str, client: str) -> No
     Raises TooManyRequests only if both limits are reached. A form from a person who is already
     registered counts too, so that the limit does not reveal who is registered.
     """
-    unit_has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
-    has_few = use_attempt(session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT)
+    unit_has_room = count_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
+    has_few = count_attempt(
+        session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT
+    )
     if not (unit_has_room or has_few):
         raise _too_many("unit", "The unit")
 
@@ -449,7 +451,7 @@ def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) 
     return next((each for each in prospects if request.email or each.email_index is None), None)
 
 
-def without_full_number(
+def without_overused_phone(
     session: Session, vault: Vault, request: InterestRequest
 ) -> InterestRequest:
     """Drop the form's phone number if too many prospects have it, unless there is no e-mail."""

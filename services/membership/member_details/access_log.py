@@ -36,12 +36,12 @@ COUNTED_KINDS = ("read", "list", "search")
 MAX_PEOPLE_A_DAY = 500
 
 
-def acting_now() -> dict[str, str | None]:
+def current_actor_columns() -> dict[str, str | None]:
     """Return the values of the `ActorMixin` columns, which say who makes the current request."""
-    return acting_as(context.current().caller or "")
+    return actor_columns(context.current().caller or "")
 
 
-def acting_as(who: str) -> dict[str, str | None]:
+def actor_columns(who: str) -> dict[str, str | None]:
     """Return the column values that record `who` as the actor in the current request."""
     about = context.current()
     roles = None if about.person is None else " ".join(about.person.roles)
@@ -106,7 +106,7 @@ def log_access(
     if not members:
         return
     now = clock.now()
-    common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **acting_as(who)}
+    common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **actor_columns(who)}
     common["is_withheld"] = is_withheld
     # An exported list does not count here, because it is reported to the chairs separately.
     shows_details = what in COUNTED_KINDS or (what == "export" and len(members) == 1)

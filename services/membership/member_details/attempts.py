@@ -27,7 +27,7 @@ class FormAttempt(Base):
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
-def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
+def count_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
     """Count an attempt by `key`. Returns False if `key` already made `limit` attempts in 24 h."""
     blind_index, now = vault.index(f"attempt.{name}", key), clock.now()
     used = select(func.count()).where(

@@ -19,7 +19,7 @@ from infra.domain.tree import ROOT
 from infra.events.event import Event
 from infra.ids import new_id
 from infra.validation.fields import Text, UnitCode
-from services.membership.member_details.access_log import acting_as
+from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
@@ -130,7 +130,7 @@ def record(
     role: str | None = None,
 ) -> None:
     """Add an audit entry for each member. Pass `[None]` if the action names no single member."""
-    actor = acting_as(context.current().caller or "service:membership")
+    actor = actor_columns(context.current().caller or "service:membership")
     session.add_all(
         AuditEntry(
             id=new_id(), at=clock.now(), kind=kind, unit=unit, member_id=each, role=role, **actor

@@ -24,7 +24,7 @@ from services.membership.member_details.member import Member
 MAX_YEARS_PAID = 10
 
 
-def check_not_distant(paid_until: date | None) -> None:
+def check_paid_until(paid_until: date | None) -> None:
     """Refuse a mistyped year or a placeholder, which would hide every later payment."""
     if paid_until and paid_until.year > clock.today().year + MAX_YEARS_PAID:
         text = f"Use a day at most {MAX_YEARS_PAID} years ahead, or exempt the member from the fee."
@@ -44,7 +44,7 @@ def record_payment(
         raise invalid("paid_until", "Only a correction removes a payment. Send `revision` too.")
     is_later = (paid_until or date.min) > (member.paid_until or date.min)
     if is_later or (is_correction and paid_until != member.paid_until):
-        check_not_distant(paid_until)
+        check_paid_until(paid_until)
         if not member.previous_left_on:
             check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
         member.paid_until, member.fee_recorded_on = paid_until, paid_until and clock.today()

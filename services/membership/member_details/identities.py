@@ -151,7 +151,7 @@ class Matches:
         return [
             (name, member)
             for name, member in self.of(indexes)
-            if member.status != "merged" and blocks(tree, member, unit)
+            if member.status != "merged" and blocks_registration(tree, member, unit)
         ]
 
 
@@ -161,7 +161,7 @@ def caller_unit() -> str | None:
     return None if unit == ROOT else unit
 
 
-def blocks(tree: Tree, record: Record, unit: str) -> bool:
+def blocks_registration(tree: Tree, record: Record, unit: str) -> bool:
     """Return whether `record` prevents registering the same person again in `unit`.
 
     A record that the caller may not see never does, because the error would reveal it. The person
@@ -272,7 +272,8 @@ class ErasedIndex(Base):
     The row prevents an old import from registering the person again. A registration is still
     allowed if its join date is `new_from` or later.
 
-    `unit` and `identified_by` limit the units in which the registration is refused: see `blocks`.
+    `unit` and `identified_by` limit the units in which the registration is refused: see
+    `blocks_registration`.
     """
 
     __tablename__ = "erased_index"
@@ -287,7 +288,7 @@ class ErasedIndex(Base):
     def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
         # Refusing a pseudonymised person only in their own branch would reveal that branch.
         in_any_unit = self.was_pseudonymised and tree.within(self.unit, caller_unit() or ROOT)
-        return joined_on < self.new_from and (in_any_unit or blocks(tree, self, unit))
+        return joined_on < self.new_from and (in_any_unit or blocks_registration(tree, self, unit))
 
 
 class Erased(Conflict):

@@ -19,7 +19,7 @@ NAMES_SCOPE = "membership:names"
 
 
 EXPORT_SCOPE = "membership:export"
-CARING_SCOPES = frozenset({CONTACTS_SCOPE, "membership:welcome"})
+MEMBER_CARE_SCOPES = frozenset({CONTACTS_SCOPE, "membership:welcome"})
 """The scopes that let a caller see why a member left, and what a member said in a phone call."""
 
 
@@ -27,7 +27,7 @@ UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
 
 
-CheckReach = Callable[[str], None]
+RequireUnit = Callable[[str], None]
 """A function that raises Forbidden unless the caller has access to a unit."""
 
 

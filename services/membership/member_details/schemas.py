@@ -42,7 +42,7 @@ from services.membership.member_details.member import (
     STATUSES,
     Member,
 )
-from services.membership.member_details.permissions import CARING_SCOPES
+from services.membership.member_details.permissions import MEMBER_CARE_SCOPES
 from services.membership.member_details.vault import PersonalData, UnionData
 
 Affiliations = Annotated[
@@ -307,7 +307,7 @@ def check_revision(member: Member, revision: str | None) -> None:
 
 
 def describe_member(member: Member) -> MemberResponse:
-    reason = None if CARING_SCOPES.isdisjoint(context.current().scopes) else member.reason
+    reason = None if MEMBER_CARE_SCOPES.isdisjoint(context.current().scopes) else member.reason
     return from_attributes(
         MemberResponse, member, joined_on=member.joined, revision=revision_of(member), reason=reason
     )

@@ -19,14 +19,14 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
 from infra.events.event import Event
 from infra.validation.fields import StrictInt, Text, UnitCode
-from services.membership.commitment_queue import EVER, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, note_changes
 from services.membership.welcome.onboarding import CourseData
 
-Fact = tuple[str, str, date]
+DatedFact = tuple[str, str, date]
 """One counted event, as (unit code, event name, date)."""
 
 
-SIGNS_OF_LIFE = ("conversation", "activity", "course")
+ACTIVITY_INDICATORS = ("conversation", "activity", "course")
 BOARD_KINDS = [key for key, kind in PROGRAMME.activity_kinds.items() if kind.board_only]
 
 DIVIDED_GOALS = [
@@ -85,7 +85,7 @@ class BreakdownData:
     year: Annotated[int, StrictInt(1900, 9998)]
 
 
-def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> None:
+def count_facts(session: Session, facts: Iterable[DatedFact], change: int = 1) -> None:
     """Add events to the daily counts (-1 subtracts), and queue a recheck of the commitments."""
     counts = Counter(facts)
     rows = [
@@ -96,10 +96,12 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
     advisory_lock(session, AdvisoryLock.ACTIVITY_COUNTS)
     changed = _without_repeats(session, set(counts)) if counts and change > 0 else counts
     increment_all(session, FactCount, rows, "count")
-    note_changes(session, {(unit, year) for unit, _, day in changed for year in (day.year, EVER)})
+    note_changes(
+        session, {(unit, year) for unit, _, day in changed for year in (day.year, ONE_TIME_YEAR)}
+    )
 
 
-def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
+def _without_repeats(session: Session, facts: set[DatedFact]) -> set[DatedFact]:
     """Drop the events of a kind that is already counted for the same unit and day.
 
     Such a repeat is still counted, but cannot fulfil a commitment, so the unit needs no recheck.
@@ -114,13 +116,13 @@ def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
     return facts - {(unit, fact, day) for unit, fact, day in session.execute(query)}
 
 
-def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
+def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[DatedFact]:
     """Yield (unit, `fact`, date) for each event, where `fact` is a name like "conversation"."""
     for event in events:
         yield event.data.unit, fact, event.data.held_on
 
 
-def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
+def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[DatedFact]:
     """Yield the (unit, name, date) tuples to count for activities that were held."""
     for event in events:
         unit, day = event.data.unit, event.data.held_on
@@ -132,19 +134,19 @@ def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
             yield unit, "open_activity", day
 
 
-def course_facts(events: Iterable[Event[CourseData]]) -> Iterator[Fact]:
+def course_facts(events: Iterable[Event[CourseData]]) -> Iterator[DatedFact]:
     for event in events:
         unit, day = event.data.unit, event.data.completed_on
         yield unit, "course", day
         yield unit, f"course.{event.data.kind}", day
 
 
-def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[Fact]:
+def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[DatedFact]:
     for event in events:
         yield event.data.unit, "district_target", _within_year(event.day, event.data.year)
 
 
-def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[Fact]:
+def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[DatedFact]:
     """Yield (party, "district_target", date) for each event in which a district has a target.
 
     It is counted for the party, because it shows that the party has split its goals by district.

@@ -31,7 +31,7 @@ from infra.events import outbox
 from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.commitment_queue import EVER, FactChange, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, note_changes
 from services.membership.events import MembershipEvent
 from services.membership.organisation.activity_counts import FactCount
 from services.membership.roles.models import HeldRole
@@ -303,13 +303,13 @@ def recheck_commitments(session: Session) -> None:
     facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
     years = {(unit, int(year)) for unit, year in session.execute(facts)}
     units = {*session.scalars(select(HeldRole.unit).distinct()), *(unit for unit, _ in years)}
-    note_changes(session, years | {(unit, EVER) for unit in units})
+    note_changes(session, years | {(unit, ONE_TIME_YEAR) for unit in units})
 
 
 def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
     """Return (key, was stored as yearly) for each commitment that a unit has fulfilled."""
     recorded = select(Commitment.key, Commitment.year != NOT_YEARLY)
-    published = select(PublishedCommitment.key, PublishedCommitment.year != EVER)
+    published = select(PublishedCommitment.key, PublishedCommitment.year != ONE_TIME_YEAR)
     return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}
 
 
@@ -345,7 +345,7 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
     current = {
         (unit, key): day
         for unit, key, day in fulfilled_by_facts(session, units, year)
-        if CATALOGUE[key].yearly == (year != EVER)
+        if CATALOGUE[key].yearly == (year != ONE_TIME_YEAR)
     }
     # The changes are written together, because event handlers wait for this transaction's locks.
     events: list[CommitmentReopened | CommitmentFulfilled] = []

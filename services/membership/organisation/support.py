@@ -44,7 +44,11 @@ from services.membership.member_details.member import Member, PastMembership, Tr
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.started_units import has_members
 from services.membership.member_details.vault import Vault
-from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, count_facts, last_day
+from services.membership.organisation.activity_counts import (
+    ACTIVITY_INDICATORS,
+    count_facts,
+    last_day,
+)
 from services.membership.organisation.commitments import Commitment
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.vacancies import vacancies_of_units
@@ -383,7 +387,7 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
         HeldRole.started_on.between(since, since + YEAR),
     )
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
-    days += (last_day(fact, since) for fact in SIGNS_OF_LIFE)
+    days += (last_day(fact, since) for fact in ACTIVITY_INDICATORS)
     is_established = has_members(before=since + YEAR - INACTIVE_AFTER)
     has_chair = exists().where(
         HeldRole.unit == Unit.code, HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None)

@@ -41,7 +41,7 @@ class Wave(Replayable):
         return self.opens_on <= today and not self.is_over(today)
 
 
-class Drawn(Base):
+class SampledMember(Base):
     """Records that a member was sampled for a survey round, so they are invited only once.
 
     `unit` is where their answer counts. For anonymity, their invitation token is not stored here.

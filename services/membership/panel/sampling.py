@@ -21,7 +21,7 @@ from infra.ids import new_id
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.events import PanelSampleDrawn
-from services.membership.panel.models import Drawn, Tally, Wave
+from services.membership.panel.models import SampledMember, Tally, Wave
 from services.membership.panel.schemas import InvitationsRequest
 
 MembersByDistrict = Mapping[str, Sequence[UUID]]
@@ -101,7 +101,9 @@ def _check(session: Session, wave: Wave, size: int) -> None:
 
 
 def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistrict:
-    is_drawn = exists().where(Drawn.wave_id == wave.id, Drawn.member_id == Member.id)
+    is_drawn = exists().where(
+        SampledMember.wave_id == wave.id, SampledMember.member_id == Member.id
+    )
     query = select(Member.id, Member.unit).where(
         Member.status == "member",
         Member.confirmed_at.is_not(None),
@@ -120,15 +122,15 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
 
 
 def _store_sample(session: Session, draw: Draw, members: MembersByDistrict) -> None:
-    drawn: list[Drawn] = []
+    drawn: list[SampledMember] = []
     for district, ids in members.items():
         # If a district has few invitations, attribute its answers to the whole party. Otherwise the
         # district could identify a respondent.
         unit = district if len(ids) >= MIN_PANEL_ANSWERS else ROOT
         common = {"wave_id": draw.wave_id, "draw_id": draw.id, "unit": unit}
-        drawn += (Drawn(member_id=member_id, **common) for member_id in ids)
+        drawn += (SampledMember(member_id=member_id, **common) for member_id in ids)
     for part in in_chunks(drawn, MEMBERS_PER_PART):
-        insert_ignore(session, Drawn, part, "member_id")
+        insert_ignore(session, SampledMember, part, "member_id")
     for unit, count in Counter(each.unit for each in drawn).items():
         tally = session.get(Tally, (draw.wave_id, unit))
         if tally is None:

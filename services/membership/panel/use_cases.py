@@ -28,7 +28,7 @@ from infra.events import outbox
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.member_details.vault import Vault
-from services.membership.panel.models import Drawn, Tally, UsedToken, Wave
+from services.membership.panel.models import SampledMember, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.schemas import PanelRequest, WaveRequest, WaveResponse
 from services.membership.panel.tokens import claimed_wave, hash_token, new_token, signed_unit
@@ -56,9 +56,11 @@ def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequ
     wave = get_row(session, Wave, request.question_id)
     if wave.is_over(clock.today()):
         return AnswerLinks(links=[])
-    query = select(Drawn).where(Drawn.wave_id == wave.id, Drawn.member_id.in_(request.member_ids))
+    query = select(SampledMember).where(
+        SampledMember.wave_id == wave.id, SampledMember.member_id.in_(request.member_ids)
+    )
     links = []
-    for drawn in session.scalars(query.order_by(Drawn.member_id)):
+    for drawn in session.scalars(query.order_by(SampledMember.member_id)):
         token = new_token(vault, wave.id, drawn.unit)
         path = f"{ADDRESSES['answer']}#p={token}"
         links.append(AnswerLink(member_id=drawn.member_id, path=path))
@@ -113,7 +115,12 @@ def export_panel(session: Session, _vault: object, member_id: UUID) -> list[Mapp
 
     Answers are anonymous, so they cannot be exported.
     """
-    query = select(Wave).join(Drawn).where(Drawn.member_id == member_id).order_by(Wave.opens_on)
+    query = (
+        select(Wave)
+        .join(SampledMember)
+        .where(SampledMember.member_id == member_id)
+        .order_by(Wave.opens_on)
+    )
     return [
         {"panel_wave": wave.name, "opens_on": wave.opens_on.isoformat()}
         for wave in session.scalars(query)
@@ -121,7 +128,7 @@ def export_panel(session: Session, _vault: object, member_id: UUID) -> list[Mapp
 
 
 def erase_panel(session: Session, member_id: UUID) -> None:
-    session.execute(delete(Drawn).where(Drawn.member_id == member_id))
+    session.execute(delete(SampledMember).where(SampledMember.member_id == member_id))
 
 
 def _close(session: Session, wave: Wave) -> None:

@@ -20,8 +20,8 @@ from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import (
     has_too_many_new_memberships,
+    invalidate_codes,
     submit_form,
-    use_up_codes,
 )
 from services.membership.joining.applications.matching import (
     find_member,
@@ -82,7 +82,7 @@ def confirm_form(
         return application
     if application.personal is None:
         raise wrong_code()
-    use_up_codes(session, application)
+    invalidate_codes(session, application)
     application.token_digest = digest(token)
     application.set_status("waiting")
     remove_bounces_of_address(session, application.email_index, application.unit)

@@ -30,7 +30,7 @@ from services.membership.member_details.events import (
     UndoneTransfer,
 )
 from services.membership.member_details.member import HOME_KINDS, Member, PastMembership, Transfer
-from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import (
     MemberResponse,
     Revised,
@@ -46,7 +46,7 @@ from services.membership.register.memberships import (
 from services.membership.register.notices import with_notice
 from services.membership.roles.held_roles import (
     Refusals,
-    corrected_role,
+    correcting_role,
     lock_open_roles,
     resume_roles,
 )
@@ -112,7 +112,7 @@ class CorrectionRequest(Revised):
 
 
 def void_departure(
-    session: Session, tree: Tree, member: Member, left_on: date, require_access: CheckReach
+    session: Session, tree: Tree, member: Member, left_on: date, require_access: RequireUnit
 ) -> Refusals:
     """Undo the member's departure from the party on `left_on`.
 
@@ -134,7 +134,7 @@ def void_departure(
         return {}
     check_may_change(session, member, moves_roles=True, left_on=left_on)
     joined = member.joined
-    with corrected(session, member):
+    with correcting_membership(session, member):
         if member.status == "left":
             member.status = "member"
             member.left_on = member.departure_reason = None
@@ -157,7 +157,7 @@ def void_rejoin(session: Session, member: Member) -> None:
         # Subscribers need a departure, and the earlier one has no event. It is voided below.
         end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
     end_roles_and_mentorships(session, member.id, today)
-    with corrected(session, member):
+    with correcting_membership(session, member):
         later = delete(Transfer).where(Transfer.on > earlier.left_on)
         session.execute(later.filter_by(member_id=member.id))
         member.joined_unit, member.joined = earlier.unit, earlier.joined
@@ -205,7 +205,7 @@ def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refu
     return held_roles | resume_mentorships(session, member.id, left_on)
 
 
-def _join_memberships(session: Session, member: Member, require_access: CheckReach) -> None:
+def _join_memberships(session: Session, member: Member, require_access: RequireUnit) -> None:
     """Combine the member's two latest memberships into one."""
     past = select(PastMembership).where(PastMembership.member_id == member.id)
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
@@ -237,7 +237,7 @@ def _correct_departure(
         )
     before, left_on = member.left_on, changes.left_on or member.left_on
     member.check_departure_day(left_on)
-    with corrected(session, member):
+    with correcting_membership(session, member):
         if left_on != before:
             member.status = "member"
             session.flush()
@@ -256,7 +256,7 @@ def _correct_membership_start(
     transfers = _transfers_since_joining(session, member)
     if joined_on != before:
         _check_joined_on(session, member, joined_on, transfers)
-    with corrected(session, member):
+    with correcting_membership(session, member):
         if changes.unit and changes.unit != member.joined_unit:
             _correct_unit(session, tree, member, changes.unit, transfers)
         member.joined, member.source = changes.joined_on, changes.source or member.source
@@ -303,7 +303,7 @@ def update_days_since_joined(session: Session, member: Member) -> None:
     for held_role in _roles_since_joining(session, member):
         days = member.days_since_joined(held_role.started_on)
         if days != held_role.days_since_joined:
-            with corrected_role(session, held_role):
+            with correcting_role(session, held_role):
                 held_role.days_since_joined = days
 
 
@@ -334,7 +334,7 @@ def _correct_unit(
 
 
 @contextmanager
-def corrected(session: Session, member: Member) -> Iterator[None]:
+def correcting_membership(session: Session, member: Member) -> Iterator[None]:
     """Publish the events for a correction made to a member's history in the `with` block.
 
     MembershipVoided events are published before the block. The corrected membership events are

@@ -40,7 +40,7 @@ from services.membership.member_details.identities import (
     NUMBER_INDEXES,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ShownMemberResponse, describe_personal
@@ -303,7 +303,7 @@ def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
 
 
 def dismiss_duplicate(
-    session: Session, request: DifferentRequest, require_access: CheckReach
+    session: Session, request: DifferentRequest, require_access: RequireUnit
 ) -> None:
     """Record that two members are different people."""
     _check_pair(session, request, require_access)
@@ -316,13 +316,15 @@ def mark_different(session: Session, *ids: UUID) -> None:
     )
 
 
-def void_dismissal(session: Session, request: DifferentRequest, require_access: CheckReach) -> None:
+def void_dismissal(
+    session: Session, request: DifferentRequest, require_access: RequireUnit
+) -> None:
     _check_pair(session, request, require_access)
     first, second = sorted((request.first, request.second))
     session.execute(delete(DifferentMembers).filter_by(first=first, second=second))
 
 
-def _check_pair(session: Session, request: DifferentRequest, require_access: CheckReach) -> None:
+def _check_pair(session: Session, request: DifferentRequest, require_access: RequireUnit) -> None:
     if request.first == request.second:
         raise invalid("second", "Use the id of another member than `first`.")
     for field, member_id in vars(request).items():

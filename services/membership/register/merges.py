@@ -43,7 +43,7 @@ from services.membership.member_details.member import (
     personal_values,
 )
 from services.membership.member_details.officer_names import keep_officer_name
-from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import MemberPatch, Revised, check_revision
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.addresses import address_of, record_merge
@@ -73,8 +73,8 @@ from services.membership.register.single_sign_on import (
 )
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import (
-    corrected_role,
-    mark_first,
+    correcting_role,
+    flag_first_role,
     reassign_roles,
     resume_roles,
 )
@@ -176,7 +176,7 @@ def merge_members(
     vault: Vault,
     member_id: UUID,
     into_id: UUID,
-    require_access: CheckReach,
+    require_access: RequireUnit,
     *,
     revisions: tuple[str | None, str | None] = (None, None),
     rejoined_after: date | None = None,
@@ -226,7 +226,7 @@ def merge_as_rejoin(
     vault: Vault,
     member_id: UUID,
     request: MergeRequest,
-    require_access: CheckReach,
+    require_access: RequireUnit,
 ) -> Member:
     """Merge a returning member's new record into their former record, and return the duplicate.
 
@@ -266,7 +266,7 @@ def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
 
 
 def _check_mergeable(
-    session: Session, member: Member, target: Member | None, require_access: CheckReach
+    session: Session, member: Member, target: Member | None, require_access: RequireUnit
 ) -> Member:
     """Return the target, if the caller may merge the member into it."""
     if member.status not in MERGEABLE_STATUSES:
@@ -330,7 +330,7 @@ def _combined(name: str, kept: Any, other: Any) -> Any:
 
 
 def void_merge(
-    session: Session, tree: Tree, vault: Vault, member_id: UUID, require_access: CheckReach
+    session: Session, tree: Tree, vault: Vault, member_id: UUID, require_access: RequireUnit
 ) -> tuple[Member, bool]:
     """Undo a merge, restoring the member's details, memberships, roles and consents.
 
@@ -406,11 +406,11 @@ def _correct_roles(session: Session, tree: Tree, member: Member, target: Member)
     # The target may have a different join date.
     update_days_since_joined(session, member)
     for each in (member, target):
-        mark_first(session, each.id)
+        flag_first_role(session, each.id)
 
 
 def _check_voidable(
-    session: Session, tree: Tree, member: Member, target: Member, require_access: CheckReach
+    session: Session, tree: Tree, member: Member, target: Member, require_access: RequireUnit
 ) -> None:
     require_access(target.unit)
     if target.status not in MERGEABLE_STATUSES:
@@ -496,7 +496,7 @@ def _return_references(
                 held = [] if row.ended_on else [row]
                 record_roles(session, "role_ended", *held)
                 check_chair_remains(session, [row])
-                with corrected_role(session, row):
+                with correcting_role(session, row):
                     row.member_id = member.id
                 record_roles(session, "role_started", *held)
             else:

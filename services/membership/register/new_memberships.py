@@ -33,7 +33,7 @@ from services.membership.joining.prospects.use_cases import (
     mark_joined,
 )
 from services.membership.member_details.events import MemberJoined
-from services.membership.member_details.fee_status import check_not_distant
+from services.membership.member_details.fee_status import check_paid_until
 from services.membership.member_details.formats import birth_date_of
 from services.membership.member_details.identities import (
     Duplicate,
@@ -249,7 +249,7 @@ def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
         "joined_on", last_day(request.joined_on), first_day(born), "the member was born"
     )
     check_not_before("paid_until", last_day(request.paid_until), joined_on, "the member joined")
-    check_not_distant(first_day(request.paid_until))
+    check_paid_until(first_day(request.paid_until))
     check_departure_not_future(request.left_on)
     check_not_before("left_on", request.left_on, joined_on, "the member joined")
     check_open_unit(tree, request.unit, HOME_KINDS)

@@ -47,7 +47,7 @@ class MembersAlerted(MembershipEvent, subject="notices/{batch_id}"):
     notice_ids: list[UUID]
 
 
-class Standing(NamedTuple):
+class MembershipState(NamedTuple):
     """The part of a membership whose changes the member is told about."""
 
     unit: str
@@ -71,7 +71,7 @@ def with_notice(session: Session, member: Member, told: set[UUID] | None = None)
 
     Of nested blocks only the outermost counts, so that a change in several steps is one mail.
     """
-    before = Standing(member.unit, member.left_on, member.reason)
+    before = MembershipState(member.unit, member.left_on, member.reason)
     with without_notice(member):
         yield
     if _silenced_id.get() == member.id or context.current().caller == str(member.id):
@@ -93,7 +93,9 @@ def with_notice(session: Session, member: Member, told: set[UUID] | None = None)
             told.add(member.id)
 
 
-def _find_change(session: Session, before: Standing, member: Member) -> MembershipChange | None:
+def _find_change(
+    session: Session, before: MembershipState, member: Member
+) -> MembershipChange | None:
     if member.left_on:
         is_news = member.reason != "death" and before.reason in (None, "death")
         if not is_news or (not before.reason and _lapsed_long_ago(session, member.id, member)):
@@ -108,7 +110,9 @@ def _find_change(session: Session, before: Standing, member: Member) -> Membersh
     return None
 
 
-def _lapsed_long_ago(session: Session, member_id: UUID, departure: Standing | Member) -> bool:
+def _lapsed_long_ago(
+    session: Session, member_id: UUID, departure: MembershipState | Member
+) -> bool:
     if departure.reason != "unpaid":
         return False
     query = select(Member.id).filter_by(id=member_id)

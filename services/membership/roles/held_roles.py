@@ -28,7 +28,7 @@ from infra.validation.fields import ChoiceField, NewId, QueryBool, StrictInt, Un
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
 from infra.validation.text_fields import Label
-from services.membership.commitment_queue import EVER, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, note_changes
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import WithMailOptOut
@@ -265,7 +265,7 @@ def start_role(
         # The role takes the place of a title such as "Treasurer", which gave no access.
         end_roles(session, _other_records(session, held_role), held_role.started_on)
         confirm_member(session, session.get_one(Member, held_role.member_id))
-        note_changes(session, [(held_role.unit, EVER)])
+        note_changes(session, [(held_role.unit, ONE_TIME_YEAR)])
     return held_role, new
 
 
@@ -279,7 +279,7 @@ def end_role(session: Session, held_role: HeldRole, ended_on: date) -> tuple[Hel
     if new:
         outbox.append(session, _ended(held_role))
         record_roles(session, "role_ended", held_role)
-        note_changes(session, [(held_role.unit, EVER)])
+        note_changes(session, [(held_role.unit, ONE_TIME_YEAR)])
     return held_role, new
 
 
@@ -293,7 +293,7 @@ def end_roles(session: Session, held_roles: Sequence[HeldRole], on: date) -> Non
         held_role.ended_on = max(on, held_role.started_on)
     outbox.append(session, *map(_ended, held_roles))
     record_roles(session, "role_ended", *held_roles)
-    note_changes(session, {(held_role.unit, EVER) for held_role in held_roles})
+    note_changes(session, {(held_role.unit, ONE_TIME_YEAR) for held_role in held_roles})
 
 
 def end_roles_of_unit(session: Session, unit: str, on: date) -> None:
@@ -412,13 +412,13 @@ def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
     if held_role.voided:
         return held_role, False
     check_chair_remains(session, [held_role])
-    with corrected_role(session, held_role):
+    with correcting_role(session, held_role):
         # Clear `single_role` and give the role zero length, so that lists and conflict checks
         # ignore it.
         held_role.voided, held_role.first, held_role.single_role = True, False, None
         held_role.ended_on = held_role.started_on
     record_roles(session, "role_voided", held_role)
-    mark_first(session, held_role.member_id)
+    flag_first_role(session, held_role.member_id)
     return held_role, True
 
 
@@ -447,7 +447,7 @@ def resume_roles(
         except Problem as problem:
             refusals[held_role.id] = problem.detail
         else:
-            with corrected_role(session, held_role):
+            with correcting_role(session, held_role):
                 held_role.ended_on = held_role.ended_by_departure = None
             record_roles(session, "role_resumed", held_role)
     return refusals
@@ -467,7 +467,7 @@ def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
     record_roles(session, "role_ended", *moved)
     for held_role in (each for each in moved if each.role in OFFICER_ROLES):
         # The new revision tells the access service who the holder is, whatever the event order.
-        with corrected_role(session, held_role):
+        with correcting_role(session, held_role):
             held_role.member_id = into_id
     held_roles = update(HeldRole).where(HeldRole.member_id == from_id)
     session.execute(held_roles.values(member_id=into_id))
@@ -475,7 +475,7 @@ def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 @contextmanager
-def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
+def correcting_role(session: Session, held_role: HeldRole) -> Iterator[None]:
     """Publish the events for a correction made to a role in the `with` block.
 
     RoleVoided is published before the block. The start and end events are published again
@@ -490,14 +490,14 @@ def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
         outbox.append(session, started)
         if held_role.ended_on is not None:
             outbox.append(session, _ended(held_role))
-    note_changes(session, [(held_role.unit, EVER)])
+    note_changes(session, [(held_role.unit, ONE_TIME_YEAR)])
 
 
-def mark_first(session: Session, member_id: UUID) -> None:
+def flag_first_role(session: Session, member_id: UUID) -> None:
     """Set the `first` flag on the member's earliest role, unless one of their roles has it."""
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     ordered = query.order_by(HeldRole.started_on, HeldRole.id)
     held_roles = session.scalars(ordered.with_for_update()).all()
     if held_roles and not any(held_role.first for held_role in held_roles):
-        with corrected_role(session, held_roles[0]):
+        with correcting_role(session, held_roles[0]):
             held_roles[0].first = True

@@ -39,7 +39,7 @@ from infra.security.caller import Caller
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_details.attempts import use_attempt
+from services.membership.member_details.attempts import count_attempt
 from services.membership.member_details.formats import typed_words, words_of_name
 from services.membership.member_details.identities import (
     NameWord,
@@ -158,7 +158,7 @@ def nominate(
     )
 
     def check_limit() -> None:
-        if not use_attempt(session, vault, "nomination", str(member.id), MAX_DAILY_NOMINATIONS):
+        if not count_attempt(session, vault, "nomination", str(member.id), MAX_DAILY_NOMINATIONS):
             raise TooManyRequests("You have nominated many in 24 hours. Try again tomorrow.")
 
     return create_one(

@@ -38,10 +38,10 @@ from infra.ids import new_id
 from infra.validation.fields import ChoiceField, NewId, UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent
-from services.membership.member_details.access_log import acting_now
+from services.membership.member_details.access_log import current_actor_columns
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member, PastMembership
-from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import Vault
 
 DAYS_TO_NEXT_CALL = {
@@ -148,7 +148,7 @@ def record_call(
 
     call = MemberCall(
         **vars(request),
-        **acting_now(),
+        **current_actor_columns(),
         member_id=member.id,
         paid_until=member.paid_until,
         call_again_on=next_call(request.called_on, request.answer),
@@ -167,7 +167,7 @@ def record_call(
     return stored, is_new
 
 
-def void_call(session: Session, call_id: UUID, require_access: CheckReach) -> MemberCall:
+def void_call(session: Session, call_id: UUID, require_access: RequireUnit) -> MemberCall:
     # A merge locks the member before the calls. The same order here avoids a deadlock.
     member = get_row(session, Member, get_row(session, MemberCall, call_id).member_id, lock=True)
     require_access(member.unit)

@@ -222,7 +222,11 @@ class GoalReader:
         if targets.last_wave_on and targets.last_wave_on.year < self.period.year:
             return replace(pace, status="not_measured")
         good, answers = (measures.get(f"{goal.part}.{name}", 0) for name in ("good", "answers"))
-        if answers and pace.expected and targets.is_within_chance(goal, unit, good, answers):
+        if (
+            answers
+            and pace.expected
+            and targets.is_within_margin_of_error(goal, unit, good, answers)
+        ):
             is_from_baseline = targets.origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace

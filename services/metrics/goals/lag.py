@@ -25,7 +25,7 @@ class LagSummary:
     behind_seconds: int | None = None
 
 
-class LagWatch:
+class LagMonitor:
     """Measures how far event handling is behind, and caches the latest result in `lag`."""
 
     def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
@@ -38,9 +38,9 @@ class LagWatch:
 
     def may_be_behind(self) -> bool:
         """Return whether counting may lag. If the cached result says so, measure again first."""
-        return not (self.lag.current or self.look().current)
+        return not (self.lag.current or self.measure().current)
 
-    def look(self) -> LagSummary:
+    def measure(self) -> LagSummary:
         """Measure the lag. For an unreachable source, the previous measurement is reused."""
         has_unread_feeds = bool(self._reader.behind())
         with self._database.read_only() as session:

@@ -151,6 +151,6 @@ def get_goal(key: str) -> Goal:
     return GOALS[key]
 
 
-def leaving_ceiling(baseline: float) -> int:
+def max_departures(baseline: float) -> int:
     """Return the most members who may leave in a year: 20 % fewer than the starting value."""
     return int(baseline * 4 // 5)

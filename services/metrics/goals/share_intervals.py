@@ -24,7 +24,7 @@ def share_interval(good: int, answers: int) -> ShareInterval:
     return ShareInterval(round(part, 6), max(0.0, middle - half), min(1.0, middle + half))
 
 
-def is_more_than_noise(before: ShareInterval, now: ShareInterval) -> bool:
+def is_significant_change(before: ShareInterval, now: ShareInterval) -> bool:
     """Return whether the change is significant at the 95 % level, by Newcombe's method."""
     change = now.share - before.share
     if change < 0:

@@ -55,13 +55,13 @@ def latest(session: Session) -> Rebuild | None:
     return session.scalars(select(Rebuild).order_by(Rebuild.number.desc()).limit(1)).one_or_none()
 
 
-def running(session: Session, rebuild_id: UUID) -> Rebuild | None:
+def lock_running(session: Session, rebuild_id: UUID) -> Rebuild | None:
     """Lock and return the rebuild, or None if it is no longer running."""
     query = select(Rebuild).where(Rebuild.id == rebuild_id, Rebuild.state == "running")
     return session.scalars(query.with_for_update()).one_or_none()
 
 
-def note(session: Session, rebuild_id: UUID, sources: Sequence[SourceStatus]) -> None:
+def record_progress(session: Session, rebuild_id: UUID, sources: Sequence[SourceStatus]) -> None:
     """Record the progress of a running rebuild."""
     session.execute(
         update(Rebuild)

@@ -111,7 +111,7 @@ class RebuildJob:
         self._losses: list[losses.Loss] = []
         """The lost events that were known at the start, and that the rebuild therefore removes."""
 
-    def do(self) -> None:
+    def run(self) -> None:
         """Rebuild the tables, or raise and change nothing."""
         with self._live.read_only() as session:
             known_feeds = set(inbox.last_positions(session, self._plan.live.name))
@@ -141,7 +141,9 @@ class RebuildJob:
                 page = self._read(source.name, source.feed, source.position)
                 self._process(subscription, source, page, head)
                 with self._live.transaction() as session:
-                    models.note(session, self._id, [each.status() for each in self._sources])
+                    models.record_progress(
+                        session, self._id, [each.status() for each in self._sources]
+                    )
                 time.sleep(BATCH_PAUSE_SECONDS)
         return is_far_behind
 
@@ -181,7 +183,7 @@ class RebuildJob:
     ) -> None:
         name = self._plan.live.name
         with self._live.transaction() as session:
-            rebuild = models.running(session, self._id)
+            rebuild = models.lock_running(session, self._id)
             if rebuild is None:
                 raise RebuildFailed("Another rebuild has begun.")
             inbox.lock_markers(session)

@@ -100,7 +100,7 @@ class Rebuilds:
         """Run the rebuild and record its outcome. Never raises."""
         log.info("rebuild_started", rebuild=str(rebuild_id))
         try:
-            RebuildJob(rebuild_id, self._plan(), self._check).do()
+            RebuildJob(rebuild_id, self._plan(), self._check).run()
             log.info("rebuild_completed", rebuild=str(rebuild_id))
         except Exception as error:
             log.exception("rebuild_failed", rebuild=str(rebuild_id))
@@ -120,7 +120,7 @@ class Rebuilds:
         reason = str(error) if isinstance(error, RebuildFailed) else summary(error)
         try:
             with self._database.transaction() as session:
-                rebuild = models.running(session, rebuild_id)
+                rebuild = models.lock_running(session, rebuild_id)
                 if rebuild is not None:
                     models.finish(rebuild, "failed", reason[:1000])
         except DATABASE_ERRORS:

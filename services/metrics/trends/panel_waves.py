@@ -8,7 +8,11 @@ from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.programme import Goal
-from services.metrics.goals.share_intervals import ShareInterval, is_more_than_noise, share_interval
+from services.metrics.goals.share_intervals import (
+    ShareInterval,
+    is_significant_change,
+    share_interval,
+)
 from services.metrics.trends.schemas import WaveResponse, WavesResponse
 
 
@@ -47,7 +51,7 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
             low=now and round(now.low, 6),
             high=now and round(now.high, 6),
             change=round(now.share - before.share, 6) if now and before else None,
-            more_than_noise=is_more_than_noise(before, now) if now and before else None,
+            more_than_noise=is_significant_change(before, now) if now and before else None,
         )
         waves.append(wave)
         before = now

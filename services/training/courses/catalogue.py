@@ -38,7 +38,7 @@ from services.training.courses.models import (
     Link,
     Requirement,
 )
-from services.training.courses.sessions import open_always
+from services.training.courses.sessions import sync_self_paced_session
 
 MAX_REQUIRED = 20
 
@@ -157,7 +157,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
     course, new = create_one(session, course, check=check, is_replay=is_replay)
     if new:
         _insert_requirements(session, course.id, request.required)
-        open_always(session, course)
+        sync_self_paced_session(session, course)
     return course, new
 
 
@@ -195,7 +195,7 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
         titled = select(CourseSession.id).filter_by(course_id=course.id)
         note_changed(session, CourseSession, session.scalars(titled))
     if changes.keys() & {"always_open", "link"}:
-        open_always(session, course)
+        sync_self_paced_session(session, course)
 
 
 def require_courses(session: Session, course: Course, required: list[UUID]) -> None:

@@ -261,7 +261,7 @@ def change_session(
     return True
 
 
-def open_always(session: Session, course: Course) -> None:
+def sync_self_paced_session(session: Session, course: Course) -> None:
     """Create, reopen or cancel the placeholder session of a self-paced course.
 
     The session is active while `course.always_open` is true, and cancelled otherwise.

@@ -18,7 +18,7 @@ from infra.domain.tree import ROOT
 from infra.errors import Forbidden, NotFound, retry_if_stale, unknown_member
 from infra.validation.fields import Text
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
-from services.training.courses.sessions import open_always
+from services.training.courses.sessions import sync_self_paced_session
 from services.training.enrolments.completions import (
     CompletionRequest,
     complete_course,
@@ -96,7 +96,7 @@ def create_introduction(session: Session) -> None:
         version=1,
     )
     if insert_ignore(session, Course, [course]):
-        open_always(session, course)
+        sync_self_paced_session(session, course)
         session.flush()
 
 

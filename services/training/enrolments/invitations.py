@@ -89,7 +89,7 @@ def list_upcoming(
     is_accessible = is_related(CourseSession.unit, tree, query.unit) & is_within(
         CourseSession.unit, tree, caller_unit
     )
-    statement = select_upcoming().where(is_open_around(tree, query.unit) | is_accessible)
+    statement = select_upcoming().where(is_open_near_unit(tree, query.unit) | is_accessible)
     key = (CourseSession.starts_on, CourseSession.id)
     sessions = page(session, statement, key, query, ascending=True)
     return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
@@ -97,7 +97,7 @@ def list_upcoming(
 
 def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
     """Return the closest session of the basic course for members that has a free seat, if any."""
-    is_offered = is_open_around(tree, unit) | is_within(CourseSession.unit, tree, unit)
+    is_offered = is_open_near_unit(tree, unit) | is_within(CourseSession.unit, tree, unit)
     statement = select_upcoming().where(is_offered, Course.kind == "member_education")
     sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
     upcoming = describe_upcoming(session, tree, unit, sessions)
@@ -116,7 +116,7 @@ def select_upcoming() -> Select[CourseSession]:
     return statement.where(CourseSession.status == "planned", is_always_open | is_coming)
 
 
-def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
+def is_open_near_unit(tree: Tree, unit: str) -> ColumnElement[bool]:
     """SQL filter: sessions open to all units, and held nearby, in the district or by the party."""
     district = tree.path(unit)[-2:][0]
     is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))

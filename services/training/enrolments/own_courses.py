@@ -19,7 +19,7 @@ from services.training.courses.models import Course, CourseSession, Link
 from services.training.enrolments.invitations import (
     UpcomingSession,
     describe_upcoming,
-    is_open_around,
+    is_open_near_unit,
     select_upcoming,
 )
 from services.training.enrolments.models import STATES, Enrolment
@@ -94,7 +94,7 @@ def _own_sessions(session: Session, tree: Tree, member_id: UUID, unit: str) -> l
     )
     states = dict(session.execute(enrolments).all())
     completed = completed_courses(session, [member_id])[member_id]
-    is_offered = is_open_around(tree, unit) | CourseSession.unit.in_(tree.path(unit))
+    is_offered = is_open_near_unit(tree, unit) | CourseSession.unit.in_(tree.path(unit))
     is_dated = CourseSession.id != Course.id
     query = select_upcoming().where(
         is_dated | (Course.kind != INTRODUCTION),

@@ -182,11 +182,11 @@ def withdraw_enrolment(
         if enrolment.state == "enrolled":
             publish_release(session, course_session, enrolment, member_id)
         enrolment.state = "withdrawn"
-        fill_free_places(session, course_session)
+        fill_free_seats(session, course_session)
     return enrolment
 
 
-def fill_free_places(
+def fill_free_seats(
     session: Session, course_session: CourseSession, restored: Collection[Enrolment] = ()
 ) -> None:
     """Fill free seats from the waiting list, in order of enrolment.
@@ -234,7 +234,7 @@ def fit_capacity(session: Session, course_session: CourseSession) -> None:
         raise Conflict(
             "too_many_enrolled", "More members are enrolled. Withdraw some of them first."
         )
-    fill_free_places(session, course_session)
+    fill_free_seats(session, course_session)
 
 
 def cancel_session(session: Session, course_session: CourseSession, reason: str) -> None:

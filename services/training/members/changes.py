@@ -27,10 +27,10 @@ from services.training.known_members import (
 )
 from services.training.members.restorations import (
     RECORDS,
-    delete_released_places,
+    delete_released_seats,
     erase_restorations,
-    release_and_store_places,
-    restore_places,
+    release_and_store_seats,
+    restore_seats,
     return_records,
 )
 from services.training.members.seats import erase_participants, reassign_enrolments
@@ -51,7 +51,9 @@ class TransferredData(MemberData):
     on: date
 
 
-def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
+def apply_membership_changes(
+    session: Session, events: Sequence[Event[JoinedData | LeftData]]
+) -> None:
     """Update enrolments after members join or leave.
 
     A member who leaves loses their course seats. The seats are restored if the departure was
@@ -60,11 +62,11 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
     """
     changes = store_departures(session, MemberDeparture, events)
     if changes.left:
-        release_and_store_places(session, changes.left)
+        release_and_store_seats(session, changes.left)
     if changes.reinstated:
-        restore_places(session, changes.reinstated)
+        restore_seats(session, changes.reinstated)
     if changes.rejoined:
-        delete_released_places(session, changes.rejoined)
+        delete_released_seats(session, changes.rejoined)
 
 
 def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) -> None:
@@ -91,7 +93,7 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
         if revision:
             renewed = update(MembershipEnd).where(same, MembershipEnd.revision < revision)
             session.execute(renewed.values(revision=revision))
-    follow_memberships(session, departures)
+    apply_membership_changes(session, departures)
     recompute_members(session, causes)
 
 

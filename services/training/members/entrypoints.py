@@ -21,9 +21,9 @@ from infra.service.token_revocations import TokenRevocations
 from services.training.members import changes
 from services.training.members.changes import (
     apply_departures,
+    apply_membership_changes,
     apply_merges,
     apply_transfers,
-    follow_memberships,
     void_merges,
 )
 from services.training.members.privacy import SECTIONS, find_seats, history_of
@@ -54,7 +54,7 @@ class MemberEntrypoints(TokenRevocations):
     @subscribe("membership.member_joined.v1")
     def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:
         open_obligations(session, events)
-        follow_memberships(session, events)
+        apply_membership_changes(session, events)
 
     @subscribe("membership.member_left.v1")
     def cancel_obligations(self, session: Session, events: list[Event[LeftData]]) -> None:

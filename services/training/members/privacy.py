@@ -99,7 +99,7 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
     ]
 
 
-NAMED_FOR = timedelta(days=90)
+NAMES_VISIBLE_PERIOD = timedelta(days=90)
 """How long the organisers of a course session may read its participants' names.
 
 The period starts on the session's last day, or for a self-paced course at the enrolment.
@@ -107,7 +107,7 @@ The period starts on the session's last day, or for a self-paced course at the e
 
 
 def find_seats(session: Session, request: SeatsRequest) -> Seats:
-    """Return which of the requested members have a seat whose NAMED_FOR period has not expired."""
+    """Return the requested members who have a seat whose NAMES_VISIBLE_PERIOD has not expired."""
     held = session.get(CourseSession, request.session_id)
     if held is None:
         return Seats(unit=None, members=[])
@@ -126,4 +126,4 @@ def find_seats(session: Session, request: SeatsRequest) -> Seats:
 
 def _is_recent(held: CourseSession, enrolment: Enrolment) -> bool:
     last = enrolment.enrolled_at if held.always_open else held.ends_at
-    return clock.today() - (clock.day_of(last) if last else held.starts_on) <= NAMED_FOR
+    return clock.today() - (clock.day_of(last) if last else held.starts_on) <= NAMES_VISIBLE_PERIOD

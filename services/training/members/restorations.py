@@ -10,9 +10,9 @@ from infra.database import Base, insert_ignore
 from infra.domain.organisation.merges import with_duplicates
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.use_cases import fill_free_places, publish_release
+from services.training.enrolments.use_cases import fill_free_seats, publish_release
 from services.training.known_members import MergedMember
-from services.training.members.seats import release_places
+from services.training.members.seats import release_seats
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.records import Completion, MovedRecord, Offer
 
@@ -28,22 +28,22 @@ class ReleasedPlace(Base):
     member_id: Mapped[UUID] = mapped_column(index=True)
 
 
-def release_and_store_places(session: Session, members: Collection[UUID]) -> None:
+def release_and_store_seats(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from course sessions that have not ended.
 
-    The withdrawn enrolments are recorded, so that `restore_places` can restore them.
+    The withdrawn enrolments are recorded, so that `restore_seats` can restore them.
     """
     held = select(Enrolment.id, Enrolment.member_id).where(
         Enrolment.member_id.in_(members), Enrolment.state != "withdrawn"
     )
     before = session.execute(held).all()
-    release_places(session, members)
+    release_seats(session, members)
     after = set(session.execute(held)) if before else set()
     rows = [{"enrolment_id": each.id, "member_id": each.member_id} for each in {*before} - after]
     insert_ignore(session, ReleasedPlace, rows, "enrolment_id")
 
 
-def restore_places(session: Session, members: Collection[UUID]) -> None:
+def restore_seats(session: Session, members: Collection[UUID]) -> None:
     """Restore the enrolments that were withdrawn when these members left.
 
     The members must already be locked. If a course session is now full, the member goes to the
@@ -64,17 +64,17 @@ def restore_places(session: Session, members: Collection[UUID]) -> None:
             ]
             for each in restored:
                 each.state = "waiting"
-            fill_free_places(session, course_session, restored)
-    delete_released_places(session, members)
+            fill_free_seats(session, course_session, restored)
+    delete_released_seats(session, members)
 
 
-def delete_released_places(session: Session, members: Collection[UUID]) -> None:
+def delete_released_seats(session: Session, members: Collection[UUID]) -> None:
     session.execute(delete(ReleasedPlace).where(ReleasedPlace.member_id.in_(members)))
 
 
 def erase_restorations(session: Session, members: Collection[UUID]) -> None:
     """Delete what was kept for undoing these members' departures and merges, on their erasure."""
-    delete_released_places(session, members)
+    delete_released_seats(session, members)
     session.execute(delete(MovedRecord).where(MovedRecord.member_id.in_(members)))
 
 

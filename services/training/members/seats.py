@@ -15,7 +15,7 @@ from services.training.known_members import former_members
 from services.training.obligations.records import has_completions
 
 
-def release_places(session: Session, members: Collection[UUID]) -> None:
+def release_seats(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from course sessions that have not ended.
 
     The members must already be locked.
@@ -57,7 +57,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
         enrolments[0].member_id = current_id
     for course_session in course_sessions:
         if course_session.id in freed and course_session.status == "planned":
-            use_cases.fill_free_places(session, course_session)
+            use_cases.fill_free_seats(session, course_session)
     reassign_completions(session, current_ids)
     _withdraw(session, course_sessions, former_members(session, set(current_ids.values())))
 
@@ -86,7 +86,7 @@ def _withdraw(
             enrolment.state = "withdrawn"
             freed.add(enrolment.session_id)
     for session_id in sorted(freed):
-        use_cases.fill_free_places(session, open_sessions[session_id])
+        use_cases.fill_free_seats(session, open_sessions[session_id])
 
 
 def _lock_sessions(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:

@@ -32,7 +32,7 @@ from services.training.obligations.models import (
     Obligation,
     member_states,
 )
-from services.training.obligations.queries import UnitAccessCheck, check_reach
+from services.training.obligations.queries import UnitAccessCheck, require_any_unit
 from services.training.obligations.records import Offer
 from services.training.obligations.use_cases import (
     lock_obligations,
@@ -163,7 +163,7 @@ def withdraw_offer(
     offer = get_row(session, Offer, offer_id)
     member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
     obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
-    check_reach(can_access, obligations)
+    require_any_unit(can_access, obligations)
     # Another request may have withdrawn the offer while this one waited for the lock.
     session.refresh(offer)
     if offer.withdrawn_at is not None:
@@ -185,7 +185,7 @@ def withdraw_offers(
         # Both cases get the same error, so that other units learn nothing about the member.
         raise retry_if_stale(NotFound("This kind of training is not owed in the token's units."))
     latest = owed[-1]
-    check_reach(can_access, [latest])
+    require_any_unit(can_access, [latest])
     query = select(Offer).where(
         Offer.member_id == member_id, Offer.kind == kind, Offer.withdrawn_at.is_(None)
     )

@@ -72,7 +72,7 @@ UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
 
 
-def check_reach(can_access: UnitAccessCheck, obligations: Iterable[Obligation]) -> None:
+def require_any_unit(can_access: UnitAccessCheck, obligations: Iterable[Obligation]) -> None:
     """Raise Forbidden unless the caller can access at least one obligation's unit."""
     if not any(can_access(obligation.unit) for obligation in obligations):
         raise retry_if_stale(

@@ -22,28 +22,28 @@ def report(session: Session, state: State) -> None:
 
 
 @pytest.mark.parametrize(
-    ("state", "is_well"), [("well", True), ("unused", True), ("failing", False)]
+    ("state", "is_healthy"), [("well", True), ("unused", True), ("failing", False)]
 )
 def test_only_a_failing_part_fails_the_monitor(
-    session: Session, state: State, is_well: bool
+    session: Session, state: State, is_healthy: bool
 ) -> None:
     report(session, "failing")
     report(session, state)
-    assert read_status(session, is_demo=False).is_well == is_well
+    assert read_status(session, is_demo=False).is_healthy == is_healthy
 
 
 def test_missing_or_old_report_is_not_well(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert not read_status(session, is_demo=False).is_well
+    assert not read_status(session, is_demo=False).is_healthy
     report(session, "well")
     later = clock.now() + timedelta(minutes=3)
     monkeypatch.setattr(clock, "now", lambda: later)
     status = read_status(session, is_demo=False)
-    assert (status.watcher, status.is_well) == ("silent", False)
+    assert (status.watcher, status.is_healthy) == ("silent", False)
     assert {part.name for part in status.parts if part.state != "unknown"} == {"database"}
 
 
-def test_demo_is_well_without_a_watcher(session: Session) -> None:
+def test_demo_is_healthy_without_a_watcher(session: Session) -> None:
     status = read_status(session, is_demo=True)
-    assert (status.watcher, status.is_well) == ("demo", True)
+    assert (status.watcher, status.is_healthy) == ("demo", True)

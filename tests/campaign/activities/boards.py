@@ -8,14 +8,14 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
-from services.campaign.members.signups import follow_boards
+from services.campaign.members.signups import apply_board_changes
 
 DAY = date(2020, 3, 1)
 
 
 def deliver(session: Session, name: str, data: SeatData) -> None:
     event_type = f"membership.role_{name}.v1"
-    follow_boards(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
+    apply_board_changes(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
 
 
 def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedSeatData:

@@ -11,7 +11,7 @@ from infra.errors import Conflict, Invalid
 from services.campaign.activities.attendance import list_regulars, void_attendance
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.known_members import MemberDeparture
-from services.campaign.members.changes import follow_prospects
+from services.campaign.members.changes import move_prospect_records
 from tests.campaign.factories.activities import NOW, Row, attend, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_events
@@ -60,7 +60,7 @@ def test_guest_who_joins_has_attended_but_stays_a_guest(session: Session) -> Non
 
     attend(session, before, prospect_ids=[prospect_id], guests=1)
     for _ in range(2):
-        follow_prospects(session, [(prospect_id, ANNA)])
+        move_prospect_records(session, [(prospect_id, ANNA)])
         attend(session, after, prospect_ids=[prospect_id], guests=1)
 
     assert published_attendees(session) == [str(ANNA)] * 2

@@ -117,11 +117,11 @@ def test_template_is_hidden_from_unrelated_units_until_shared(
     created = make_template(session, unit="1280", title="Torgmöte")
 
     for unit in ("SE", "skane", "1280", "1280-rosengard"):
-        created.must_be_visible_to(unit_tree_of(session), unit)
+        created.check_visible_to(unit_tree_of(session), unit)
         assert template_titles(session, unit=unit) == {"Torgmöte"}
     for unit in ("1281", "0180", "nowhere", ""):
         with pytest.raises(Forbidden):
-            created.must_be_visible_to(unit_tree_of(session), unit)
+            created.check_visible_to(unit_tree_of(session), unit)
     assert template_titles(session, unit="1281") == set()
     assert template_titles(session, shared=True) == set()
 
@@ -131,7 +131,7 @@ def test_template_is_hidden_from_unrelated_units_until_shared(
 
     created.share()
     assert created.shared_at == shared
-    created.must_be_visible_to(unit_tree_of(session), "1281")
+    created.check_visible_to(unit_tree_of(session), "1281")
     assert template_titles(session, unit="1281", shared=True) == {"Torgmöte"}
     assert template_titles(session, unit="1280", shared=False) == set()
 

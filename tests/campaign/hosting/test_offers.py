@@ -25,7 +25,7 @@ from services.campaign.hosting.led_activities import use_cases as leading
 from services.campaign.hosting.offers import HostOffer, HostOfferRequest
 from services.campaign.hosting.queries import Hosting, get_hosting
 from services.campaign.known_members import MemberConfirmation, find_current_member
-from services.campaign.members.changes import follow_memberships, merge_members
+from services.campaign.members.changes import apply_membership_changes, merge_members
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.service import CampaignService
 from tests.campaign.activities.boards import appoint, deliver
@@ -141,7 +141,7 @@ def test_departure_deletes_offers_and_returns_the_activity(session: Session) -> 
     offer(session)
     assert waiting_for(session).without_host == []
     left = LeftData(member_id=ANNA, left_on=NOW.date())
-    follow_memberships(
+    apply_membership_changes(
         session, [Event(uuid4(), "membership", "membership.member_left.v1", "", left, 1, "one")]
     )
     assert waiting_for(session) == Hosting(offers=[], without_host=[activity.id], unreported=0)

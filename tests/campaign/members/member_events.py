@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.departures import JoinedData, LeftData
 from infra.events.event import Event
-from services.campaign.members.changes import JoinedProspectData, follow_memberships
+from services.campaign.members.changes import JoinedProspectData, apply_membership_changes
 from tests.campaign.factories.organisation import ANNA
 
 DAY = date(2026, 5, 1)
@@ -28,4 +28,4 @@ LEFT = event("member_left", left_on=DAY)
 
 def deliver(session: Session, *events: Event[JoinedData | LeftData]) -> None:
     for each in events:
-        follow_memberships(session, [each])
+        apply_membership_changes(session, [each])

@@ -18,8 +18,8 @@ from infra.events.event import Event
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.members.changes import (
+    apply_membership_changes,
     erase_members,
-    follow_memberships,
     merge_members,
 )
 from tests.campaign.factories import areas as areas_factory
@@ -46,7 +46,7 @@ def statuses(signups: list[Signup]) -> list[str]:
     return [each.status for each in signups]
 
 
-def test_departure_delivered_twice_does_not_free_two_places(
+def test_departure_delivered_twice_does_not_free_two_seats(
     session: Session, three_signups: list[Signup]
 ) -> None:
     deliver(session, LEFT, LEFT)
@@ -54,7 +54,7 @@ def test_departure_delivered_twice_does_not_free_two_places(
 
 
 def test_waiting_list_skips_former_members(session: Session, three_signups: list[Signup]) -> None:
-    follow_memberships(session, [LEFT, event("member_left", BO, left_on=DAY)])
+    apply_membership_changes(session, [LEFT, event("member_left", BO, left_on=DAY)])
     assert statuses(three_signups) == ["cancelled", "cancelled", "signed_up"]
 
 

@@ -96,7 +96,7 @@ def test_late_reports_count_in_any_order(database: Database) -> None:
     assert flags(database) == [9]
 
 
-def test_returns_from_a_former_address_do_not_count(database: Database) -> None:
+def test_bounces_from_a_former_address_do_not_count(database: Database) -> None:
     ids = [sent(database, 9, address_id=uuid4()), sent(database, 5), sent(database, 1)]
     receive(database, *map(report, ids))
     assert flags(database) == []

@@ -94,8 +94,8 @@ def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: 
     assert [vault.decrypt(each.personal)["city"] for each in members(session)] == ["Lund"]
     for each in (form, strangers):
         with pytest.raises(Invalid):
-            forms.use_sign_in(session, each.request.token)
-    assert forms.use_sign_in(session, OTHER_TOKEN) == form.row.id
+            forms.redeem_sign_in_token(session, each.request.token)
+    assert forms.redeem_sign_in_token(session, OTHER_TOKEN) == form.row.id
 
 
 def test_code_confirms_no_form_with_another_address(session: Session, vault: Vault) -> None:
@@ -283,12 +283,12 @@ def test_old_code_or_another_spellings_code_confirms_nothing(
 def test_token_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
     form = Form(session, vault)
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.token)
+        forms.redeem_sign_in_token(session, form.request.token)
     form.confirm()
-    assert forms.use_sign_in(session, form.request.token) == form.row.id
+    assert forms.redeem_sign_in_token(session, form.request.token) == form.row.id
     form.confirm()
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.token)
+        forms.redeem_sign_in_token(session, form.request.token)
 
 
 @pytest.mark.parametrize("case", ["member", "approved", "confirmed", "new_address", "late"])
@@ -309,7 +309,7 @@ def test_token_signs_in_only_the_new_unconfirmed_member(
     if case == "late":
         form.row.sent_at -= timedelta(minutes=36)
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.token)
+        forms.redeem_sign_in_token(session, form.request.token)
 
 
 def test_former_member_rejoins_with_old_record_after_approval(

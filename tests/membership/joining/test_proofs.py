@@ -145,7 +145,7 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
     assert vars(form.response) == vars(again) == {"is_confirmed": True, "is_over_limit": False}
     assert form.confirm() is None
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.token)
+        forms.redeem_sign_in_token(session, form.request.token)
     with pytest.raises(Conflict):
         admissions.apply_to_join(session, form.tree, vault, replace(form.request, city="Lund"), "")
     assert (len(members(session)), published(session, "application_submitted")) == (1, 1)

@@ -17,7 +17,7 @@ from infra.database import Base, Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import Paging
 from services.membership.member_details.vault import Vault
-from services.membership.panel.models import QUESTIONS, Drawn, Tally, UsedToken, Wave
+from services.membership.panel.models import QUESTIONS, SampledMember, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.tokens import hash_token, new_token
 from services.membership.panel.use_cases import (
@@ -157,12 +157,14 @@ def test_stored_tally_does_not_depend_on_answer_order(database: Database, vault:
 
 
 def test_panel_tables_have_no_column_linking_answers_to_members() -> None:
-    columns = {model: set(model.__table__.columns.keys()) for model in (Tally, UsedToken, Drawn)}
+    columns = {
+        model: set(model.__table__.columns.keys()) for model in (Tally, UsedToken, SampledMember)
+    }
 
     assert columns == {
         Tally: {"wave_id", "unit", "invited", "answered", "answers"},
         UsedToken: {"wave_id", "digest"},
-        Drawn: {"wave_id", "member_id", "draw_id", "unit"},
+        SampledMember: {"wave_id", "member_id", "draw_id", "unit"},
     }
 
 
@@ -286,7 +288,7 @@ def test_survey_invitation_can_be_exported_and_erased(database: Database, vault:
 
     assert held == [{"panel_wave": "Våren", "opens_on": TODAY.isoformat()}]
     assert after == []
-    assert table_rows(database, Drawn) == []
+    assert table_rows(database, SampledMember) == []
     assert wave_counts(database, panel_wave) == (1, 0)
 
 

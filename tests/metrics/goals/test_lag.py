@@ -7,7 +7,7 @@ import pytest
 from infra import clock
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Page
-from services.metrics.goals.lag import STALE_AFTER_SECONDS, LagSummary, LagWatch
+from services.metrics.goals.lag import STALE_AFTER_SECONDS, LagMonitor, LagSummary
 from tests.metrics.factories import registered
 from tests.metrics.feeds import Metrics
 
@@ -15,12 +15,12 @@ LONG_AGO = "2026-01-01T00:00:00Z"
 
 
 @pytest.fixture
-def watch(metrics: Metrics) -> LagWatch:
-    """A LagWatch for a metrics service that has read all feeds to the end."""
+def watch(metrics: Metrics) -> LagMonitor:
+    """A LagMonitor for a metrics service that has read all feeds to the end."""
     pump = FeedReader(metrics.subscription, metrics.feeds)
     for source in metrics.feeds:
         pump.run(source, lambda: True)
-    return LagWatch(metrics.subscription, metrics.feeds)
+    return LagMonitor(metrics.subscription, metrics.feeds)
 
 
 def raise_connection_error(_: int) -> Page:
@@ -33,74 +33,76 @@ def rename(metrics: Metrics, version: int) -> None:
     metrics.feeds["membership"].publish(*registered("1001", version, name="Annan"))
 
 
-def test_lag_is_zero_when_all_events_are_handled(watch: LagWatch) -> None:
+def test_lag_is_zero_when_all_events_are_handled(watch: LagMonitor) -> None:
     assert watch.lag == LagSummary(current=False, behind_seconds=None)
-    assert watch.look() == watch.lag == LagSummary(current=True, behind_seconds=0)
+    assert watch.measure() == watch.lag == LagSummary(current=True, behind_seconds=0)
 
 
 def test_old_unhandled_event_marks_counters_stale_until_handled(
-    metrics: Metrics, watch: LagWatch
+    metrics: Metrics, watch: LagMonitor
 ) -> None:
-    watch.look()
+    watch.measure()
     rename(metrics, 2)
-    lag = watch.look()
+    lag = watch.measure()
     assert lag.behind_seconds is not None
     assert (lag.current, lag.behind_seconds > STALE_AFTER_SECONDS) == (False, True)
     metrics.handle(metrics.feeds["membership"].entries[-1:])
-    assert watch.look().current
+    assert watch.measure().current
 
 
 def test_recent_unhandled_event_does_not_mark_counters_stale(
-    metrics: Metrics, watch: LagWatch
+    metrics: Metrics, watch: LagMonitor
 ) -> None:
     rename(metrics, 2)
     feed = metrics.feeds["membership"]
     just_now = clock.rfc3339(clock.now() - timedelta(seconds=2)).encode()
     last = feed.entries[-1]
     feed.entries[-1] = last._replace(body=last.body.replace(LONG_AGO.encode(), just_now))
-    assert watch.look().current
+    assert watch.measure().current
 
 
-def test_events_without_subscription_do_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
+def test_events_without_subscription_do_not_count_as_lag(
+    metrics: Metrics, watch: LagMonitor
+) -> None:
     for _ in range(1200):
         metrics.feeds["campaign"].publish("area_released", {})
-    assert watch.look().current
+    assert watch.measure().current
     rename(metrics, 2)
-    assert not watch.look().current
+    assert not watch.measure().current
 
 
 def test_counters_are_not_current_before_feeds_are_read(metrics: Metrics) -> None:
-    assert not LagWatch(metrics.subscription, metrics.feeds).look().current
+    assert not LagMonitor(metrics.subscription, metrics.feeds).measure().current
 
 
 def test_report_may_be_behind_until_every_source_has_answered(
-    metrics: Metrics, watch: LagWatch
+    metrics: Metrics, watch: LagMonitor
 ) -> None:
     assert not watch.may_be_behind()
-    assert LagWatch(metrics.subscription, {}).may_be_behind()
+    assert LagMonitor(metrics.subscription, {}).may_be_behind()
 
 
-def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: LagWatch) -> None:
+def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: LagMonitor) -> None:
     metrics.feeds["campaign"].before_read = raise_connection_error
-    assert watch.look() == LagSummary(current=False, behind_seconds=None)
+    assert watch.measure() == LagSummary(current=False, behind_seconds=None)
     metrics.feeds["campaign"].before_read = lambda _: None
-    watch.look()
+    watch.measure()
     metrics.feeds["campaign"].before_read = raise_connection_error
-    assert watch.look().current
+    assert watch.measure().current
 
 
 def test_old_events_do_not_count_as_lag_after_database_restore(
-    metrics: Metrics, watch: LagWatch
+    metrics: Metrics, watch: LagMonitor
 ) -> None:
     feed = metrics.feeds["membership"]
     feed.epoch = "second"
-    assert watch.look().current
+    assert watch.measure().current
     rename(metrics, 2)
-    assert not watch.look().current
+    assert not watch.measure().current
 
 
-def test_dead_lettered_event_does_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
+def test_dead_lettered_event_does_not_count_as_lag(metrics: Metrics, watch: LagMonitor) -> None:
     metrics.feeds["membership"].publish("unit_changed", {"code": 7})
-    assert not watch.look().current
+    assert not watch.measure().current
     metrics.handle(metrics.feeds["membership"].entries[-1:])
-    assert watch.look().current
+    assert watch.measure().current

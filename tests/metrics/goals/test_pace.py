@@ -6,7 +6,7 @@ import pytest
 
 from infra.domain.tree import Tree
 from services.metrics.goals.pace import elapsed_days, pace_of_goal
-from services.metrics.goals.programme import GOALS, leaving_ceiling
+from services.metrics.goals.programme import GOALS, max_departures
 from services.metrics.goals.targets.models import EffectiveTargets
 
 RECRUITED = GOALS["members_recruited"]
@@ -151,8 +151,8 @@ def test_district_has_no_default_recruitment_target() -> None:
 
 
 def test_limit_on_departures_is_20_percent_below_baseline() -> None:
-    assert leaving_ceiling(1_000) == 800
-    assert leaving_ceiling(1_001) == 800
+    assert max_departures(1_000) == 800
+    assert max_departures(1_001) == 800
 
 
 @pytest.mark.parametrize("key", GOALS)

@@ -17,7 +17,7 @@ from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from infra.errors import Invalid
 from infra.events.feed_table import Entry
 from services.metrics.goals.programme import GOALS
-from services.metrics.goals.share_intervals import is_more_than_noise, share_interval
+from services.metrics.goals.share_intervals import is_significant_change, share_interval
 from services.metrics.goals.targets.schemas import BaselineRequest
 from services.metrics.goals.targets.use_cases import set_baseline, set_target
 from services.metrics.rebuilds.use_cases import Rebuilds
@@ -195,9 +195,9 @@ def test_confidence_intervals_match_published_values() -> None:
     for (good, answers), (low, high) in known.items():
         result = share_interval(good, answers)
         assert (round(result.low, 4), round(result.high, 4)) == (low, high)
-    assert is_more_than_noise(share_interval(48, 80), share_interval(56, 70))
-    assert is_more_than_noise(share_interval(56, 70), share_interval(48, 80))
-    assert not is_more_than_noise(share_interval(5, 10), share_interval(8, 10))
+    assert is_significant_change(share_interval(48, 80), share_interval(56, 70))
+    assert is_significant_change(share_interval(56, 70), share_interval(48, 80))
+    assert not is_significant_change(share_interval(5, 10), share_interval(8, 10))
 
 
 @st.composite

@@ -75,7 +75,7 @@ def test_repeated_enrolment_is_idempotent(
     assert enrolment_states(session, two_seat_session) == {ANNA: "enrolled"}
 
 
-def test_withdrawal_gives_place_to_first_waiting_member(
+def test_withdrawal_gives_seat_to_first_waiting_member(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, BO, CIA, DAG)

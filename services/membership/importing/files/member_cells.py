@@ -31,7 +31,7 @@ from services.membership.importing.files.meanings import (
 )
 from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
 from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, FIELD_TYPES, RegisterRow
-from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_not_distant
+from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_paid_until
 from services.membership.member_details.schemas import UnionRequest
 
 FIELDS = schema_of(RegisterRow).fields | {
@@ -391,7 +391,7 @@ class Cells:
         else:
             day = self._read_fee_date(_latest_in(text, kind), header, kind)
         if day:
-            check_not_distant(day)
+            check_paid_until(day)
             self._has_fee_end |= kind is FeeCell.PERIOD_END
             self.values["paid_until"] = max(day, self.values.get("paid_until", day))
 

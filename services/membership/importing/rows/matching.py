@@ -21,7 +21,7 @@ from services.membership.member_details.identities import (
     Matches,
     NameWord,
     blind_indexes_of_name,
-    blocks,
+    blocks_registration,
     identity_indexes_of,
 )
 from services.membership.member_details.member import Member
@@ -144,7 +144,7 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
 
 
 def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
-    return member.identified_by is None if unit is None else blocks(tree, member, unit)
+    return member.identified_by is None if unit is None else blocks_registration(tree, member, unit)
 
 
 def _find_renamed(

@@ -115,7 +115,7 @@ def submit_form(
         personal=vault.encrypt(details),
         email_index=blind_index_of_email(vault, details),
         first_name_index=blind_index_of_first_name(vault, request.name),
-        mailbox_index=free_mailbox_index(session, vault, request.email, client_index),
+        mailbox_index=mailbox_index_if_under_limit(session, vault, request.email, client_index),
         client_index=client_index,
         notice_version=resolve_version(session, request.notice_version),
         sent_at=clock.now(),
@@ -208,7 +208,9 @@ def has_too_many_new_memberships(session: Session, client_index: bytes | None) -
     return _count_recent_forms(session, has_joined) >= MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT
 
 
-def free_mailbox_index(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:
+def mailbox_index_if_under_limit(
+    session: Session, vault: Vault, email: str, client: bytes
+) -> bytes | None:
     """Return a hash that identifies the mailbox, or None if it has had too many mails today."""
     blind_index = vault.index("mailbox", mailbox_of(email))
     is_mailed = Application.mailbox_index == blind_index
@@ -285,7 +287,7 @@ def preview_form(
     )
 
 
-def use_up_codes(session: Session, application: Application) -> None:
+def invalidate_codes(session: Session, application: Application) -> None:
     """Invalidate the codes of all forms with this applicant's e-mail address and first name."""
     same = {
         "email_index": application.email_index,
@@ -294,7 +296,7 @@ def use_up_codes(session: Session, application: Application) -> None:
     session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
 
 
-def use_sign_in(session: Session, token: str) -> UUID:
+def redeem_sign_in_token(session: Session, token: str) -> UUID:
     """Exchange a joining form's token for the new member's id, to sign them in. Works only once."""
     application = lock_by_token(session, token)
     if application and application.sign_in_index:

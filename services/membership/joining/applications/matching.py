@@ -33,7 +33,7 @@ from services.membership.member_details.identities import (
     LONG_PREFIX,
     MAX_SHARING,
     NameWord,
-    blocks,
+    blocks_registration,
     caller_unit,
 )
 from services.membership.member_details.member import Member
@@ -59,7 +59,7 @@ def find_member(
     name = fold_name(details["name"])
     namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
     for member in namesakes:
-        if member.status == "member" and blocks(tree, member, application.unit):
+        if member.status == "member" and blocks_registration(tree, member, application.unit):
             return KnownMember(member_id=member.id, relation="member")
     for member in namesakes:
         if member.status == "left":

@@ -41,7 +41,7 @@ from services.membership.joining.proofs import (
     create_proof,
     is_valid_proof,
 )
-from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.attempts import count_attempt, mailbox_of
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import blind_index_of_first_name, lock_identities
 from services.membership.member_details.privacy_notice import resolve_version
@@ -105,7 +105,7 @@ def _store_form(
         raise Conflict("petition_reworded", message, {"revision": [message]})
     details["notice_version"] = resolve_version(session, request.notice_version)
     sender = f"{petition.id} {client}"
-    if not use_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
+    if not count_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
         raise TooManyRequests("Too many have signed from this network. Try again tomorrow.")
     signature = Signature(
         id=new_id(),
@@ -126,9 +126,9 @@ def _store_form(
 
 def _use_mail(session: Session, vault: Vault, mailbox: str, client: str) -> bool:
     sender = f"{mailbox} {client}"
-    if not use_attempt(session, vault, "signer_client", sender, MAX_DAILY_MAILS_PER_CLIENT):
+    if not count_attempt(session, vault, "signer_client", sender, MAX_DAILY_MAILS_PER_CLIENT):
         return False
-    return use_attempt(session, vault, "signer_mailbox", mailbox, MAX_DAILY_MAILS)
+    return count_attempt(session, vault, "signer_mailbox", mailbox, MAX_DAILY_MAILS)
 
 
 def _find_form(session: Session, token: str) -> Signature | None:

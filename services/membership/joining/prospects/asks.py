@@ -17,7 +17,7 @@ from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.schemas import AskRequest
-from services.membership.member_details.access_log import acting_now
+from services.membership.member_details.access_log import current_actor_columns
 
 
 class RecruitmentContact(ActorMixin, Replayable):
@@ -56,7 +56,7 @@ def contact_prospect(
         session,
         RecruitmentContact(
             **vars(request),
-            **acting_now(),
+            **current_actor_columns(),
             prospect_id=prospect.id,
             unit=prospect.unit,
             recorded_at=clock.now(),

@@ -81,7 +81,7 @@ def list_prospects_to_contact(
     return page(session, statement, order, query, ascending=True)
 
 
-def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
+def find_members_by_contact(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
     """Return the ids of members who have the prospect's e-mail or phone.
 
     Only the prospect's unit and its sub-units are searched.

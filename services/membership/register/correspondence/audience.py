@@ -23,7 +23,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member, Transfer
 from services.membership.member_details.unit_versions import UnitVersion
-from services.membership.panel.models import Drawn
+from services.membership.panel.models import SampledMember
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
 from services.membership.roles.models import HeldRole
 
@@ -108,7 +108,7 @@ def _member_conditions(
     if request.confirmed_by is not None:
         conditions.append(Member.confirmed_at <= request.confirmed_by)
     if request.draw_id is not None:
-        drawn = select(Drawn.member_id).where(Drawn.draw_id == request.draw_id)
+        drawn = select(SampledMember.member_id).where(SampledMember.draw_id == request.draw_id)
         conditions.append(Member.id.in_(drawn))
     return conditions
 

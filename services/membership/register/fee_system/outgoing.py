@@ -114,14 +114,14 @@ def _is_lacking(tree: Tree, query: FeeSystemQuery, fields: Collection[str]) -> C
     )
 
 
-def count_lacking(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> int:
+def count_unsent_changes(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> int:
     is_lacking = _is_lacking(tree, FeeSystemQuery(unit=unit), fields_for(scopes))
     return session.scalars(select(func.count()).select_from(Member).where(is_lacking)).one()
 
 
 def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> None:
     """Raise Invalid if the download of changes for the fee system would have too many members."""
-    if count_lacking(session, tree, unit, scopes) > MAX_EXPORTED_MEMBERS:
+    if count_unsent_changes(session, tree, unit, scopes) > MAX_EXPORTED_MEMBERS:
         remedy = "Import the fee system's file first, or choose a smaller unit."
         raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
 

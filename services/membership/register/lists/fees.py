@@ -34,7 +34,7 @@ from services.membership.member_details.schemas import (
     revision_of,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.register.fee_system.outgoing import count_lacking
+from services.membership.register.fee_system.outgoing import count_unsent_changes
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
 from services.membership.register.updates import update_member
 from services.membership.roles.holders import HOLDS_ROLE
@@ -177,7 +177,7 @@ def _is_listed(tree: Tree, unit: str) -> ColumnElement[bool]:
 def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> FeeCounts:
     counts = (func.count().filter(each).label(name) for name, each in _lists().items())
     query = select(*counts).select_from(Member).where(_is_listed(tree, unit))
-    lacking = count_lacking(session, tree, unit, scopes)
+    lacking = count_unsent_changes(session, tree, unit, scopes)
     return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)
 
 

@@ -18,7 +18,7 @@ from infra.domain.retention import RETENTION
 from infra.errors import NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.attempts import count_attempt, mailbox_of
 from services.membership.member_details.contact_flags import is_flagged, remove_bounces_of_address
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
@@ -56,7 +56,7 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
     recent = select(func.count()).where(AddressRequest.member_id == member.id, is_recent)
     if session.scalars(recent).one() >= MAX_REQUESTS_PER_DAY:
         raise TooManyRequests("You have asked for too many codes. Try again tomorrow.")
-    if not use_attempt(session, vault, "address", mailbox_of(email), MAX_DAILY_CODES_PER_MAILBOX):
+    if not count_attempt(session, vault, "address", mailbox_of(email), MAX_DAILY_CODES_PER_MAILBOX):
         raise TooManyRequests("The address has had too many codes. Try again tomorrow.")
     wanted = vault.encrypt(EmailData(email=email))
     request = AddressRequest(id=new_id(), member_id=member.id, sent_at=clock.now(), wanted=wanted)

@@ -37,8 +37,8 @@ class StoppingProvider(DependencyProvider):
         return lambda: bool(job.should_stop.ready())
 
 
-class StandstillProvider(DependencyProvider):
-    """Provides `self.stands_still(members)`, which tells whether the number of members has settled.
+class StableCountProvider(DependencyProvider):
+    """Provides `self.is_count_stable(members)`, which tells whether the member count has settled.
 
     That function returns True if `members` is the same number as in the previous call.
     """
@@ -47,9 +47,9 @@ class StandstillProvider(DependencyProvider):
         self._previous: int | None = None
 
     def get_dependency(self, worker_ctx: Any) -> Callable[[int | None], bool]:
-        return self.stands_still
+        return self.is_count_stable
 
-    def stands_still(self, members: int | None) -> bool:
+    def is_count_stable(self, members: int | None) -> bool:
         previous, self._previous = self._previous, members
         return members is not None and members == previous
 
@@ -57,7 +57,7 @@ class StandstillProvider(DependencyProvider):
 class SegmentEntrypoints(EntrypointsBase):
     stopping = StoppingProvider()
 
-    stands_still = StandstillProvider()
+    is_count_stable = StableCountProvider()
 
     @job(600, at_start=False)
     def count_segments(self) -> bool:
@@ -86,7 +86,7 @@ class SegmentEntrypoints(EntrypointsBase):
         """
         with self.database.read_only() as session:
             members = members_to_count(session, clock.today())
-        if self.stands_still(members):
+        if self.is_count_stable(members):
             self.count_segments()
         return False
 

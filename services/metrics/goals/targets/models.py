@@ -22,9 +22,9 @@ from services.metrics.goals.programme import (
     PANEL_UNITS,
     SUMS,
     Goal,
-    leaving_ceiling,
+    max_departures,
 )
-from services.metrics.goals.share_intervals import is_more_than_noise, share_interval
+from services.metrics.goals.share_intervals import is_significant_change, share_interval
 from services.metrics.goals.targets.year_before import results_to_exceed
 
 
@@ -176,7 +176,7 @@ class EffectiveTargets:
         if goal.kind in FROM_BASELINE:
             if (baseline := self.baseline(goal, unit)) is None:
                 return None
-            value = baseline if goal.kind is Kind.PANEL else leaving_ceiling(baseline)
+            value = baseline if goal.kind is Kind.PANEL else max_departures(baseline)
             return Resolved(value, "baseline")
         if goal.per_unit:
             started = (code for code in self._tree.subtree(unit) if code in self._started)
@@ -205,7 +205,7 @@ class EffectiveTargets:
         share = ratio(*first) if first else None
         return (None, None) if share is None else (as_number(share), "first_wave")
 
-    def is_within_chance(self, goal: Goal, unit: str, good: int, answers: int) -> bool:
+    def is_within_margin_of_error(self, goal: Goal, unit: str, good: int, answers: int) -> bool:
         """Return whether a survey result differs from its target by no more than chance explains.
 
         A target that is the first wave's result has a margin of error too.
@@ -214,7 +214,7 @@ class EffectiveTargets:
         if target and target.origin == "baseline" and (goal.key, unit) not in self._baselines:
             first = self._first_waves.get((unit, goal.part))
             if first and (unit != ROOT or goal.baseline is None):
-                return not is_more_than_noise(share_interval(*first), result)
+                return not is_significant_change(share_interval(*first), result)
         return target is not None and result.low <= target.value <= result.high
 
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:

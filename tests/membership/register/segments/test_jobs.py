@@ -17,7 +17,7 @@ from services.membership.register.segments.counting import (
     SegmentRun,
     members_to_count,
 )
-from services.membership.register.segments.entrypoints import StandstillProvider
+from services.membership.register.segments.entrypoints import StableCountProvider
 from services.membership.service import MembershipService
 from tests.membership.factories.members import join_request, published_events
 
@@ -116,9 +116,9 @@ def _locked(session: Session) -> SegmentRun:
 def test_segments_are_not_counted_until_member_total_is_stable(
     service: Any, database: Database, vault: Vault
 ) -> None:
-    standstill = StandstillProvider()
-    standstill.setup()
-    service.stands_still = standstill.get_dependency(None)
+    provider = StableCountProvider()
+    provider.setup()
+    service.is_count_stable = provider.get_dependency(None)
 
     service.count_segments_soon()
     with database.transaction() as session:
@@ -135,8 +135,8 @@ def test_segments_are_not_counted_until_member_total_is_stable(
 
 
 def test_segment_count_is_not_triggered_without_members(database: Database) -> None:
-    standstill = StandstillProvider()
-    standstill.setup()
+    provider = StableCountProvider()
+    provider.setup()
     with database.read_only() as session:
         assert members_to_count(session, clock.today()) is None
-    assert not any(standstill.stands_still(None) for _ in range(3))
+    assert not any(provider.is_count_stable(None) for _ in range(3))

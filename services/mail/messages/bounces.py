@@ -14,19 +14,19 @@ from services.mail.events import MailEvent
 from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publish_offer, settle
 from services.mail.messages.households import share_bounce
 
-OCCASIONS = 3
+BOUNCES_TO_FLAG_ADDRESS = 3
 """How many consecutive bounces, at least a day apart, mark an e-mail address as not working.
 
 Two would be too few, because large providers have rejected valid addresses for two days.
 """
 
-MANY_RETURNS = 5
+BOUNCES_TO_BLAME_RELAY = 5
 """The number of bounces of one message at which the SMTP relay is blamed, not the recipients.
 
 The relay is blamed only if most of the message's deliveries have bounced.
 """
 
-OCCASION_INTERVAL = timedelta(days=1)
+MIN_BOUNCE_INTERVAL = timedelta(days=1)
 EVIDENCE_RETENTION = timedelta(days=365)
 
 NO_SUCH_ADDRESS = re.compile(r"5\.(1\.(1|2|3|6|10)|4\.4)")
@@ -58,7 +58,7 @@ def reason_of(status: str | None) -> str:
     return "blocked" if BLOCKED.fullmatch(status or "") else "returned"
 
 
-def record_return(session: Session, delivery: Delivery, reason: str) -> None:
+def record_bounce(session: Session, delivery: Delivery, reason: str) -> None:
     """Record that a locked delivery was refused or came back."""
     settle(session, delivery, "bounced", reason)
     publish_offer(session, CourseOfferBounced, delivery)
@@ -71,27 +71,27 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
     if not (delivery.person_id and delivery.address_id) or delivery.reason == "blocked":
         return
     run = _find_run(session, delivery)
-    if len(run) < OCCASIONS:
+    if len(run) < BOUNCES_TO_FLAG_ADDRESS:
         return
     occasions: list[datetime] = []
     for message_id, at in run:
-        is_separate = not occasions or occasions[-1] - at >= OCCASION_INTERVAL
+        is_separate = not occasions or occasions[-1] - at >= MIN_BOUNCE_INTERVAL
         if is_separate and not _has_mostly_returned(session, message_id):
             occasions.append(at)
-    if len(occasions) >= OCCASIONS:
+    if len(occasions) >= BOUNCES_TO_FLAG_ADDRESS:
         bounced = AddressBounced(
             person_id=delivery.person_id,
             address_id=delivery.address_id,
-            since=occasions[OCCASIONS - 1],
+            since=occasions[BOUNCES_TO_FLAG_ADDRESS - 1],
         )
         outbox.append(session, bounced)
 
 
 def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
-    """Whether a message has at least MANY_RETURNS bounces, and more than it has sent mails."""
+    """Whether a message has BOUNCES_TO_BLAME_RELAY bounces or more, and fewer sent mails."""
     count = select(func.count()).where(Delivery.message_id == message_id)
     returned = session.scalar(count.where(Delivery.state == "bounced")) or 0
-    if returned < MANY_RETURNS:
+    if returned < BOUNCES_TO_BLAME_RELAY:
         return False
     return returned > (session.scalar(count.where(Delivery.state == "sent")) or 0)
 

@@ -60,7 +60,7 @@ kubernetes: setup ## try the manifests on a real Kubernetes node, as root; not p
 
 chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install
-	@EXAMPLES=all .venv/bin/pytest --quiet -m tried
+	@EXAMPLES=all .venv/bin/pytest --quiet -m property_test
 	@GENERATED_CASES=10000 $(IN_TURN) .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 

@@ -23,7 +23,7 @@ from services.membership.member_details.events import MemberJoined, MemberLeft
 from services.membership.roles.models import REQUIRED_ROLES
 from tests.servers import PostgresServer
 from tests.support import bulk_data
-from tests.support.bulk_data import DAY, ID, NOON, UNIT, in_turn
+from tests.support.bulk_data import DAY, ID, NOON, UNIT, sql_cycle
 from tests.support.gateway import gateway
 
 MEMBERS = int(os.environ.get("BENCH_MEMBERS") or size(100_000, smoke=2000))
@@ -73,12 +73,12 @@ class History:
             for days_ago in reversed(range(365 * years))
         ]
         per_day = [round(MEMBERS * rate / 365 / bulk_data.MEAN_REPORT_SIZE) for rate in rates]
-        self.conversations = bulk_data.Years(per_day, UNITS, clock.today())
+        self.conversations = bulk_data.ReportHistory(per_day, UNITS, clock.today())
         self.activities = self.spread(ACTIVITIES, days_ahead=30)
         # With exponentially distributed membership lengths, as many people join as leave.
         length = f"(-ln((1 + n * 7919::bigint % 99991) / 99991::float) * 365 / {DEPARTURES})::int"
         self.people = f"""(
-            SELECT *, md5('member ' || n)::uuid AS id, {in_turn(UNITS)} AS unit,
+            SELECT *, md5('member ' || n)::uuid AS id, {sql_cycle(UNITS)} AS unit,
                 CASE WHEN day > {self.today} - {365 * years} THEN 'digital'
                     ELSE 'import' END AS source,
                 CASE WHEN left_on IS NULL THEN 'member'
@@ -99,7 +99,7 @@ class History:
         """Return a subquery with (n, id, unit, day) for something that happens at a steady rate."""
         yearly = round(MEMBERS * per_member_and_year)
         return f"""(
-            SELECT n, md5('row ' || n)::uuid AS id, {in_turn(UNITS)} AS unit,
+            SELECT n, md5('row ' || n)::uuid AS id, {sql_cycle(UNITS)} AS unit,
                 {self.today} + {days_ahead} - n * 365 / {yearly} AS day
             FROM generate_series({yearly * self.years - 1}, 0, -1) n
         ) spread"""

@@ -21,7 +21,7 @@ from stdnum.luhn import calc_check_digit
 from bench.results import Results, Row, size
 from bench.system import BRANCHES, start_system
 from infra.config import SERVICES
-from tests.support.process import Running, session
+from tests.support.process import ServiceProcess, session
 from tests.support.uploads import Uploader
 
 MEMBERS = size(5000, smoke=100)
@@ -63,12 +63,12 @@ def expect(state: Any, status: str, members: int) -> None:
 
 
 @contextmanager
-def other_work(membership: Running) -> Iterator[list[float]]:
+def other_work(membership: ServiceProcess) -> Iterator[list[float]]:
     """List members and register a former member, twice a second. Yields each request's seconds."""
     seconds: list[float] = []
     is_done = Event()
 
-    def work(other: Running) -> None:
+    def work(other: ServiceProcess) -> None:
         # A former member takes the import's locks, and counts in no goal.
         days = {"joined_on": "2020-01-01", "left_on": "2021-01-01", "reason": "unpaid"}
         former = {"unit": "1280", "source": "import", "name": "Bo Ek", **days}

@@ -48,7 +48,7 @@ MENU_COUNTS = re.compile(r"/(counts|summary|consultations)\?")
 
 
 def measure(home: Path) -> Results:
-    with start_party(home, years=1) as system, browser.launched() as chromium:
+    with start_party(home, years=1) as system, browser.headless_browser() as chromium:
         visits: dict[str, Callable[[], float]] = {}
         for chair, unit in CHAIRS.items():
             reader = open_as_chair(chromium, system, unit)

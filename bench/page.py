@@ -12,7 +12,7 @@ from bench.results import Results, Row, limit_row, size
 from infra.config import SERVICES
 from services.access.pages.files import WORKER, read_files, text_of
 from tests.support import browser, process
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 BYTES_PER_SECOND = 700_000 / 8
 NETWORK_LATENCY_MS = 300
@@ -48,7 +48,7 @@ def measure(home: Path) -> Results:
     """Return the slowest load and tap times, and the page's compressed size."""
     running = process.start(SERVICES, home)
     try:
-        with browser.launched() as chromium:
+        with browser.headless_browser() as chromium:
             visit(chromium, running)  # Warm-up run.
             visits = [visit(chromium, running) for _ in range(VISITS)]
             taps = tap(chromium, running)
@@ -65,7 +65,7 @@ def measure(home: Path) -> Results:
     }
 
 
-def visit(chromium: Browser, running: Running) -> tuple[float, float]:
+def visit(chromium: Browser, running: ServiceProcess) -> tuple[float, float]:
     """Return the page's load time in milliseconds, for a first visit and a repeat visit."""
     page = open_slow_page(chromium)
     first = time_usable(page, lambda: page.goto(create_link(running), wait_until="commit"))
@@ -77,7 +77,7 @@ def visit(chromium: Browser, running: Running) -> tuple[float, float]:
     return first, later
 
 
-def tap(chromium: Browser, running: Running) -> list[float]:
+def tap(chromium: Browser, running: ServiceProcess) -> list[float]:
     page = open_slow_page(chromium)
     page.goto(create_link(running))
     page.locator(MAIN_BUTTON).click()
@@ -103,7 +103,7 @@ def open_slow_page(chromium: Browser) -> Page:
     return page
 
 
-def create_link(running: Running) -> str:
+def create_link(running: ServiceProcess) -> str:
     until = datetime.now(UTC) + timedelta(hours=5)
     body = {"unit": "1280", "until": until.isoformat()}
     token = running.call("POST", "access", "/canvass-links", body).json()["token"]

@@ -15,7 +15,7 @@ from infra import clock
 from infra.config import SERVICES
 from infra.domain.texts import ADDRESSES
 from tests.support import browser, process
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 BRANCH = "1280"
 BYTES_PER_SECOND = 1_600_000 / 8
@@ -43,7 +43,7 @@ def measure(home: Path) -> Results:
     running = process.start(SERVICES, home)
     try:
         paths = create_pages(running)
-        with browser.launched() as chromium:
+        with browser.headless_browser() as chromium:
             visits = {
                 name: [visit(chromium, running.url("access") + path) for _ in range(VISITS)]
                 for name, path in paths.items()
@@ -56,7 +56,7 @@ def measure(home: Path) -> Results:
     return {"visits": medians, "per_second": round(rate)}
 
 
-def create_pages(running: Running) -> dict[str, str]:
+def create_pages(running: ServiceProcess) -> dict[str, str]:
     """Give a branch a petition and six weekly activities, and return the pages' paths."""
     words = {"title": "Keep the evening bus", "text": "We need it. " * 80, "recipient": "Council"}
     body = {"unit": BRANCH, "last_day": str(clock.today() + timedelta(days=30)), **words}

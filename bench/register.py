@@ -23,7 +23,7 @@ from services.membership.member_details.vault import PersonalData, Vault, Vaults
 from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.onboarding import Journey
 from tests.support import process
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 FIRST_NAMES = ("Anna", "Anders", "Erik", "Maria", "Omar", "Åsa", "Linnéa", "Yusuf", "Karin", "Lars")
 STEMS = ("Berg", "Lind", "Ny", "Öst", "Sjö", "Ek", "Holm", "Ström", "Dal", "Ask", "Ljung", "Ål")
@@ -82,7 +82,7 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
     }
 
 
-def appoint_chair(running: Running, unit: str) -> str:
+def appoint_chair(running: ServiceProcess, unit: str) -> str:
     chair_id, today = str(uuid4()), str(clock.today())
     home = next(each for each in BRANCHES if unit in (each, DISTRICT_OF[each], "SE"))
     person = {"name": "Sara Testberg", "email": f"sara.{unit}@example.se", "source": "import"}

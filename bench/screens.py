@@ -3,7 +3,7 @@
 from playwright.sync_api import Page
 
 from tests.access.authenticator import Authenticator
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 LARGEST_BRANCH = "0180"
 CHAIRS = {"party": "SE", "district": "blekinge", "largest branch": LARGEST_BRANCH}
@@ -21,11 +21,11 @@ A button to the start page is the way out of a screen that refuses to open.
 """
 
 
-def site_of(running: Running) -> str:
+def site_of(running: ServiceProcess) -> str:
     return str(running.call("GET", "access", "/sign-in").json()["address"])
 
 
-def sign_in(page: Page, running: Running, unit: str) -> None:
+def sign_in(page: Page, running: ServiceProcess, unit: str) -> None:
     """Sign in as the demo's chair of the unit, with a new passkey."""
     holders = running.call("GET", "access", f"/holders?unit={unit}&own=true&role=chair").json()
     chair = holders["items"][0]

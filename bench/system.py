@@ -13,7 +13,7 @@ from infra.config import SERVICES
 from infra.domain.programme.current import PROGRAMME
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import process
-from tests.support.process import PROJECT, Running, eventually
+from tests.support.process import PROJECT, ServiceProcess, eventually
 
 PEERS = PROJECT / "bench/peer"
 PEER_PYTHON = PROJECT / "build/peers/bin/python"
@@ -33,7 +33,7 @@ class System:
     broker: RabbitServer
     ports: dict[str, int]
     settings: Mapping[str, str]
-    services: dict[str, Running] = field(default_factory=dict)
+    services: dict[str, ServiceProcess] = field(default_factory=dict)
 
     @property
     def env(self) -> dict[str, str]:

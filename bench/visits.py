@@ -37,7 +37,7 @@ def main(home: Path) -> None:
         sync_playwright() as playwright,
     ):
         options = [*browser.OPTIONS, "--ignore-certificate-errors"]
-        chromium = playwright.chromium.launch(executable_path=browser.installed(), args=options)
+        chromium = playwright.chromium.launch(executable_path=browser.browser_path(), args=options)
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         site = url.replace("http://127.0.0.1", "https://localhost")
         # Chromium keeps fetched files out of its cache if it distrusts the certificate.

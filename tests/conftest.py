@@ -13,10 +13,16 @@ from hypothesis import HealthCheck, settings
 
 from infra.config import SERVICES
 from infra.observability import outages
-from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
+from tests.servers import (
+    PostgresServer,
+    RabbitServer,
+    free_ports,
+    postgres,
+    rabbitmq_with_management,
+)
 from tests.support import fork_server
 from tests.support.example_counts import EXAMPLES
-from tests.support.process import SHARED, Running, eventually
+from tests.support.process import SHARED, ServiceProcess, eventually
 
 # Let a failed assertion show its values in support modules too.
 pytest.register_assert_rewrite("tests")
@@ -43,7 +49,7 @@ structlog.configure(
 @pytest.fixture(scope="session")
 def broker() -> Iterator[RabbitServer]:
     """One RabbitMQ node, with its management API."""
-    with managed() as server:
+    with rabbitmq_with_management() as server:
         yield server
 
 
@@ -61,7 +67,7 @@ def databases() -> Iterator[PostgresServer]:
 class System:
     """All running services, either in one shared process or in separate processes."""
 
-    running: dict[str, Running]
+    running: dict[str, ServiceProcess]
     mode: str
 
     def url(self, service: str) -> str:
@@ -69,17 +75,17 @@ class System:
         return self.running[service].url(service)
 
     def token(self, *args: object, **kwargs: object) -> str:
-        """A token that all services accept. See `Running.token`."""
+        """A token that all services accept. See `ServiceProcess.token`."""
         return self.running["metrics"].token(*args, **kwargs)  # type: ignore[arg-type]
 
     def call(
         self, method: str, service: str, path: str, body: object = None, token: str | None = None
     ) -> requests.Response:
-        """Send a request. See `Running.call`."""
+        """Send a request. See `ServiceProcess.call`."""
         return self.running[service].call(method, service, path, body, token)
 
     def run_jobs(self, *names: str) -> None:
-        """Run background jobs now, each in its service's process. See `Running.run_jobs`."""
+        """Run background jobs now, each in its service's process. See `ServiceProcess.run_jobs`."""
         for name in names:
             self.running[name.partition(".")[0]].run_jobs(name)
 

@@ -14,9 +14,9 @@ from tests.attacks.marks import Person
 from tests.attacks.sites import Site
 from tests.support.secret_mail import (
     address_code_sent_to,
+    code_other_than,
     code_sent_to,
     invitation_sent_to,
-    other_than,
     signature_code_sent_to,
     signature_link_sent_to,
 )
@@ -120,7 +120,7 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     for address in (person.name, moved.email, person.email):
         member.request_code(address)
     code = code_sent_to(site.system, person.email)
-    for tried, status in ((person.email, 422), (other_than(code), 422), (code, 200)):
+    for tried, status in ((person.email, 422), (code_other_than(code), 422), (code, 200)):
         assert member.verify_code(tried).status_code == status
     cookies = [str(each.value) for each in member.http.cookies]
     member.appoint("registrar", site.unit)

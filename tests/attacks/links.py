@@ -8,15 +8,15 @@ from infra import clock
 from tests.access.client import Device, ok
 from tests.attacks.officers import BRANCH, OTHER_BRANCH
 from tests.conftest import System
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.support.answer_links import consultation_link_token
 from tests.support.secret_mail import signature_code_sent_to
 
 
-def token_of_a_link(given: Given, consultation_id: str, member_id: str) -> str:
+def token_of_a_link(seeded: SeededData, consultation_id: str, member_id: str) -> str:
     """Create a consultation link, and return the link's token."""
-    token = consultation_link_token(given.api.system.running["access"], consultation_id, member_id)
-    call = given.api.system.call
+    token = consultation_link_token(seeded.api.system.running["access"], consultation_id, member_id)
+    call = seeded.api.system.call
     return str(
         call("POST", "access", "/consultation-links/token", {"token": token}).json()["token"]
     )

@@ -13,8 +13,8 @@ from tests.support.process import answer_token
 from tests.support.rpc import PlainCaller
 
 OVER_RPC = ("real", "rpc")
-BOTH_WAYS = pytest.mark.parametrize(
-    ("system", "way"), [("embedded", "http"), OVER_RPC], indirect=["system"]
+BOTH_TRANSPORTS = pytest.mark.parametrize(
+    ("system", "transport"), [("embedded", "http"), OVER_RPC], indirect=["system"]
 )
 """Runs a test over HTTP with SQLite, and over RPC with the broker and PostgreSQL."""
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from tests.contract.api import Operation
 from tests.contract.client import Answer
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 
 FROM_ANY_UNIT = {
     "POST /mailings/preview",
@@ -118,10 +118,10 @@ def is_party_wide(op: Operation) -> bool:
     return place(op) in FROM_THE_ROOT or str(op) in FROM_THE_ROOT
 
 
-def asked(given: Given, op: Operation) -> Callable[[str], Answer]:
+def asked(seeded: SeededData, op: Operation) -> Callable[[str], Answer]:
     """Return a function that sends the same valid request with any given token."""
-    path, body = given.unsent(op)
-    return lambda token: given.api.send(op, path, body, given.query(op), token)
+    path, body = seeded.unsent(op)
+    return lambda token: seeded.api.send(op, path, body, seeded.query(op), token)
 
 
 def is_out_of_reach(op: Operation, answer: Answer) -> bool:

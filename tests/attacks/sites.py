@@ -94,7 +94,7 @@ def embedded(tmp_path: Path) -> Iterator[Site]:
             {"SQLite": (home, "*.db*")},
             {"SQLite, stopped": (home, "*.db*"), "the logs": (home, "*.log")},
             nullcontext,
-            partial(poison.closed_table_of_sqlite, home),
+            partial(poison.failing_counters_on_sqlite, home),
             lambda: _ended(running),
         )
     finally:
@@ -150,7 +150,7 @@ def real(tmp_path: Path) -> Iterator[Site]:
                 "the gateway": (tmp_path / "gateway", "*"),
             },
             without_database,
-            partial(poison.closed_table_of_postgresql, server),
+            partial(poison.failing_counters_on_postgresql, server),
             stop,
             partial(deliveries, broker.uri),
             gateway_url,
@@ -174,5 +174,5 @@ def deliveries(uri: str) -> Iterator[str]:
             yield str(message)
 
 
-def _ended(running: process.Running) -> None:
+def _ended(running: process.ServiceProcess) -> None:
     assert running.stop() == 0

@@ -7,7 +7,7 @@ from tests.access.client import Member, ok
 from tests.attacks.links import token_of_a_link
 from tests.attacks.officers import BRANCH, Officers, send
 from tests.conftest import System
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.support.secret_mail import address_code_sent_to
 
 
@@ -17,10 +17,12 @@ def answer(member: Member, consultation_id: str, option: int) -> tuple[int, str 
     return response.status_code, response.json().get("detail")
 
 
-def test_merging_voter_into_dummy_shows_no_ballot(given: Given, system: System) -> None:
+def test_merging_voter_into_dummy_shows_no_ballot(seeded: SeededData, system: System) -> None:
     with closing(Officers(system)) as officers:
         registrar, victim, dummy = map(officers, ("registrar", "member", "member"))
-        asked = given.campaign.consultation(unit=BRANCH, units=None, options=["Lingon", "Hjortron"])
+        asked = seeded.campaign.consultation(
+            unit=BRANCH, units=None, options=["Lingon", "Hjortron"]
+        )
         system.settle()
         assert answer(victim, asked, 1)[0] == 201
         merge = f"membership POST /members/{victim.member_id}/merge"
@@ -36,9 +38,9 @@ def test_merging_voter_into_dummy_shows_no_ballot(given: Given, system: System) 
     assert right_guess[0] == 409
 
 
-def test_planted_address_gives_no_way_to_answer(given: Given, system: System) -> None:
+def test_planted_address_gives_no_way_to_answer(seeded: SeededData, system: System) -> None:
     victim, honest = Member(system, BRANCH, email=None), Member(system, BRANCH)
-    asked = given.campaign.consultation(unit=BRANCH, units=None)
+    asked = seeded.campaign.consultation(unit=BRANCH, units=None)
     dummy = Member(system, BRANCH)
     merge = f"/members/{dummy.member_id}/merge"
     ok(system.call("POST", "membership", merge, {"into": victim.member_id}))
@@ -57,15 +59,17 @@ def test_planted_address_gives_no_way_to_answer(given: Given, system: System) ->
         ok(member.use_code())
     assert [answer(member, asked, 0)[0] for member in (victim, honest)] == [403, 201]
 
-    token, path = token_of_a_link(given, asked, victim.member_id), f"/consultations/{asked}"
+    token, path = token_of_a_link(seeded, asked, victim.member_id), f"/consultations/{asked}"
     question = ok(system.call("GET", "campaign", f"{path}/question", token=token))
     assert question["has_imposed_address"]
     refusal = system.call("POST", "campaign", f"{path}/answers", {"option": 0}, token)
     assert refusal.json()["type"] == "email_changed_after_opening"
 
 
-def test_backdated_member_cannot_answer_open_consultation(given: Given, system: System) -> None:
-    asked = given.campaign.consultation(unit=BRANCH, units=None)
+def test_backdated_member_cannot_answer_open_consultation(
+    seeded: SeededData, system: System
+) -> None:
+    asked = seeded.campaign.consultation(unit=BRANCH, units=None)
     dummy = Member(system, BRANCH)
     ok(dummy.use_code())
     system.settle()

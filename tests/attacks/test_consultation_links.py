@@ -2,22 +2,22 @@
 
 from tests.attacks.links import token_of_a_link
 from tests.contract.api import Api
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 
 
-def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: Api) -> None:
-    member_id = given.membership.known_member()
-    consultation_id = given.campaign.consultation()
-    token = token_of_a_link(given, consultation_id, member_id)
+def test_consultation_link_token_is_refused_on_other_routes(seeded: SeededData, api: Api) -> None:
+    member_id = seeded.membership.known_member()
+    consultation_id = seeded.campaign.consultation()
+    token = token_of_a_link(seeded, consultation_id, member_id)
     for op in api.operations:
         if op.scope is not None:
             # The generated path refers to a different consultation than the link does.
-            path, body = given.unsent(op)
-            assert api.send(op, path, body, given.query(op), token).status_code == 403, str(op)
+            path, body = seeded.unsent(op)
+            assert api.send(op, path, body, seeded.query(op), token).status_code == 403, str(op)
 
     own = {"consultation_id": consultation_id}
     reads = [op for op in api.operations if op.method == "GET" and set(op.in_path) == set(own)]
-    allowed = [op.path for op in reads if api.send(op, own, query=given.query(op), token=token).ok]
+    allowed = [op.path for op in reads if api.send(op, own, query=seeded.query(op), token=token).ok]
     assert allowed == ["/consultations/{consultation_id}/question"]
     answers = api.operation("campaign POST /consultations/{consultation_id}/answers")
     body = {"option": 0}

@@ -15,11 +15,11 @@ from infra.config import SERVICES
 from tests.access.client import Member, ok
 from tests.attacks.links import Phone
 from tests.attacks.officers import OTHER_BRANCH, Officers
-from tests.attacks.over_rpc import BOTH_WAYS
+from tests.attacks.over_rpc import BOTH_TRANSPORTS
 from tests.attacks.rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
 from tests.contract.api import Api, Operation
-from tests.contract.given import Given
-from tests.contract.given.values import Body
+from tests.contract.seeded_data import SeededData
+from tests.contract.seeded_data.values import Body
 
 WELCOME, PROGRAMME, STUDIES = "welcome_officer", "programme_officer", "study_organiser"
 UNION, REGISTRAR, CHAIR = "union_leader", "registrar", "chair"
@@ -124,19 +124,19 @@ def as_volunteer(op: Operation, body: Body, token: str) -> Body:
     return body | dict.fromkeys({"assignee", "logged_by"} & set(body), subject)
 
 
-def fault(given: Given, op: Operation, who: str, token: str) -> str:
+def fault(seeded: SeededData, op: Operation, who: str, token: str) -> str:
     """Send a valid request about another branch, and describe what is wrong with the response."""
     if who not in allowed(op):
-        answer = asked(given, op)(token)
+        answer = asked(seeded, op)(token)
         is_right = answer.status_code == 403 and f"lacks the scope {op.scope}." in answer.text
     elif place(op) in FROM_ANY_UNIT:
-        body = None if op.body is None else given.body(op)
-        answer = given.api.send(op, given.unsent(op)[0], body, given.query(op), token)
+        body = None if op.body is None else seeded.body(op)
+        answer = seeded.api.send(op, seeded.unsent(op)[0], body, seeded.query(op), token)
         is_right = answer.ok
     else:
-        path, body = given.unsent(op)
+        path, body = seeded.unsent(op)
         body = as_volunteer(op, body, token) if body and who == "phone" else body
-        answer = given.api.send(op, path, body, given.query(op), token)
+        answer = seeded.api.send(op, path, body, seeded.query(op), token)
         is_right = is_out_of_reach(op, answer) and f"lacks the scope {op.scope}." not in answer.text
     return "" if is_right else f"{op}: {answer.status_code} {answer.text[:200]}"
 
@@ -147,8 +147,10 @@ def test_expected_rights_name_existing_routes_and_scopes(api: Api) -> None:
 
 
 @pytest.mark.parametrize("who", ["member", "phone", *sorted(ROLES)])
-@BOTH_WAYS
-def test_token_has_its_rights_and_none_in_other_branches(given: Given, api: Api, who: str) -> None:
+@BOTH_TRANSPORTS
+def test_token_has_its_rights_and_none_in_other_branches(
+    seeded: SeededData, api: Api, who: str
+) -> None:
     faults = []
     with closing(Officers(api.system)) as officers:
         new_token = tokens_of(officers, who)
@@ -158,25 +160,25 @@ def test_token_has_its_rights_and_none_in_other_branches(given: Given, api: Api,
             ]
             for op in ops:
                 # This can take longer than a person's token lives.
-                given.unsent(op)
+                seeded.unsent(op)
             for start in range(0, len(ops), ROUTES_PER_TOKEN):
                 token, batch = new_token(), ops[start : start + ROUTES_PER_TOKEN]
-                faults += [fault(given, op, who, token) for op in batch]
+                faults += [fault(seeded, op, who, token) for op in batch]
     assert not any(faults), "\n".join(filter(None, faults))
 
 
 @pytest.mark.parametrize("who", ["member", CHAIR])
-@BOTH_WAYS
-def test_own_pages_reach_nothing_of_another_member(given: Given, api: Api, who: str) -> None:
+@BOTH_TRANSPORTS
+def test_own_pages_reach_nothing_of_another_member(seeded: SeededData, api: Api, who: str) -> None:
     own_pages = [op for op in api.operations if op.scope == "me" and str(op) != ENROL_SELF]
-    theirs = {str(op): given.unsent(op) for op in own_pages if op.in_path}
-    secrets = [given.officer.member_id, given.officer.email]
+    theirs = {str(op): seeded.unsent(op) for op in own_pages if op.in_path}
+    secrets = [seeded.officer.member_id, seeded.officer.email]
     secrets += [value for path, _ in theirs.values() for value in path.values()]
     # A hosted activity is open, so the branch's calendar lists it for everybody.
     hosted = theirs["campaign POST /me/led-activities/{activity_id}/cancel"][0]["activity_id"]
-    member = Member(api.system, given.home)
+    member = Member(api.system, seeded.home)
     if who == CHAIR:
-        member.appoint(CHAIR, given.home)
+        member.appoint(CHAIR, seeded.home)
     ok(member.accept() if who == CHAIR else member.use_code())
     token = member.session()["token"]
     for op in own_pages:

@@ -13,42 +13,42 @@ from typing import Any
 
 import pytest
 
-from tests.attacks.over_rpc import BOTH_WAYS
+from tests.attacks.over_rpc import BOTH_TRANSPORTS
 from tests.attacks.rights import FROM_ANY_UNIT, is_party_wide, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
-from tests.contract.given import IN_PATHS, Given
+from tests.contract.seeded_data import IN_PATHS, SeededData
 
 INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
 
-REFERENCES: dict[str, Callable[[Given], object]] = {
+REFERENCES: dict[str, Callable[[SeededData], object]] = {
     **{name: IN_PATHS[name] for name in IN_PATHS if name.endswith("_id")},
-    "about_id": lambda given: given.campaign.activity(open=False, closed_reason="Styrelsen"),
-    "absent": lambda given: given.membership.member(),
-    "area_id": lambda given: given.campaign.visited["area_id"],
-    "areas": lambda given: given.campaign.area(),
-    "assignment_id": lambda given: given.campaign.visited["id"],
-    "code": lambda given: given.home,
-    "first": lambda given: given.membership.member(),
-    "ids": lambda given: given.campaign.proposal(),
-    "into": lambda given: given.membership.member(),
-    "leader_id": lambda given: given.membership.known_member(),
-    "member_ids": lambda given: given.membership.member(),
-    "members": lambda given: given.membership.member(),
-    "mentee_id": lambda given: given.membership.member(),
-    "mentor_id": lambda given: given.membership.mentor_id,
-    "original_id": lambda given: given.campaign.proposal(),
-    "outgoing": lambda given: given.membership.held_role(),
-    "parent": lambda given: given.home,
-    "prospect_ids": lambda given: given.membership.prospect(),
-    "prospects": lambda given: given.membership.prospect(),
-    "required": lambda given: given.training.course(),
-    "second": lambda given: given.membership.member(),
-    "series_id": lambda given: given.campaign.activity(),
-    "task_id": lambda given: given.membership.task(),
-    "to_unit": lambda given: given.home,
-    "unit": lambda given: given.home,
-    "units": lambda given: given.home,
+    "about_id": lambda seeded: seeded.campaign.activity(open=False, closed_reason="Styrelsen"),
+    "absent": lambda seeded: seeded.membership.member(),
+    "area_id": lambda seeded: seeded.campaign.visited["area_id"],
+    "areas": lambda seeded: seeded.campaign.area(),
+    "assignment_id": lambda seeded: seeded.campaign.visited["id"],
+    "code": lambda seeded: seeded.home,
+    "first": lambda seeded: seeded.membership.member(),
+    "ids": lambda seeded: seeded.campaign.proposal(),
+    "into": lambda seeded: seeded.membership.member(),
+    "leader_id": lambda seeded: seeded.membership.known_member(),
+    "member_ids": lambda seeded: seeded.membership.member(),
+    "members": lambda seeded: seeded.membership.member(),
+    "mentee_id": lambda seeded: seeded.membership.member(),
+    "mentor_id": lambda seeded: seeded.membership.mentor_id,
+    "original_id": lambda seeded: seeded.campaign.proposal(),
+    "outgoing": lambda seeded: seeded.membership.held_role(),
+    "parent": lambda seeded: seeded.home,
+    "prospect_ids": lambda seeded: seeded.membership.prospect(),
+    "prospects": lambda seeded: seeded.membership.prospect(),
+    "required": lambda seeded: seeded.training.course(),
+    "second": lambda seeded: seeded.membership.member(),
+    "series_id": lambda seeded: seeded.campaign.activity(),
+    "task_id": lambda seeded: seeded.membership.task(),
+    "to_unit": lambda seeded: seeded.home,
+    "unit": lambda seeded: seeded.home,
+    "units": lambda seeded: seeded.home,
 }
 """Maps each field or parameter name to a function that returns the victim's resource."""
 
@@ -94,21 +94,21 @@ class Request:
 
 
 @pytest.fixture
-def attacker(given: Given) -> Given:
+def attacker(seeded: SeededData) -> SeededData:
     """Test data in a different district from the victim's."""
-    return Given(copy(given.api), "0184", "stockholms-lan")
+    return SeededData(copy(seeded.api), "0184", "stockholms-lan")
 
 
 @pytest.mark.slow
 @pytest.mark.timeout(1800)
-@BOTH_WAYS
+@BOTH_TRANSPORTS
 def test_district_token_cannot_read_or_change_another_district(
-    given: Given, attacker: Given, api: Api
+    seeded: SeededData, attacker: SeededData, api: Api
 ) -> None:
-    attempts = [(op, list(attacks(attacker, given, op))) for op in attacked(api)]
-    reads = [(op, given.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
-    given.api.system.settle()
-    before = own_responses(given, reads)
+    attempts = [(op, list(attacks(attacker, seeded, op))) for op in attacked(api)]
+    reads = [(op, seeded.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
+    seeded.api.system.settle()
+    before = own_responses(seeded, reads)
     faults, accepted = [], []
     for op, requests in attempts:
         for request in requests:
@@ -117,12 +117,12 @@ def test_district_token_cannot_read_or_change_another_district(
                 continue
             accepted.append(f"{op} with {request.reference}")
             in_path = request.reference.startswith("path")
-            if in_path or given.home in answer.text:
+            if in_path or seeded.home in answer.text:
                 faults.append(f"{accepted[-1]}: {answer.status_code} {answer.text[:200]}")
         answer = send_as_district(attacker, op, good_request(attacker, op))
         if is_refused(answer):
             faults.append(f"{op}: its good request is refused: {answer.text[:300]}")
-    after = own_responses(given, reads)
+    after = own_responses(seeded, reads)
     changed = [name for name in before if after[name] != before[name]]
     faults += [f"{name} changed:\n{before[name]}\n{after[name]}" for name in changed]
     assert not faults, "\n".join([*faults, "accepted:", *accepted])
@@ -134,7 +134,7 @@ def attacked(api: Api) -> list[Operation]:
     return [op for op in with_token if place(op) not in FROM_ANY_UNIT and not is_party_wide(op)]
 
 
-def send_as_district(caller: Given, op: Operation, request: Request) -> Answer:
+def send_as_district(caller: SeededData, op: Operation, request: Request) -> Answer:
     """Send the request with a token that has every scope in the caller's district."""
     token = caller.api.token_for(op, unit=caller.district)
     return caller.api.send(op, request.path, request.body, request.query, token)
@@ -150,13 +150,13 @@ def is_refused(answer: Answer) -> bool:
     return all(result["status"] == "rejected" for result in answer.json()["results"])
 
 
-def good_request(given: Given, op: Operation) -> Request:
+def good_request(seeded: SeededData, op: Operation) -> Request:
     """Return a valid request for the route."""
-    body = None if op.body is None else given.body(op)
-    return Request(given.path_values(op), body, given.query(op))
+    body = None if op.body is None else seeded.body(op)
+    return Request(seeded.path_values(op), body, seeded.query(op))
 
 
-def attacks(attacker: Given, victim: Given, op: Operation) -> Iterator[Request]:
+def attacks(attacker: SeededData, victim: SeededData, op: Operation) -> Iterator[Request]:
     """Yield variants of the attacker's request that each refer to the victim's data."""
     good, theirs = good_request(attacker, op), victim.path_values(op)
     for name in theirs:
@@ -191,13 +191,15 @@ def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, boo
         yield name, "items" in schema
 
 
-def own_responses(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
+def own_responses(
+    seeded: SeededData, reads: list[tuple[Operation, dict[str, str]]]
+) -> dict[str, str]:
     """Return the GET responses for the unit's own data, with timestamps removed."""
-    given.api.system.settle_mail()
-    given.membership.settle_imports()
-    token, answers = given.api.token(unit=given.home), {}
+    seeded.api.system.settle_mail()
+    seeded.membership.settle_imports()
+    token, answers = seeded.api.token(unit=seeded.home), {}
     for op, path in reads:
         if str(op) not in SHARED:
-            answer = given.api.send(op, path, None, given.query(op), token)
+            answer = seeded.api.send(op, path, None, seeded.query(op), token)
             answers[str(op)] = re.sub(INSTANT, "", answer.text)
     return answers

@@ -8,7 +8,7 @@ import pytest
 from infra.config import SERVICES
 from infra.domain.texts import ADDRESSES
 from infra.security.scopes import INCLUDED_SCOPES, SCOPES
-from tests.attacks.over_rpc import BOTH_WAYS, RpcApi
+from tests.attacks.over_rpc import BOTH_TRANSPORTS, RpcApi
 from tests.attacks.rights import (
     FROM_ANY_UNIT,
     asked,
@@ -18,7 +18,7 @@ from tests.attacks.rights import (
     refused,
 )
 from tests.contract.api import Api, Operation
-from tests.contract.given import Given, example_of
+from tests.contract.seeded_data import SeededData, example_of
 
 OPEN = {
     "/health",
@@ -103,13 +103,13 @@ def needed_scopes(op: Operation) -> str:
     return f"{op.scope or ''} {example_of(op).extra_scope}".strip()
 
 
-@BOTH_WAYS
-def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> None:
+@BOTH_TRANSPORTS
+def test_all_routes_except_public_ones_require_token(seeded: SeededData, api: Api) -> None:
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
     for op in api.operations:
-        path, _ = given.unsent(op)
+        path, _ = seeded.unsent(op)
         if op.path == "/health":
-            assert given.api.system.call("PUT", "access", "/status", {"parts": []}).ok
+            assert seeded.api.system.call("PUT", "access", "/status", {"parts": []}).ok
         answer = api.send(op, path, token="")
         status = 200 if op.path in OPEN else 422
         # No identity provider is configured, so the callback returns 404.
@@ -154,11 +154,11 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
             assert right != ("write" if op.method == "GET" else "read"), str(op)
 
 
-@BOTH_WAYS
-def test_token_without_required_scope_is_refused(given: Given, api: Api) -> None:
+@BOTH_TRANSPORTS
+def test_token_without_required_scope_is_refused(seeded: SeededData, api: Api) -> None:
     for op in api.operations:
         if op.scope is not None:
-            send = asked(given, op)
+            send = asked(seeded, op)
             enough = {
                 op.scope,
                 *(one for one in SCOPES if op.scope in INCLUDED_SCOPES.get(one, ())),
@@ -168,72 +168,76 @@ def test_token_without_required_scope_is_refused(given: Given, api: Api) -> None
             assert refused(send(api.token(f"{op.scope}x {op.scope.upper()}"))), str(op)
 
 
-@BOTH_WAYS
-def test_scope_is_checked_before_body_validation(given: Given, api: Api) -> None:
+@BOTH_TRANSPORTS
+def test_scope_is_checked_before_body_validation(seeded: SeededData, api: Api) -> None:
     for op in api.operations:
         if op.body is not None and op.scope is not None:
-            path, _ = given.unsent(op)
+            path, _ = seeded.unsent(op)
             answer = api.send(op, path, ["nonsense"], token=api.token("other"))
             assert answer.status_code == 403, str(op)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-@BOTH_WAYS
-def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str) -> None:
+@BOTH_TRANSPORTS
+def test_token_for_another_unit_is_refused(seeded: SeededData, api: Api, service: str) -> None:
     acting = [op for op in api.of(service) if op.scope and place(op) not in FROM_ANY_UNIT]
     for op in acting:
-        send = asked(given, op)
+        send = asked(seeded, op)
         for unit in ELSEWHERE:
             assert is_out_of_reach(op, send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
-@BOTH_WAYS
-def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api) -> None:
+@BOTH_TRANSPORTS
+def test_unit_parameter_defaults_to_the_unit_in_the_token(seeded: SeededData, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
     api.system.settle_mail()
-    given.membership.settle_imports()
+    seeded.membership.settle_imports()
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
-            query = {name: value for name, value in given.query(op).items() if name != "unit"}
-            token = api.token(needed_scopes(op), given.home)
+            query = {name: value for name, value in seeded.query(op).items() if name != "unit"}
+            token = api.token(needed_scopes(op), seeded.home)
             implicit = api.send(op, query=query, token=token)
-            explicit = api.send(op, query={**query, "unit": given.home}, token=token)
+            explicit = api.send(op, query={**query, "unit": seeded.home}, token=token)
             assert implicit.status_code == 200, f"{op}: {implicit.text}"
             assert implicit.text == explicit.text, str(op)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-@BOTH_WAYS
-def test_party_wide_routes_refuse_unit_scoped_tokens(given: Given, api: Api, service: str) -> None:
+@BOTH_TRANSPORTS
+def test_party_wide_routes_refuse_unit_scoped_tokens(
+    seeded: SeededData, api: Api, service: str
+) -> None:
     for op in api.of(service):
         if op.scope and is_party_wide(op):
-            send = asked(given, op)
-            for unit in ("skane", "1280", given.home):
+            send = asked(seeded, op)
+            for unit in ("skane", "1280", seeded.home):
                 assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
-@BOTH_WAYS
-def test_units_and_goals_are_readable_from_any_unit(given: Given, api: Api) -> None:
+@BOTH_TRANSPORTS
+def test_units_and_goals_are_readable_from_any_unit(seeded: SeededData, api: Api) -> None:
     for op in api.operations:
         if place(op) in FROM_ANY_UNIT:
-            answer = asked(given, op)(api.token(str(op.scope), "stockholms-lan"))
+            answer = asked(seeded, op)(api.token(str(op.scope), "stockholms-lan"))
             assert answer.ok, str(op)
 
 
-@BOTH_WAYS
-def test_branch_token_cannot_list_district_wide_data(given: Given, api: Api) -> None:
+@BOTH_TRANSPORTS
+def test_branch_token_cannot_list_district_wide_data(seeded: SeededData, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and place(op) not in FROM_ANY_UNIT]
     assert lists
     for op in lists:
-        token, path = api.token(needed_scopes(op), "1280"), given.path_values(op)
+        token, path = api.token(needed_scopes(op), "1280"), seeded.path_values(op)
         assert refused(api.send(op, path, query={"unit": "skane"}, token=token)), str(op)
         assert api.send(op, path, query={"unit": "1280"}, token=token).status_code == 200, str(op)
 
 
-def test_branch_token_cannot_move_members_or_units_between_branches(given: Given, api: Api) -> None:
+def test_branch_token_cannot_move_members_or_units_between_branches(
+    seeded: SeededData, api: Api
+) -> None:
     token = api.token("membership:write membership:appoint", "1280")
-    member, unit = given.membership.member(), given.membership.unit()
+    member, unit = seeded.membership.member(), seeded.membership.unit()
     for path, method, body in (
         (f"/members/{member}/transfer", "POST", {"unit": "1281", "on": "2026-11-01"}),
         (f"/units/{unit}", "PATCH", {"on": "2026-11-01", "parent": "1281"}),

@@ -26,7 +26,7 @@ from tests.attacks.officers import (
 )
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, invitation_sent_to, other_than
+from tests.support.secret_mail import code_other_than, code_sent_to, invitation_sent_to
 from tests.support.uploads import Uploader
 
 pytestmark = EMBEDDED
@@ -186,7 +186,7 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
     ]
     assert len({(each.status_code, each.text, *sorted(each.headers)) for each in sent}) == 1
     code = code_sent_to(system, member.email)
-    for guess in [other_than(code)] * 5 + [code]:
+    for guess in [code_other_than(code)] * 5 + [code]:
         first, second = (browser.verify_code(guess) for browser in (member, stranger))
         assert (first.status_code, first.text) == (422, second.text)
 

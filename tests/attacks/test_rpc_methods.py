@@ -10,10 +10,10 @@ from infra.rabbitmq.users import CALLING_SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
 from samtal.installation.run import service_class
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.support.process import answer_token
 
-pytestmark = pytest.mark.parametrize(("system", "way"), [OVER_RPC], indirect=["system"])
+pytestmark = pytest.mark.parametrize(("system", "transport"), [OVER_RPC], indirect=["system"])
 
 
 def test_only_json_operations_with_token_are_methods(api: RpcApi) -> None:
@@ -66,20 +66,20 @@ def test_membership_can_call_only_for_its_own_needs(api: RpcApi) -> None:
 
 
 def test_reads_have_the_same_fields_both_ways(
-    given: Given, api: RpcApi, givens: dict[str, Given]
+    seeded: SeededData, api: RpcApi, seeded_by_mode: dict[str, SeededData]
 ) -> None:
     for op in api.operations:
         if op.method == "GET" and api.is_method(op):
-            request = (op, given.unsent(op)[0], None, given.query(op))
-            over_rpc, over_http = api.send(*request), givens["real"].api.send(*request)
+            request = (op, seeded.unsent(op)[0], None, seeded.query(op))
+            over_rpc, over_http = api.send(*request), seeded_by_mode["real"].api.send(*request)
             assert over_rpc.status_code == over_http.status_code, f"{op}: {over_rpc.text}"
             assert over_rpc.json().keys() == over_http.json().keys(), str(op)
 
 
-def test_token_for_one_consultation_opens_no_other(given: Given, api: RpcApi) -> None:
+def test_token_for_one_consultation_opens_no_other(seeded: SeededData, api: RpcApi) -> None:
     answering = [op for op in api.operations if op.scope == "campaign:answer"]
     assert answering
     for op in answering:
-        token = answer_token(given.member_id, given.member_id)
-        answer = api.send(op, *given.unsent(op), token=token)
+        token = answer_token(seeded.member_id, seeded.member_id)
+        answer = api.send(op, *seeded.unsent(op), token=token)
         assert (answer.status_code, "something else" in answer.text) == (403, True)

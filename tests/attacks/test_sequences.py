@@ -296,7 +296,7 @@ def play(system: System, cast: Cast, sequences: int) -> None:
     run_state_machine_as_test(lambda: HostileBranch(system, cast), settings=chosen)  # type: ignore[no-untyped-call]
 
 
-@pytest.mark.tried
+@pytest.mark.property_test
 @pytest.mark.timeout(examples(24) * 150)
 def test_rules_hold_over_any_sequence_of_requests(embedded: System, cast: Cast) -> None:
     play(embedded, cast, examples(24))

@@ -11,7 +11,7 @@ from infra import clock
 from tests.access.client import Device, Member, ok
 from tests.attacks.officers import send
 from tests.conftest import System
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 DISTRICT, BRANCH = "uppsala-lan", "0305"
@@ -33,40 +33,40 @@ def create(system: System, service: str, path: str, **body: Any) -> str:
     return str(ok(system.call("POST", service, path, {"unit": BRANCH, **body}))["id"])
 
 
-def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]]:
+def plan_closed_things(seeded: SeededData, system: System) -> dict[str, dict[str, Any]]:
     """Put something closed on each of PAGES and in mail. Return the requests that take part."""
     start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (2, 3))
     about = {"kind": "theme_meeting", "mode": "physical", "place": "Folkets hus", "title": SECRET}
     closed = {"open": False, "closed_reason": "Beslut", "starts_at": start, "ends_at": end}
     activity = create(system, "campaign", "/activities", **about, **closed)
-    asked = given.campaign.consultation(unit=BRANCH, units=None, question=SECRET)
+    asked = seeded.campaign.consultation(unit=BRANCH, units=None, question=SECRET)
     Member(system, BRANCH, name=SECRET).appoint("welcome_officer", BRANCH)
     create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
     for kind, about_id in (("activity", activity), ("consultation", asked)):
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
     canvass = create(system, "access", "/canvass-links", until=end, devices=5)
     task = create(system, "membership", "/tasks", title=SECRET)
-    campaign = given.campaign.campaign(unit=BRANCH)
+    campaign = seeded.campaign.campaign(unit=BRANCH)
     ok(system.call("PATCH", "campaign", f"/campaigns/{campaign}", {"arguments": [SECRET]}))
     own = ("campaign POST /me/conversations", "campaign POST /me/proposals")
     return {
         "campaign POST /me/signups": {"activity_id": activity},
         "access POST /me/canvasses/join": {"link_id": canvass, "device_id": str(uuid4())},
         "membership POST /me/tasks": {"task_id": task},
-        **{name: given.body(given.api.operation(name)) for name in own},
+        **{name: seeded.body(seeded.api.operation(name)) for name in own},
         "campaign POST /me/consultation-answers": {"consultation_id": asked, "option": 0},
     }
 
 
-def test_stranger_stays_outside_until_officer_confirms(given: Given, system: System) -> None:
+def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, system: System) -> None:
     address, phone, member = f"{uuid4().hex}@example.se", Device(system), Member(system, BRANCH)
-    member_id = given.membership.unconfirmed_member(unit=BRANCH, email=address)
+    member_id = seeded.membership.unconfirmed_member(unit=BRANCH, email=address)
     path = f"/members/{member_id}"
     # A correction publishes the join again.
     ok(system.call("POST", "membership", f"{path}/correct", {"source": "activity"}))
     ok(phone.request_code(address))
     ok(phone.verify_code(code_sent_to(system, address)))
-    actions = plan_closed_things(given, system)
+    actions = plan_closed_things(seeded, system)
     closed = re.compile(f"{SECRET}|{actions['access POST /me/canvasses/join']['link_id']}")
 
     def try_all() -> tuple[list[str], list[str]]:
@@ -93,8 +93,8 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
     assert past_week()["recruited"] > 0
 
 
-def test_joining_signs_in_once_to_own_pages_only(given: Given, system: System) -> None:
-    confirmation, phone = given.membership.joining_code(unit=BRANCH), Device(system)
+def test_joining_signs_in_once_to_own_pages_only(seeded: SeededData, system: System) -> None:
+    confirmation, phone = seeded.membership.joining_code(unit=BRANCH), Device(system)
     token = {"token": confirmation["token"]}
     assert phone.post("/access/sign-in/joining", token).status_code == 422
     ok(system.call("POST", "membership", "/joining/confirm", confirmation))
@@ -108,12 +108,12 @@ def test_joining_signs_in_once_to_own_pages_only(given: Given, system: System) -
 
 @pytest.mark.parametrize("is_member_elsewhere", [False, True])
 def test_confirming_reveals_no_member_elsewhere(
-    given: Given, system: System, is_member_elsewhere: bool
+    seeded: SeededData, system: System, is_member_elsewhere: bool
 ) -> None:
     phone = f"+4670{uuid4().int % 10**7:07}"
     if is_member_elsewhere:
-        given.membership.member(phone=phone)
-    member_id = given.membership.unconfirmed_member(unit=BRANCH, phone=phone)
+        seeded.membership.member(phone=phone)
+    member_id = seeded.membership.unconfirmed_member(unit=BRANCH, phone=phone)
     waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
     assert member_id in str(ok(send(system, system.token(), waiting)))
     ok(system.call("POST", "membership", f"/members/{member_id}/confirm", {}))
@@ -132,9 +132,9 @@ def test_confirming_reveals_no_member_elsewhere(
     ],
 )
 def test_payment_or_answered_call_confirms(
-    given: Given, system: System, route: str, body: dict[str, str], confirms: bool
+    seeded: SeededData, system: System, route: str, body: dict[str, str], confirms: bool
 ) -> None:
-    member_id, token = given.membership.unconfirmed_member(unit=BRANCH), system.token()
+    member_id, token = seeded.membership.unconfirmed_member(unit=BRANCH), system.token()
     ok(send(system, token, f"membership {route.format(member_id)}", body))
     waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
     assert (member_id not in str(ok(send(system, token, waiting)))) == confirms

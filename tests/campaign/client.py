@@ -4,7 +4,7 @@ from typing import Any
 
 import requests
 
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 OFFICER = "campaign:read campaign:write"
 
@@ -12,7 +12,7 @@ OFFICER = "campaign:read campaign:write"
 class Client:
     """Calls as an officer of the whole party, unless `unit`, `scopes` or `token` say otherwise."""
 
-    def __init__(self, running: Running) -> None:
+    def __init__(self, running: ServiceProcess) -> None:
         self.process = running
         self.token = running.token
         self.url = running.url("campaign")

@@ -26,7 +26,7 @@ from tests.campaign.factories.databases import Sample, sample_database, sqlite_d
 from tests.campaign.factories.organisation import add_sample_units
 from tests.servers import PostgresServer
 from tests.support import fork_server
-from tests.support.databases import copied
+from tests.support.databases import clone_database
 from tests.support.process import SHARED
 
 
@@ -66,7 +66,9 @@ def tree(session: Session) -> Tree:
 @pytest.fixture(scope="module")
 def shared_postgresql(databases: PostgresServer, sample: Sample) -> Iterator[Database]:
     """A PostgreSQL database with the sample data, shared by a file's tests."""
-    database = sample_database(copied(databases, f"campaign_{uuid4().hex}", "campaign"), sample)
+    database = sample_database(
+        clone_database(databases, f"campaign_{uuid4().hex}", "campaign"), sample
+    )
     yield database
     database.close()
 

@@ -12,9 +12,17 @@ from random import Random
 from tests.chaos.disk import disk, may_mount
 from tests.chaos.faults import ALL, Fault
 from tests.chaos.faults.database import DISK_FULL
-from tests.chaos.post import Correspondent
+from tests.chaos.mail_traffic import Correspondent
 from tests.chaos.report import line, table
-from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, schedule, under_faults, until
+from tests.chaos.run import (
+    Injection,
+    Outcome,
+    schedule,
+    under_faults,
+    until,
+    verify_counters,
+    verify_mail,
+)
 from tests.chaos.stage import stage, watched
 from tests.chaos.traffic import Appointer, traffic
 from tests.chaos.truth import Truth
@@ -63,8 +71,8 @@ def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Out
             under_faults(platform, watch, busy, plan, outcome, chance, options.pace, _tell)
             until(options.events, truth, busy)
         outcome.asked = busy.asked
-        conclude(platform, truth, outcome)
-        conclude_mail(platform, writer, outcome)
+        verify_counters(platform, truth, outcome)
+        verify_mail(platform, writer, outcome)
     outcome.lasted = time.monotonic() - start
     return outcome
 
@@ -75,7 +83,7 @@ def _keep(home: Path, place: Path) -> None:
         (place / log.name).write_bytes(log.read_bytes())
 
 
-def _tell(done: Strike) -> None:
+def _tell(done: Injection) -> None:
     print(line(done), flush=True)
 
 

@@ -30,14 +30,14 @@ from infra.rabbitmq import users
 from infra.rabbitmq.topology import rpc_exchange_of, rpc_queue_of, spare_queue_of
 from tests.access.client import Device, ok
 from tests.chaos.faults.broker import rejoin, restart
-from tests.chaos.run import Outcome, conclude
+from tests.chaos.run import Outcome, verify_counters
 from tests.chaos.stage import Stage, stage
 from tests.chaos.traffic import Appointer, Reporter, traffic
 from tests.chaos.truth import Truth
 from tests.chaos.watch import Watch
 from tests.conftest import System
 from tests.servers import PostgresServer
-from tests.support.process import PROJECT, Running, eventually
+from tests.support.process import PROJECT, ServiceProcess, eventually
 from tests.support.rpc import PlainCaller, payload
 from tests.support.secret_mail import CODE
 
@@ -149,7 +149,9 @@ def repeated(attempts: dict[str, Callable[[], bool]]) -> Iterator[dict[str, list
             list(results)
 
 
-def lose(platform: Stage, replicas: list[Running], standby: PostgresServer, how: str) -> None:
+def lose(
+    platform: Stage, replicas: list[ServiceProcess], standby: PostgresServer, how: str
+) -> None:
     """Lose the machine, promote the standby, and lead the database's address to it."""
     number = {"kill": signal.SIGKILL, "freeze": signal.SIGSTOP, "stop": signal.SIGTERM}[how]
     for replica in replicas:
@@ -252,7 +254,7 @@ def main() -> None:
             if seconds > (SIGN_IN_LIMIT_SECONDS if name == "signing in" else LIMIT_SECONDS):
                 outcome.complaints.append(f"{name}: unavailable for too long")
         check_return(platform)
-        conclude(platform, truth, outcome)
+        verify_counters(platform, truth, outcome)
     assert outcome.good, (outcome.complaints, outcome.differences[:10])
     print(f"No accepted write is lost among {outcome.events} events, and samtal verify passes.")
 

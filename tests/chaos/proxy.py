@@ -99,7 +99,7 @@ class Proxy:
         """Delay traffic by `seconds` in each direction."""
         self._delay = seconds
 
-    def swallow(self) -> None:
+    def black_hole(self) -> None:
         """Block all traffic but keep connections open, until `heal` is called."""
         self._network.run(self._swallow())
 

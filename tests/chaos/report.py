@@ -3,14 +3,14 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from tests.chaos.run import Outcome, Strike
+from tests.chaos.run import Injection, Outcome
 
 COLUMNS = ("lasted", "publishing", "counting", "after_publishing", "after_counting")
 HEADINGS = ("fault", "times", "lasted", "unpublished", "uncounted", "after, pub.", "after, count.")
 MAX_PRINTED_DIFFERENCES = 20
 
 
-def line(done: Strike) -> str:
+def line(done: Injection) -> str:
     """Format one injected fault as a progress line."""
     times = "  ".join(f"{name} {getattr(done, name):.1f}" for name in COLUMNS)
     return f"{done.name:<42} {times}" + (f"  TOO LONG: {done.too_long}" if done.too_long else "")
@@ -22,8 +22,8 @@ def table(outcome: Outcome) -> str:
 
 
 def _faults(outcome: Outcome) -> Iterator[str]:
-    by_name: dict[str, list[Strike]] = defaultdict(list)
-    for done in outcome.strikes:
+    by_name: dict[str, list[Injection]] = defaultdict(list)
+    for done in outcome.injections:
         by_name["two at once" if " + " in done.name else done.name].append(done)
     yield f"{HEADINGS[0]:<22}" + "".join(f"{heading:>14}" for heading in HEADINGS[1:])
     for name in sorted(by_name):
@@ -34,7 +34,7 @@ def _faults(outcome: Outcome) -> Iterator[str]:
 
 def _sums(outcome: Outcome) -> Iterator[str]:
     lost, double = outcome.lost_and_double
-    faults = sum(1 + done.name.count(" + ") for done in outcome.strikes)
+    faults = sum(1 + done.name.count(" + ") for done in outcome.injections)
     for name, value in (
         ("seed", outcome.seed),
         ("faults injected", faults),

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from random import Random
 
-from tests.chaos import copies, post
+from tests.chaos import copies, mail_traffic
 from tests.chaos.faults.fault import ALONE, Fault
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Traffic
@@ -23,7 +23,7 @@ USUAL_BACKLOG = 500
 
 
 @dataclass(frozen=True)
-class Strike:
+class Injection:
     """The timings of one injected fault, or of two concurrent faults, in seconds.
 
     The `publishing` and `counting` fields hold the longest pause in each activity. The `after_*`
@@ -44,7 +44,7 @@ class Outcome:
     """The results of a chaos run."""
 
     seed: int
-    strikes: list[Strike] = field(default_factory=list)
+    injections: list[Injection] = field(default_factory=list)
     differences: list[Difference] = field(default_factory=list)
     complaints: list[str] = field(default_factory=list)
     events: int = 0
@@ -90,20 +90,20 @@ def schedule(faults: Sequence[Fault], count: int, chance: Random) -> list[list[F
     return plan
 
 
-def strike(
+def inject(
     stage: Stage, watch: Watch, faults: Sequence[Fault], chance: Random, pace: float
-) -> Strike:
+) -> Injection:
     """Inject the faults concurrently, wait for recovery, and return the timings."""
     start = time.monotonic()
-    _all_at_once([partial(fault.strike, stage, _own(chance), pace) for fault in faults])
+    _all_at_once([partial(fault.inject, stage, _own(chance), pace) for fault in faults])
     end = time.monotonic()
-    stage.mend()
+    stage.restart_crashed()
     name = " + ".join(sorted(fault.name for fault in faults))
     watch.await_progress(f"after {name}", 120)
     now = time.monotonic()
     first = partial(watch.first_after, start=end)
     gap = partial(watch.longest_gap, start=start, end=now)
-    actual = Strike(
+    actual = Injection(
         name,
         end - start,
         gap("publishing"),
@@ -115,7 +115,9 @@ def strike(
     return actual if len(faults) > 1 else _judged(actual, faults[0])
 
 
-def conclude(stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] = ()) -> None:
+def verify_counters(
+    stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] = ()
+) -> None:
     """Wait until all events are handled, then verify the counters of the units, or of all."""
     start = time.monotonic()
     with suppress(AssertionError):
@@ -126,7 +128,7 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] 
         outcome.catch_up = time.monotonic() - start
     if not outcome.catch_up:
         outcome.complaints.append(f"not caught up after {SETTLED:g} s")
-    stage.mend()
+    stage.restart_crashed()
     _compare_letters(stage, outcome)
     outcome.differences = truth.differences(stage.board, units)
     owed = stage.get("training", "/obligations/summary?unit=SE")
@@ -143,13 +145,16 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] 
     outcome.complaints += stage.complaints
 
 
-def conclude_mail(stage: Stage, writer: post.Correspondent, outcome: Outcome) -> None:
-    """Wait until no mail is on its way, then verify every delivery. Call `conclude` first."""
-    post.make_postdated_mail_due(stage)
-    deliveries, copies = post.settled_deliveries(stage, SETTLED), post.received(stage)
+def verify_mail(stage: Stage, writer: mail_traffic.Correspondent, outcome: Outcome) -> None:
+    """Wait until all mail is sent, then verify every delivery. Run after `verify_counters`."""
+    mail_traffic.make_postdated_mail_due(stage)
+    deliveries, copies = (
+        mail_traffic.settled_deliveries(stage, SETTLED),
+        mail_traffic.received(stage),
+    )
     outcome.deliveries = Counter(state for _, state in deliveries)
     outcome.received_twice = sum(count > 1 for count in copies.values())
-    outcome.complaints += post.mistakes(writer.due, deliveries, copies)
+    outcome.complaints += mail_traffic.mistakes(writer.due, deliveries, copies)
 
 
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")
@@ -163,7 +168,7 @@ def under_faults(
     outcome: Outcome,
     chance: Random,
     pace: float,
-    tell: Callable[[Strike], None],
+    tell: Callable[[Injection], None],
 ) -> None:
     """Inject the planned faults in order, with a random pause before each step.
 
@@ -176,8 +181,8 @@ def under_faults(
             eventually(lambda: stage.waiting() < USUAL_BACKLOG, "the backlog is gone", SETTLED)
         time.sleep(chance.uniform(0.2, 2.0) * pace)
         busy.check()
-        result = strike(stage, watch, faults, chance, pace)
-        outcome.strikes.append(result)
+        result = inject(stage, watch, faults, chance, pace)
+        outcome.injections.append(result)
         if result.too_long:
             outcome.complaints.append(f"{result.name}: {result.too_long}")
         tell(result)
@@ -227,7 +232,7 @@ def _own(chance: Random) -> Random:
     return Random(chance.getrandbits(64))
 
 
-def _judged(found: Strike, fault: Fault) -> Strike:
+def _judged(found: Injection, fault: Fault) -> Injection:
     wrong = None
     for what in ("publishing", "counting"):
         gap, first = getattr(found, what), getattr(found, f"after_{what}")

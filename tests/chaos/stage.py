@@ -27,7 +27,7 @@ from tests.servers import PostgresServer, RabbitServer, ServerFailed, free_ports
 from tests.servers.guard import Guard
 from tests.servers.smtp import SmtpServer
 from tests.support import process
-from tests.support.process import PROJECT, Running, eventually
+from tests.support.process import PROJECT, ServiceProcess, eventually
 
 NODES = 3
 # Make the cluster drop an unresponsive node within seconds, as the cluster of tests/containers
@@ -73,7 +73,7 @@ class Stage:
         }
         self.own_env: dict[str, dict[str, str]] = {name: {} for name in SERVICES}
         """The settings in which a service differs from `env`."""
-        self.running: dict[str, Running] = {}
+        self.running: dict[str, ServiceProcess] = {}
         self.complaints: list[str] = []
         self.expected_letters: set[str] = set()
         self.reporters: list[Reporter] = []
@@ -113,7 +113,7 @@ class Stage:
 
     def replica(
         self, name: str, ports: dict[str, int] | None = None, probe: str = "live"
-    ) -> Running:
+    ) -> ServiceProcess:
         """Start another process of a service, on a free port unless `ports` is given."""
         own = ports or {**self.ports, name: free_ports(1)[0]}
         script = [str(PROJECT / "tests/chaos/command.py"), self.mutation or "as-promised"]
@@ -122,7 +122,7 @@ class Stage:
         self._guard.process_started(started.process.pid, signal.SIGKILL)
         return started
 
-    def kill(self, *running: Running) -> None:
+    def kill(self, *running: ServiceProcess) -> None:
         """Kill the processes with SIGKILL, all at the same time."""
         for each in running:
             each.process.kill()
@@ -130,7 +130,7 @@ class Stage:
             each.kill()
             self._ended(each)
 
-    def stop(self, running: Running) -> None:
+    def stop(self, running: ServiceProcess) -> None:
         """Stop a process gracefully. Raises AssertionError on a timeout.
 
         A non-zero exit status is recorded in `complaints`.
@@ -144,7 +144,7 @@ class Stage:
             self.complaints.append(f"{name} stopped with status {status}")
         self._ended(running)
 
-    def mend(self) -> None:
+    def restart_crashed(self) -> None:
         """Restart any service that exited unexpectedly, and record it in `complaints`."""
         with self._turn:
             for name, running in list(self.running.items()):
@@ -205,7 +205,7 @@ class Stage:
             return []
         return lines.splitlines()
 
-    def _ended(self, running: Running) -> None:
+    def _ended(self, running: ServiceProcess) -> None:
         self._guard.process_ended(running.process.pid, signal.SIGKILL)
 
 

@@ -13,9 +13,9 @@ import pytest
 
 from tests.chaos.faults import ALL, messages
 from tests.chaos.faults.services import is_held_up
-from tests.chaos.post import Correspondent
+from tests.chaos.mail_traffic import Correspondent
 from tests.chaos.report import line, table
-from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, under_faults
+from tests.chaos.run import Injection, Outcome, under_faults, verify_counters, verify_mail
 from tests.chaos.stage import Stage, stage, watched
 from tests.chaos.traffic import Appointer, traffic
 from tests.chaos.truth import Difference, Truth, lost_and_double
@@ -63,7 +63,7 @@ def short(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Short]:
         yield Short(platform, Truth())
 
 
-def tell(done: Strike) -> None:
+def tell(done: Injection) -> None:
     """Print a fault's timings, which pytest shows if the test fails."""
     print(line(done))
 
@@ -78,11 +78,11 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
         traffic(short.stage.urls, short.stage.token, short.truth, SEED, writer, appointer) as busy,
     ):
         under_faults(short.stage, watch, busy, plan, outcome, chance, PACE, tell)
-        # Unlike the run in `conclude`, this one has the clients still working.
+        # Unlike the run in `verify_counters`, this one has the clients still working.
         operate(short.stage.running["metrics"], "verify")
     # Every event counts in the whole party, which is the first of these units.
-    conclude(short.stage, short.truth, outcome, short.truth.units[::10])
-    conclude_mail(short.stage, writer, outcome)
+    verify_counters(short.stage, short.truth, outcome, short.truth.units[::10])
+    verify_mail(short.stage, writer, outcome)
     # Ignore time limits, which a busy machine can miss. `make chaos` checks them.
     outcome.complaints = [c for c in outcome.complaints if "more than" not in c]
     assert outcome.good, table(outcome)

@@ -23,53 +23,53 @@ class Watch(threading.Thread):
     def __init__(self, server: PostgresServer) -> None:
         super().__init__(daemon=True)
         # Watch each producer separately, so that an active one cannot hide a stalled one.
-        self._looks = {
+        self._pollers = {
             "publishing": [
-                Look(server.url(name), PUBLISHED) for name in ("membership", "campaign")
+                QueryPoller(server.url(name), PUBLISHED) for name in ("membership", "campaign")
             ],
-            "counting": [Look(server.url("metrics"), f"{COUNTED} WHERE unit = 'SE'")],
+            "counting": [QueryPoller(server.url("metrics"), f"{COUNTED} WHERE unit = 'SE'")],
         }
         self._stopping = threading.Event()
 
     def run(self) -> None:
         """Poll for progress until `close` is called."""
         while not self._stopping.wait(PACE):
-            for look in self._all():
-                look.look()
+            for poller in self._all():
+                poller.poll()
 
     def close(self) -> None:
         """Stop polling and close the connections."""
         self._stopping.set()
         self.join(10)
-        for look in self._all():
-            look.close()
+        for poller in self._all():
+            poller.close()
 
     def await_progress(self, when: str, seconds: float = 60.0) -> None:
         """Wait until both event publishing and event counting have resumed."""
         now = time.monotonic()
-        for what, looks in self._looks.items():
-            for look in looks:
-                eventually(lambda at=look: at.moved[-1:] > [now], f"{what} again {when}", seconds)
+        for what, pollers in self._pollers.items():
+            for poller in pollers:
+                eventually(lambda at=poller: at.moved[-1:] > [now], f"{what} again {when}", seconds)
 
     def longest_gap(self, what: str, start: float, end: float) -> float:
         """Return the longest pause in an activity during the given period, in seconds.
 
         The `what` argument names the activity: "publishing" or "counting".
         """
-        return max(look.longest_gap(start, end) for look in self._looks[what])
+        return max(poller.longest_gap(start, end) for poller in self._pollers[what])
 
     def first_after(self, what: str, start: float) -> float:
         """Return how many seconds after `start` an activity had resumed in all services.
 
         The `what` argument names the activity: "publishing" or "counting".
         """
-        return max(look.first_after(start) for look in self._looks[what])
+        return max(poller.first_after(start) for poller in self._pollers[what])
 
-    def _all(self) -> list["Look"]:
-        return [look for looks in self._looks.values() for look in looks]
+    def _all(self) -> list["QueryPoller"]:
+        return [poller for pollers in self._pollers.values() for poller in pollers]
 
 
-class Look:
+class QueryPoller:
     """Polls one query over a direct database connection that bypasses the fault proxies."""
 
     def __init__(self, url: str, query: str) -> None:
@@ -79,7 +79,7 @@ class Look:
         self.moved: list[float] = []
         """The monotonic times at which the query result changed."""
 
-    def look(self) -> None:
+    def poll(self) -> None:
         """Run the query and record the time if the result changed. Ignore database errors."""
         try:
             if self._connection is None:

@@ -13,7 +13,7 @@ from infra.config import SERVICES
 from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually
-from tests.support.slow_clients import crowd, drip
+from tests.support.slow_clients import send_one_byte, stalled_connections
 from tests.support.ticker import EXAMPLES, check_ticker, request_token, running
 
 pytestmark = pytest.mark.timeout(1800)
@@ -145,7 +145,7 @@ def test_large_batch_passes_through_gateway(caller: Caller) -> None:
 def test_rate_limit_affects_only_offending_caller(stack: Stack, caller: Caller) -> None:
     token = stack.tokens().sign("eager", "", "SE", 600)
     request = f"GET /campaign/health/live HTTP/1.0\r\nAuthorization: Bearer {token}\r\n\r\n"
-    with crowd(caller.gateway, 1000, request.encode()) as clients:
+    with stalled_connections(caller.gateway, 1000, request.encode()) as clients:
         # The limit is the same for all services. On a slow machine, campaign is busy for a while.
         assert caller.get("/training/health/live").ok
         eventually(lambda: caller.get("/campaign/health/live").ok, "campaign answers")
@@ -156,10 +156,10 @@ def test_rate_limit_affects_only_offending_caller(stack: Stack, caller: Caller) 
 
 
 def test_1500_slow_clients_do_not_delay_other_requests(caller: Caller) -> None:
-    with crowd(caller.gateway, 1500) as clients:
+    with stalled_connections(caller.gateway, 1500) as clients:
         times = []
         for _ in range(10):
-            assert drip(clients[:50]) == 0
+            assert send_one_byte(clients[:50]) == 0
             times.append(caller.get("/campaign/health/live").elapsed.total_seconds())
     assert min(times) < 0.5
 

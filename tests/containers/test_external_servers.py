@@ -9,7 +9,7 @@ import pytest
 
 from tests.containers.stack import Caller, Failed, Stack, report
 from tests.servers import images
-from tests.servers.rented import rented
+from tests.servers.external import external_servers
 from tests.support.operating_guide import shell_blocks
 from tests.support.process import PROJECT
 
@@ -30,7 +30,10 @@ def current_servers(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_compose_starts_rotates_restores_and_upgrades_on_external_servers(tmp_path: Path) -> None:
     template = "{{(index .IPAM.Config 0).Subnet}}"
     subnet = Stack(tmp_path).run("docker", "network", "inspect", "bridge", "--format", template)
-    with rented(str(ip_network(subnet.strip())[1])) as servers, Stack.cloned(tmp_path) as stack:
+    with (
+        external_servers(str(ip_network(subnet.strip())[1])) as servers,
+        Stack.cloned(tmp_path) as stack,
+    ):
         stack.add_remote()
         lines = [f"{name}={value}\n" for name, value in servers.settings.items()]
         (stack.folder / ".env").write_text("".join(lines), "utf-8")

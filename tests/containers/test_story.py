@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 from tests.containers.machine import OPERATOR, SENDER, Machine
 from tests.servers.pebble import self_signed
 from tests.servers.smtp import PASSWORD, USER
-from tests.support.browser import launched
+from tests.support.browser import headless_browser
 from tests.support.process import eventually
 from tests.web.conftest import add_authenticator
 from tests.web.controls import click
@@ -63,7 +63,7 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine, inst
     assert machine.relay.received(OPERATOR)[0].email["From"] == SENDER
 
     expect.set_options(timeout=120_000)
-    with launched() as browser:
+    with headless_browser() as browser:
         # Chromium cannot be given Pebble's root. The other clients verify the certificate.
         page = browser.new_page(base_url=machine.site, locale="sv-SE", ignore_https_errors=True)
         add_authenticator(page)

@@ -9,7 +9,7 @@ import pytest
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.contract.api import Api
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.contract.stored import Stored
 from tests.support.process import eventually
 
@@ -30,26 +30,26 @@ def system(request: pytest.FixtureRequest) -> System:
 
 
 @pytest.fixture(scope="session")
-def givens() -> Iterator[dict[str, Given]]:
-    """Shared test data, keyed by system mode. The `given` fixture fills it."""
-    by_mode: dict[str, Given] = {}
+def seeded_by_mode() -> Iterator[dict[str, SeededData]]:
+    """Shared test data, keyed by system mode. The `seeded` fixture fills it."""
+    by_mode: dict[str, SeededData] = {}
     yield by_mode
-    for given in by_mode.values():
-        given.api.close()
+    for seeded in by_mode.values():
+        seeded.api.close()
 
 
 @pytest.fixture
-def given(system: System, givens: dict[str, Given]) -> Given:
+def seeded(system: System, seeded_by_mode: dict[str, SeededData]) -> SeededData:
     """The test data that all contract tests share, created once per system mode."""
-    if system.mode not in givens:
-        givens[system.mode] = Given(Api(system))
-    return givens[system.mode]
+    if system.mode not in seeded_by_mode:
+        seeded_by_mode[system.mode] = SeededData(Api(system))
+    return seeded_by_mode[system.mode]
 
 
 @pytest.fixture
-def api(given: Given) -> Api:
+def api(seeded: SeededData) -> Api:
     """The API client for the running system."""
-    return given.api
+    return seeded.api
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ from infra.config import SERVICES
 from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
-from tests.contract.given import EXAMPLES, Given, example_of
-from tests.contract.given.petitions import petition
+from tests.contract.seeded_data import EXAMPLES, SeededData, example_of
+from tests.contract.seeded_data.petitions import petition
 from tests.contract.valid_requests import ask
 
 FORMATS = FormatChecker(formats=("date", "uuid"))
@@ -77,11 +77,13 @@ def test_every_request_field_declares_its_type(api: Api, service: str) -> None:
             assert op.resolved(schema).get("type"), f"{op}: {name}"
 
 
-def test_personal_data_is_returned_when_caller_states_a_purpose(given: Given, api: Api) -> None:
+def test_personal_data_is_returned_when_caller_states_a_purpose(
+    seeded: SeededData, api: Api
+) -> None:
     for path in ("/members", "/members/{member_id}"):
         op = api.operation(f"membership GET {path}")
         why = {"X-Purpose": WHY}
-        response = api.send(op, given.path_values(op), query=given.query(op), more_headers=why)
+        response = api.send(op, seeded.path_values(op), query=seeded.query(op), more_headers=why)
         check(op, response)
         assert "Åsa Öberg" in response.text
 
@@ -89,9 +91,11 @@ def test_personal_data_is_returned_when_caller_states_a_purpose(given: Given, ap
 @pytest.mark.extended
 @pytest.mark.parametrize("service", SERVICES)
 @IN_BOTH_MODES
-def test_valid_request_returns_documented_response(given: Given, api: Api, service: str) -> None:
+def test_valid_request_returns_documented_response(
+    seeded: SeededData, api: Api, service: str
+) -> None:
     for op in api.of(service):
-        response = ask(given, op)
+        response = ask(seeded, op)
         if str(op) in NOT_THERE:
             assert response.status_code == 404
             continue
@@ -109,29 +113,29 @@ def test_valid_request_returns_documented_response(given: Given, api: Api, servi
 
 
 @IN_BOTH_MODES
-def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
+def test_list_items_match_documented_schema(seeded: SeededData, api: Api) -> None:
     lists = [op for op in api.operations if op.is_list and not op.in_path]
     assert lists
-    given.access.device()
-    given.access.webhook()
-    given.membership.support_agreement()
-    given.access.connection()
-    given.campaign.own_conversation()
-    given.campaign.led_activity()
-    given.campaign.leader_offer()
-    given.membership.application()
-    given.membership.new_import()
-    given.membership.own_contact()
-    given.membership.own_change()
-    petition(given)
-    given.campaign.own_proposal()
+    seeded.access.device()
+    seeded.access.webhook()
+    seeded.membership.support_agreement()
+    seeded.access.connection()
+    seeded.campaign.own_conversation()
+    seeded.campaign.led_activity()
+    seeded.campaign.leader_offer()
+    seeded.membership.application()
+    seeded.membership.new_import()
+    seeded.membership.own_contact()
+    seeded.membership.own_change()
+    petition(seeded)
+    seeded.campaign.own_proposal()
     heard = {"unit": "SE", "topic": "skola", "text": "Mindre klasser."}
-    given.campaign.write("POST", "/door-proposals", heard)
-    given.mail.invitation()
-    given.mail.own_mailing()
-    given.metrics.target_change()
-    given.training.upcoming_session()
-    given.training.completion()
+    seeded.campaign.write("POST", "/door-proposals", heard)
+    seeded.mail.invitation()
+    seeded.mail.own_mailing()
+    seeded.metrics.target_change()
+    seeded.training.upcoming_session()
+    seeded.training.completion()
     empty = []
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
@@ -146,13 +150,13 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
 
 
 @IN_BOTH_MODES
-def test_small_pages_return_same_items_as_one_large_page(given: Given, api: Api) -> None:
+def test_small_pages_return_same_items_as_one_large_page(seeded: SeededData, api: Api) -> None:
     api.system.settle_mail()
-    given.membership.settle_imports()
+    seeded.membership.settle_imports()
     for op in api.operations:
         if "cursor" not in op.query:
             continue
-        query, path = {**given.query(op), "limit": "7"}, given.path_values(op)
+        query, path = {**seeded.query(op), "limit": "7"}, seeded.path_values(op)
         whole = api.send(op, path, query={**query, "limit": "500"}).json()["items"]
         pieces: list[Any] = []
         cursor: str | None = ""
@@ -172,9 +176,11 @@ def test_replay_behaviour_is_declared_for_every_write_route(api: Api) -> None:
 
 @pytest.mark.parametrize("name", CONFLICTS)
 @IN_BOTH_MODES
-def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, name: str) -> None:
+def test_request_can_be_replayed_only_with_same_body(
+    seeded: SeededData, api: Api, name: str
+) -> None:
     op = api.operation(name)
-    path, body = given.path_values(op), given.body(op)
+    path, body = seeded.path_values(op), seeded.body(op)
     first, again = api.send(op, path, body), api.send(op, path, body)
     assert first.status_code == (201 if 201 in op.answers else 200), first.text
     assert (again.status_code, without_progress(again)) == (200, without_progress(first))
@@ -193,13 +199,13 @@ def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, nam
 @pytest.mark.extended
 @pytest.mark.parametrize("service", SERVICES)
 def test_repeating_idempotent_request_changes_nothing(
-    given: Given, api: Api, service: str, unchanged: Unchanged
+    seeded: SeededData, api: Api, service: str, unchanged: Unchanged
 ) -> None:
     sent_requests = []
     for op in reversed(api.of(service)):
         if example_of(op).replay == "harmless" and "batch" not in op.path:
-            body = None if op.body is None else given.body(op)
-            sent_requests.append((op, given.path_values(op), body, given.query(op)))
+            body = None if op.body is None else seeded.body(op)
+            sent_requests.append((op, seeded.path_values(op), body, seeded.query(op)))
             assert api.send(*sent_requests[-1]).status_code == 200, str(op)
     with unchanged():
         for request in sent_requests:
@@ -207,9 +213,9 @@ def test_repeating_idempotent_request_changes_nothing(
 
 
 @pytest.mark.parametrize("name", [name for name in CONFLICTS if "{" not in name])
-def test_server_generates_id_when_request_omits_it(given: Given, api: Api, name: str) -> None:
+def test_server_generates_id_when_request_omits_it(seeded: SeededData, api: Api, name: str) -> None:
     op = api.operation(name)
-    body = {k: v for k, v in given.body(op).items() if k not in ("id", "retry_id")}
+    body = {k: v for k, v in seeded.body(op).items() if k not in ("id", "retry_id")}
     if {"code", "word", "ids"} & set(body) or op.path == "/connections":
         # These resources exist already, or have a code or name that the caller chooses.
         assert "id" not in op.resolved(op.body or {})["properties"]

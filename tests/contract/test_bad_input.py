@@ -16,9 +16,9 @@ from infra.error_codes import ERROR_CODES
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
-from tests.contract.given import EXAMPLES, IN_PATHS, Given
+from tests.contract.seeded_data import EXAMPLES, IN_PATHS, SeededData
 from tests.contract.wrong import MARK, Spoiled, spoiled, wrong_query
-from tests.support.example_counts import some
+from tests.support.example_counts import sample_cases
 
 ON_POSTGRESQL = pytest.mark.parametrize("system", ["real"], indirect=True)
 """Validation is the same in both modes, and PostgreSQL refuses more of what slips through it."""
@@ -131,18 +131,18 @@ def test_every_route_has_valid_sample_request(api: Api) -> None:
 @ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_body_field_rejects_invalid_values(
-    given: Given, api: Api, service: str, unchanged: Unchanged
+    seeded: SeededData, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    bodies = [(op, *given.unsent(op)) for op in api.of(service) if op.body is not None]
+    bodies = [(op, *seeded.unsent(op)) for op in api.of(service) if op.body is not None]
     cases = (
         (op, path, wrong)
         for op, path, good in bodies
-        for wrong in spoiled(op, good, "" if str(op) in OF_THE_PAST else given.closed)
-        if str(op) != ANY_UNIT or wrong.value not in (given.closed, f"{MARK}nowhere")
+        for wrong in spoiled(op, good, "" if str(op) in OF_THE_PAST else seeded.closed)
+        if str(op) != ANY_UNIT or wrong.value not in (seeded.closed, f"{MARK}nowhere")
     )
     faults, sent = [], 0
     with unchanged():
-        for op, path, wrong in some(cases):
+        for op, path, wrong in sample_cases(cases):
             sent += 1
             why = fault(api.send(op, path, wrong.body), wrong)
             if why:
@@ -154,13 +154,13 @@ def test_every_body_field_rejects_invalid_values(
 @ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_query_parameter_rejects_invalid_values(
-    given: Given, api: Api, service: str, unchanged: Unchanged
+    seeded: SeededData, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    routes = [(op, given.unsent(op)[0]) for op in api.of(service) if op.query]
+    routes = [(op, seeded.unsent(op)[0]) for op in api.of(service) if op.query]
     cases = ((op, path, *wrong) for op, path in routes for wrong in wrong_queries(op))
     faults = []
     with unchanged():
-        for op, path, name, query in some(cases):
+        for op, path, name, query in sample_cases(cases):
             response = api.send(op, path, query=query)
             why = problem_of(response, (422,))
             if not why and name not in response.json().get("errors", {}):
@@ -176,9 +176,9 @@ def test_every_query_parameter_rejects_invalid_values(
 @ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_path_parameter_rejects_invalid_values(
-    given: Given, api: Api, service: str, unchanged: Unchanged
+    seeded: SeededData, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    routes = [(op, *given.unsent(op)) for op in api.of(service) if op.in_path]
+    routes = [(op, *seeded.unsent(op)) for op in api.of(service) if op.in_path]
     cases = (
         (op, {**good, name: value}, name, body)
         for op, good, body in routes
@@ -187,7 +187,7 @@ def test_every_path_parameter_rejects_invalid_values(
     )
     faults = []
     with unchanged():
-        for op, path, name, body in some(cases):
+        for op, path, name, body in sample_cases(cases):
             # The values are already percent-encoded, which is the only way to send invalid UTF-8.
             answer = api.send_as_it_is(op, op.path.format_map(path), body)
             # A public page ignores what follows a known unit, and says in HTML what is unknown.

@@ -33,7 +33,7 @@ from services.membership.member_details.vault import BlindIndex, Vault
 from tests.membership.factories.members import apply_units
 from tests.membership.factories.prospects import create_prospect
 from tests.servers import PostgresServer
-from tests.support.databases import copied
+from tests.support.databases import clone_database
 from tests.support.handlers import subscription_of
 from tests.training import factories as training
 
@@ -54,7 +54,7 @@ class Installation:
         self.seconds: dict[str, float] = defaultdict(float)
 
     def _start(self, server: PostgresServer, name: str) -> Any:
-        database = Database(copied(server, f"cost_{uuid4().hex}", name), name)
+        database = Database(clone_database(server, f"cost_{uuid4().hex}", name), name)
         event.listen(database.engine, "before_cursor_execute", self._count, named=True)
         cls = service_class(name)
         service = worker_factory(cls, database=database, units=Units(), caller=CALLER)

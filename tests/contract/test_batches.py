@@ -14,8 +14,8 @@ import pytest
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
-from tests.contract.given import Given
-from tests.contract.given.values import TODAY
+from tests.contract.seeded_data import SeededData
+from tests.contract.seeded_data.values import TODAY
 from tests.contract.wrong import ANY_KIND, MARK, spoiled
 
 LONG_AGO = TODAY - timedelta(days=40)
@@ -35,10 +35,10 @@ TESTED_ELSEWHERE = {"training /completions"}
 class Batch:
     """A helper for testing one batch route together with its single-item route."""
 
-    def __init__(self, given: Given, name: str) -> None:
+    def __init__(self, seeded: SeededData, name: str) -> None:
         self.name = name
         self.service, path = name.split(" ")
-        self.given, self.api = given, given.api
+        self.seeded, self.api = seeded, seeded.api
         self.many = self.api.operation(f"{self.service} POST {path}/batch")
         self.one = next(
             (op for op in self.api.operations if str(op) == f"{self.service} POST {path}"), None
@@ -53,7 +53,7 @@ class Batch:
         """Return a valid item with a fresh id."""
         # A thousand welcomes would keep mail busy for minutes.
         long_ago = {"joined_on": str(LONG_AGO)} if self.service == "membership" else {}
-        item = self.given.body(self.one) if self.one else self.given.body(self.many)["items"][0]
+        item = self.seeded.body(self.one) if self.one else self.seeded.body(self.many)["items"][0]
         return {**item, **long_ago, **changes}
 
     def other(self, item: dict[str, Any]) -> dict[str, Any]:
@@ -92,9 +92,9 @@ class Batch:
 
 
 @pytest.fixture(params=OTHER, ids=lambda name: name.split("/")[1])
-def batch(given: Given, request: pytest.FixtureRequest) -> Batch:
+def batch(seeded: SeededData, request: pytest.FixtureRequest) -> Batch:
     """A `Batch` helper for each batch route."""
-    return Batch(given, request.param)
+    return Batch(seeded, request.param)
 
 
 def test_every_batch_route_is_tested(api: Api) -> None:
@@ -157,7 +157,7 @@ def test_invalid_items_do_not_block_valid_items(
 ) -> None:
     wrong = [
         each
-        for each in spoiled(batch.item_operation(), batch.item(), batch.given.closed)
+        for each in spoiled(batch.item_operation(), batch.item(), batch.seeded.closed)
         if isinstance(each.body, dict)
     ]
     assert len(wrong) > 50
@@ -188,7 +188,7 @@ def test_item_with_unstorable_character_is_rejected_individually(batch: Batch) -
 
 def test_invalid_id_is_not_echoed_in_result(batch: Batch) -> None:
     ids = (f"{MARK}anna@example.se", 7, None, [], "\udfff", "\x00")
-    results = batch.results([batch.item(id=given, unit=7) for given in ids])
+    results = batch.results([batch.item(id=seeded, unit=7) for seeded in ids])
     assert [result["id"] for result in results] == [None] * len(ids)
 
 

@@ -9,7 +9,7 @@ import pytest
 from infra.security.scopes import CONNECTION_SCOPES, PUBLIC_ONLY
 from tests.conftest import System
 from tests.contract.api import Api
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.web.own_installation import embedded
 
 __all__ = ["embedded"]
@@ -79,28 +79,28 @@ class Reader:
 
 
 @pytest.fixture(scope="module")
-def given(embedded: System) -> Iterator[Given]:
+def seeded(embedded: System) -> Iterator[SeededData]:
     """Test data in an installation that is small enough to be read after every request."""
     with closing(Api(embedded)) as api:
-        yield Given(api)
+        yield SeededData(api)
 
 
 @pytest.mark.extended
 @pytest.mark.parametrize("service", ["training", "campaign", "membership"])
 def test_every_write_announces_exactly_what_it_changes(
-    given: Given, api: Api, service: str
+    seeded: SeededData, api: Api, service: str
 ) -> None:
     reader, faults = Reader(api, service), []
     for op in api.of(service):
         if op.method == "GET":
             continue
-        body = None if op.body is None else given.body(op)
-        request = given.path_values(op), body, given.query(op)
+        body = None if op.body is None else seeded.body(op)
+        request = seeded.path_values(op), body, seeded.query(op)
         changed, announced = reader.catch_up()
         faults += [f"preparing {op} did not announce {each}" for each in changed - announced]
         api.send(op, *request)
         if op.path.startswith("/imports"):
-            given.membership.settle_imports()
+            seeded.membership.settle_imports()
         changed, announced = reader.catch_up()
         faults += [f"{op} did not announce {each}" for each in changed - announced]
         # A merge and its undoing always give the remaining member a new `revision`.

@@ -16,8 +16,8 @@ from samtal.feeds.catalogue import public_event_classes
 from samtal.installation.run import service_class
 from scripts.published import documents
 from tests.contract.api import Schema, types
-from tests.contract.given import Given
-from tests.contract.given.values import RECENT, TOMORROW
+from tests.contract.seeded_data import SeededData
+from tests.contract.seeded_data.values import RECENT, TOMORROW
 
 pytestmark = pytest.mark.slow
 
@@ -90,9 +90,9 @@ def test_every_public_id_can_be_listed_and_fetched() -> None:
     assert ids == set().union(*NOT_FETCHED.values())
 
 
-def test_connection_pages_every_list_by_a_key_that_cannot_change(given: Given) -> None:
+def test_connection_pages_every_list_by_a_key_that_cannot_change(seeded: SeededData) -> None:
     """A list only accepts a cursor with the columns of its sort key, which is normally the id."""
-    api, some_id = given.api, given.member_id
+    api, some_id = seeded.api, seeded.member_id
     keys = {
         "/conversations": [str(TOMORROW), some_id],
         "/templates": [f"{TOMORROW}T00:00:00Z", some_id],
@@ -103,20 +103,20 @@ def test_connection_pages_every_list_by_a_key_that_cannot_change(given: Given) -
         if "cursor" in op.query and "get" in reference(op.service)["paths"].get(op.path, {}):
             cursor = urlsafe_b64encode(orjson.dumps(keys.get(op.path, [some_id]))).decode()
             for query in ({"cursor": cursor}, {"limit": 1}):
-                answer = api.send(op, given.path_values(op), query=query, token=token)
+                answer = api.send(op, seeded.path_values(op), query=query, token=token)
                 assert answer.ok, f"{op}: {answer.text}"
 
 
 @pytest.mark.parametrize("scope", [PUBLIC_ONLY, FIXED_ORDER])
-def test_session_that_moves_between_two_pages_is_read_once(given: Given, scope: str) -> None:
-    api, course_id = given.api, given.training.course()
-    ids = [given.training.upcoming_session(course_id=course_id) for _ in range(2)]
+def test_session_that_moves_between_two_pages_is_read_once(seeded: SeededData, scope: str) -> None:
+    api, course_id = seeded.api, seeded.training.course()
+    ids = [seeded.training.upcoming_session(course_id=course_id) for _ in range(2)]
     op, token = api.operation("training GET /sessions"), api.token(f"training:read {scope}")
     query = {"course_id": course_id, "limit": 1}
     first = api.send(op, query=query, token=token).json()
     (unread,) = set(ids) - {first["items"][0]["id"]}
 
-    given.training.write("PATCH", f"/sessions/{unread}", {"starts_at": f"{RECENT}T16:00:00Z"})
+    seeded.training.write("PATCH", f"/sessions/{unread}", {"starts_at": f"{RECENT}T16:00:00Z"})
 
     rest = api.send(op, query=query | {"cursor": first["next"]}, token=token).json()
     assert [each["id"] for each in rest["items"]] == [unread]

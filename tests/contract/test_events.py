@@ -31,9 +31,9 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES, wait_until_idle
-from tests.contract.given import Given
-from tests.contract.given.petitions import closed_petition
-from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
+from tests.contract.seeded_data import SeededData
+from tests.contract.seeded_data.petitions import closed_petition
+from tests.contract.seeded_data.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.contract.stored import Stored
 from tests.mail.factories import stored_delivery, stored_message, stored_token, token_sent_to
 from tests.membership.factories.mail import flag_address
@@ -523,13 +523,13 @@ def modes() -> set[str]:
 
 
 @pytest.fixture
-def driven(given: Given, modes: set[str]) -> Given:
+def driven(seeded: SeededData, modes: set[str]) -> SeededData:
     """The shared test data, after triggering each type of event once."""
-    if given.api.system.mode not in modes:
-        drive(given)
-        run_periodic_jobs(given.api.system)
-        modes.add(given.api.system.mode)
-    return given
+    if seeded.api.system.mode not in modes:
+        drive(seeded)
+        run_periodic_jobs(seeded.api.system)
+        modes.add(seeded.api.system.mode)
+    return seeded
 
 
 def run_periodic_jobs(system: System) -> None:
@@ -547,49 +547,49 @@ def run_periodic_jobs(system: System) -> None:
     system.run_jobs("metrics.watch_statuses")
 
 
-def drive(given: Given) -> None:
+def drive(seeded: SeededData) -> None:
     """Run each action that publishes an event."""
-    api = given.api
-    member, report = given.membership.member(), given.campaign.conversation()
+    api = seeded.api
+    member, report = seeded.membership.member(), seeded.campaign.conversation()
     wave_id = answered_wave(
-        api.system, given.branch, MIN_PANEL_ANSWERS, participated=True, rewarding=4
+        api.system, seeded.branch, MIN_PANEL_ANSWERS, participated=True, rewarding=4
     )
     # A background job closes this consultation a few seconds later.
-    given.campaign.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
-    held_role, mentorship = given.membership.held_role(), given.membership.mentorship()
-    newcomer = given.membership.member()
+    seeded.campaign.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
+    held_role, mentorship = seeded.membership.held_role(), seeded.membership.mentorship()
+    newcomer = seeded.membership.member()
     api.system.settle()
-    offer = given.training.offer(member_id=newcomer)
+    offer = seeded.training.offer(member_id=newcomer)
     for name, path in (
         ("membership PUT /joining/rule", {}),
-        ("membership PATCH /units/{code}", {"code": given.membership.unit()}),
-        ("membership POST /units/{code}/merge", {"code": given.membership.unit()}),
+        ("membership PATCH /units/{code}", {"code": seeded.membership.unit()}),
+        ("membership POST /units/{code}/merge", {"code": seeded.membership.unit()}),
         (
             "membership POST /petitions/{petition_id}/outcome",
-            {"petition_id": closed_petition(given)},
+            {"petition_id": closed_petition(seeded)},
         ),
         ("membership POST /members/{member_id}/transfer", {"member_id": member}),
         ("membership POST /members/{member_id}/leave", {"member_id": member}),
         ("membership POST /members/{member_id}/merge", {"member_id": member}),
         (
             "membership POST /prospects/{prospect_id}/erase",
-            {"prospect_id": given.membership.prospect()},
+            {"prospect_id": seeded.membership.prospect()},
         ),
         (
             "membership POST /members/{member_id}/erase",
-            {"member_id": given.membership.former_member()},
+            {"member_id": seeded.membership.former_member()},
         ),
         (
             "membership POST /members/{member_id}/leave/void",
-            {"member_id": given.membership.former_mentee()},
+            {"member_id": seeded.membership.former_mentee()},
         ),
         (
             "membership POST /members/{member_id}/merge/void",
-            {"member_id": given.membership.merged_member()},
+            {"member_id": seeded.membership.merged_member()},
         ),
         (
             "membership POST /prospects/{prospect_id}/asks",
-            {"prospect_id": given.membership.prospect()},
+            {"prospect_id": seeded.membership.prospect()},
         ),
         ("membership POST /me/address", {}),
         ("membership POST /asks/{ask_id}/void", {}),
@@ -602,7 +602,7 @@ def drive(given: Given) -> None:
         ("access POST /invitations", {}),
         (
             "membership POST /prospects/{prospect_id}/discard",
-            {"prospect_id": given.membership.invited_prospect()},
+            {"prospect_id": seeded.membership.invited_prospect()},
         ),
         ("membership POST /roles/{role_id}/end", {"role_id": held_role}),
         ("membership POST /roles/{role_id}/void", {"role_id": held_role}),
@@ -610,111 +610,111 @@ def drive(given: Given) -> None:
         ("membership POST /panel/waves/{wave_id}/close", {"wave_id": wave_id}),
         (
             "membership POST /units/{code}/commitments/{commitment}",
-            {"code": given.membership.new_branch(), "commitment": "organise.delegate_roles"},
+            {"code": seeded.membership.new_branch(), "commitment": "organise.delegate_roles"},
         ),
-        ("membership POST /members/{member_id}/opt-out", {"member_id": given.membership.member()}),
+        ("membership POST /members/{member_id}/opt-out", {"member_id": seeded.membership.member()}),
         ("campaign POST /topics", {}),
         ("campaign POST /conversations/{conversation_id}/void", {"conversation_id": report}),
         (
             "campaign POST /activities/{activity_id}/attendance",
-            {"activity_id": given.campaign.activity()},
+            {"activity_id": seeded.campaign.activity()},
         ),
         (
             "campaign POST /activities/{activity_id}/attendance/void",
-            {"activity_id": given.campaign.held_activity()},
+            {"activity_id": seeded.campaign.held_activity()},
         ),
         (
             "campaign POST /activities/{activity_id}/cancel",
-            {"activity_id": given.campaign.activity()},
+            {"activity_id": seeded.campaign.activity()},
         ),
         (
             "membership POST /members/{member_id}/confirm",
-            {"member_id": given.membership.unconfirmed_member()},
+            {"member_id": seeded.membership.unconfirmed_member()},
         ),
         ("campaign POST /consultations/{consultation_id}/board-answer", {}),
         (
             "campaign POST /consultations/{consultation_id}/withdraw",
-            {"consultation_id": given.campaign.consultation()},
+            {"consultation_id": seeded.campaign.consultation()},
         ),
         (
             "campaign POST /conferences/{activity_id}/attendance",
-            {"activity_id": given.campaign.conference_id},
+            {"activity_id": seeded.campaign.conference_id},
         ),
-        ("campaign POST /areas/{area_id}/release", {"area_id": given.campaign.assigned_area()}),
+        ("campaign POST /areas/{area_id}/release", {"area_id": seeded.campaign.assigned_area()}),
         ("campaign POST /visits/batch", {}),
-        ("campaign POST /visits/{visit_id}/void", {"visit_id": given.campaign.visit()}),
+        ("campaign POST /visits/{visit_id}/void", {"visit_id": seeded.campaign.visit()}),
         ("training POST /offers", {}),
         ("training POST /offers/{offer_id}/withdraw", {"offer_id": offer}),
         (
             "training POST /sessions/{session_id}/completions",
-            {"session_id": given.training.session_id},
+            {"session_id": seeded.training.session_id},
         ),
         (
             "training POST /completions/{completion_id}/void",
-            {"completion_id": given.training.completion()},
+            {"completion_id": seeded.training.completion()},
         ),
         ("metrics POST /targets/{key}/{year}/{unit}/break-down", {}),
     ):
         op = api.operation(name)
-        assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
+        assert api.send(op, path or seeded.path_values(op), seeded.body(op)).ok, name
     export = api.operation("membership GET /member-list.xlsx")
-    assert api.send(export, query=given.query(export)).ok
-    given.membership.link_prospect()
-    given.campaign.led_activity()
-    given.campaign.hosted_activity()
-    declined = f"/host-offers/{given.campaign.host_offer()}/answer"
-    given.campaign.write("POST", declined, {"answer": "declined"})
-    answer = {"ids": [given.campaign.own_proposal()], "text": "Ja."}
-    given.campaign.write("POST", "/proposals/answer", answer)
-    drive_welcome(given)
-    drive_seats(given)
-    drive_bounce(given)
+    assert api.send(export, query=seeded.query(export)).ok
+    seeded.membership.link_prospect()
+    seeded.campaign.led_activity()
+    seeded.campaign.hosted_activity()
+    declined = f"/host-offers/{seeded.campaign.host_offer()}/answer"
+    seeded.campaign.write("POST", declined, {"answer": "declined"})
+    answer = {"ids": [seeded.campaign.own_proposal()], "text": "Ja."}
+    seeded.campaign.write("POST", "/proposals/answer", answer)
+    drive_welcome(seeded)
+    drive_seats(seeded)
+    drive_bounce(seeded)
     api.system.settle()
 
 
-def drive_welcome(given: Given) -> None:
+def drive_welcome(seeded: SeededData) -> None:
     """Call a member on the day of joining, and void the call."""
-    send, today = given.api.system.call, str(clock.today())
-    path = f"/members/{given.membership.member(joined_on=today)}/calls"
+    send, today = seeded.api.system.call, str(clock.today())
+    path = f"/members/{seeded.membership.member(joined_on=today)}/calls"
     call = send("POST", "membership", path, {"called_on": today, "answer": "reached"}).json()
     assert send("POST", "membership", f"/member-calls/{call['id']}/void", {}).ok
 
 
-def drive_bounce(given: Given) -> None:
+def drive_bounce(seeded: SeededData) -> None:
     """Store a welcome that offered a course and bounced. This system has no mail server."""
-    member_id = UUID(given.membership.known_member())
+    member_id = UUID(seeded.membership.known_member())
     with (
-        closing(database_of(given.api.system.running["mail"], "mail")) as database,
+        closing(database_of(seeded.api.system.running["mail"], "mail")) as database,
         context.use_context(context.from_request("mail", None, None)),
         database.transaction() as session,
     ):
         delivery = stored_delivery(session, stored_message(session, "welcome"), member_id)
-        record_offer(session, delivery, UUID(given.training.session_id))
+        record_offer(session, delivery, UUID(seeded.training.session_id))
         for days in (2, 4):
             earlier = {"sent_at": clock.now() - timedelta(days), "address_id": delivery.address_id}
             stored_delivery(session, stored_message(session), member_id, state="bounced", **earlier)
         record_bounce(session, delivery, "no_such_address")
         to_prospects = stored_message(session, audience={"member_list": "prospects"})
         unsubscribe(session, stored_token(session, uuid4(), to_prospects))
-    member = Member(given.api.system)
-    flag_address(given.api.system, member.member_id)
+    member = Member(seeded.api.system)
+    flag_address(seeded.api.system, member.member_id)
     assert member.use_code().ok
 
 
-def drive_seats(given: Given) -> None:
+def drive_seats(seeded: SeededData) -> None:
     """Free the only seat of an activity and of a course session, then move both and cancel one."""
 
     def send(service: str, path: str, body: Body, method: str = "POST") -> str:
-        answer = given.api.system.call(method, service, path, body)
+        answer = seeded.api.system.call(method, service, path, body)
         assert answer.ok, answer.text
         return f"{path}/{answer.json().get('id')}"
 
-    members = [given.membership.known_member(), given.membership.known_member()]
-    activity = f"/activities/{given.campaign.activity()}"
+    members = [seeded.membership.known_member(), seeded.membership.known_member()]
+    activity = f"/activities/{seeded.campaign.activity()}"
     send("campaign", activity, {"capacity": 1, "place": "Biblioteket"}, "PATCH")
     signups = [send("campaign", f"{activity}/signups", {"member_id": each}) for each in members]
     send("campaign", f"{signups[0]}/cancel", {})
-    course_session = f"/sessions/{given.training.session()}"
+    course_session = f"/sessions/{seeded.training.session()}"
     send("training", course_session, {"capacity": 1, "ends_at": f"{TOMORROW}T19:00:00Z"}, "PATCH")
     send("training", f"{course_session}/enrolments", {"member_ids": members})
     send("training", course_session, {"capacity": 2}, "PATCH")
@@ -724,7 +724,7 @@ def drive_seats(given: Given) -> None:
 
 @IN_BOTH_MODES
 def test_personal_data_is_stored_only_in_encrypted_column(
-    driven: Given, api: Api, system: System, request: pytest.FixtureRequest
+    driven: SeededData, api: Api, system: System, request: pytest.FixtureRequest
 ) -> None:
     answers = "".join(handled(driven))
     outputs = [answers.encode()]
@@ -749,14 +749,14 @@ def test_personal_data_is_stored_only_in_encrypted_column(
             assert mark.encode().hex().encode() not in lower
 
 
-def handled(given: Given) -> Iterator[str]:
+def handled(seeded: SeededData) -> Iterator[str]:
     """Send valid and invalid requests with `PERSON`'s data, and yield the response bodies."""
-    api = given.api
+    api = seeded.api
     join = api.operation("membership POST /members")
     batch = api.operation("membership POST /members/batch")
 
     def person(**changes: Any) -> Body:
-        return {**given.body(join), **PERSON, "recruited_by": KNOWN, **changes}
+        return {**seeded.body(join), **PERSON, "recruited_by": KNOWN, **changes}
 
     member_body = person()
     yield api.send(join, body=member_body).text
@@ -775,14 +775,14 @@ def handled(given: Given) -> Iterator[str]:
         {**prospect_body, "unit": PERSON["name"]},
         {"source": PERSON["email"]},
     ):
-        yield api.send(register, body={**given.body(register), **changes}).text
+        yield api.send(register, body={**seeded.body(register), **changes}).text
     for path in (f"/members/{PERSON['email']}", f"/units/{PERSON['name']}", f"/{PERSON['phone']}"):
         yield api.system.call("GET", "membership", path).text
     for name in ("unit", "cursor", "status", PERSON["email"]):
         query = f"/members?{name}={PERSON['personal_number']}"
         yield api.system.call("GET", "membership", query).text
         yield api.system.call("GET", "membership", f"{query}&{name}=2").text
-    yield from mailed(given, member_body["id"], member_body["unit"])
+    yield from mailed(seeded, member_body["id"], member_body["unit"])
     left = api.operation("membership POST /members/{member_id}/leave")
     path = {"member_id": member_body["id"]}
     yield api.send(left, path, {"left_on": str(LONG_AGO), "reason": PERSON["name"]}).text
@@ -790,9 +790,9 @@ def handled(given: Given) -> Iterator[str]:
     yield api.send(api.operation("membership GET /members/{member_id}"), path).text
 
 
-def mailed(given: Given, member_id: str, unit: str) -> Iterator[str]:
+def mailed(seeded: SeededData, member_id: str, unit: str) -> Iterator[str]:
     """Send `PERSON` a mailing and a test message, and yield the response bodies."""
-    system, draft = given.api.system, {"unit": unit, "subject": "Nytt", "text": "Hej."}
+    system, draft = seeded.api.system, {"unit": unit, "subject": "Nytt", "text": "Hej."}
     yield system.call("POST", "mail", "/mailings", {**draft, "member_ids": [member_id]}).text
     link_token = token_sent_to(system, PERSON["email"])
     yield system.call("POST", "mail", "/choices/lookup", {"token": link_token}).text
@@ -828,7 +828,7 @@ def dump(databases: PostgresServer, database: str) -> bytes:
 @pytest.mark.parametrize("service", SERVICES)
 @IN_BOTH_MODES
 def test_feed_has_consecutive_positions_and_no_duplicates(
-    given: Given, api: Api, service: str
+    seeded: SeededData, api: Api, service: str
 ) -> None:
     events = list(api.feed(service))
     positions = [event["position"] for event in events]
@@ -838,7 +838,7 @@ def test_feed_has_consecutive_positions_and_no_duplicates(
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_feed_is_paginated_by_after_and_limit(given: Given, api: Api, service: str) -> None:
+def test_feed_is_paginated_by_after_and_limit(seeded: SeededData, api: Api, service: str) -> None:
     op = api.operation(f"{service} GET /events")
 
     def page(**query: int) -> Body:
@@ -866,9 +866,9 @@ def test_feed_is_paginated_by_after_and_limit(given: Given, api: Api, service: s
         assert api.send(op, query=query).status_code == 422, query
 
 
-def test_events_carry_trace_id_of_originating_request(given: Given, api: Api) -> None:
+def test_events_carry_trace_id_of_originating_request(seeded: SeededData, api: Api) -> None:
     op, request_id = api.operation("membership POST /members"), f"request-{uuid4()}"
-    body = given.body(op)
+    body = seeded.body(op)
     headers = {"traceparent": TRACE, "X-Request-Id": request_id}
     answer = api.send(op, body=body, more_headers=headers)
     assert answer.headers["X-Request-Id"] == request_id
@@ -887,20 +887,20 @@ def test_events_carry_trace_id_of_originating_request(given: Given, api: Api) ->
 
 
 @pytest.mark.parametrize("system", ["real"], indirect=True)
-def test_broker_delivers_same_events_as_feed(given: Given, broker: RabbitServer) -> None:
+def test_broker_delivers_same_events_as_feed(seeded: SeededData, broker: RabbitServer) -> None:
     received: dict[str, list[bytes]] = {name: [] for name in SERVICES}
     with pika.BlockingConnection(pika.URLParameters(broker.uri)) as connection:
         channel = connection.channel()
         queues = {name: bound(channel, name) for name in ("membership", "campaign", "training")}
-        given.membership.member()
-        given.campaign.conversation()
+        seeded.membership.member()
+        seeded.campaign.conversation()
         for service, queue in queues.items():
             for method, properties, body in channel.consume(queue, inactivity_timeout=60):
                 assert method is not None, f"nothing comes from {service}"
                 assert properties.content_type == "application/json"
                 assert properties.delivery_mode == 2
                 received[service].append(body)
-                event = real_event(given.api, service, body)
+                event = real_event(seeded.api, service, body)
                 assert method.routing_key == event["type"].split(".")[1]
                 channel.basic_ack(method.delivery_tag)
                 break
@@ -935,7 +935,7 @@ def test_contract_lists_every_declared_event_type() -> None:
     ],
 )
 def test_published_event_types_match_contract_exactly(
-    driven: Given, api: Api, stored: Stored, awaited: set[str]
+    driven: SeededData, api: Api, stored: Stored, awaited: set[str]
 ) -> None:
     types: set[str] = set()
     positions = dict.fromkeys(SERVICES, 0)
@@ -965,7 +965,9 @@ def test_published_event_types_match_contract_exactly(
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_event_envelopes_and_data_match_contract(driven: Given, api: Api, service: str) -> None:
+def test_event_envelopes_and_data_match_contract(
+    driven: SeededData, api: Api, service: str
+) -> None:
     for event in api.feed(service):
         fixed = {
             "specversion": "1.0",
@@ -984,7 +986,9 @@ def test_event_envelopes_and_data_match_contract(driven: Given, api: Api, servic
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_event_matches_its_published_schema(driven: Given, api: Api, service: str) -> None:
+def test_every_event_matches_its_published_schema(
+    driven: SeededData, api: Api, service: str
+) -> None:
     published = {
         name: Draft202012Validator(document, format_checker=FormatChecker())
         for name, document in documents.schemas().items()

@@ -16,7 +16,7 @@ import pytest
 from infra.config import SERVICES
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
-from tests.contract.given import Given
+from tests.contract.seeded_data import SeededData
 from tests.support.process import PROJECT, environment
 from tests.support.workbooks import cells
 
@@ -42,7 +42,7 @@ def as_cell(value: object) -> str:
 
 @pytest.mark.parametrize("noun", NOUNS)
 @IN_BOTH_MODES
-def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None:
+def test_export_rows_match_list_items(seeded: SeededData, api: Api, noun: str) -> None:
     service = NOUNS[noun]
     listed = {item["id"]: item for item in api.listed(api.operation(f"{service} GET /{noun}"))}
     table = list(csv.DictReader(io.StringIO(exported(api, service, f"/{noun}.csv"), newline="")))
@@ -55,20 +55,20 @@ def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None
         }
 
 
-def test_exported_goals_are_same_as_in_api_response(given: Given, api: Api) -> None:
+def test_exported_goals_are_same_as_in_api_response(seeded: SeededData, api: Api) -> None:
     table = exported(api, "metrics", "/goals.csv?unit=1280&year=2026").splitlines()
     goals_by_unit: dict[str, dict[str, Any]] = {}
     for row in csv.DictReader(table):
         value = float(row["value"]) if row["value"] else None
         goals_by_unit.setdefault(row["unit"], {})[row["key"]] = value, row["status"]
-    assert {"1280", given.home} <= goals_by_unit.keys()
+    assert {"1280", seeded.home} <= goals_by_unit.keys()
     for unit, goals in list(goals_by_unit.items())[:3]:
         board = api.system.call("GET", "metrics", f"/goals?unit={unit}&year=2026").json()
         assert goals == {goal["key"]: (goal["value"], goal["status"]) for goal in board["goals"]}
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str) -> None:
+def test_jsonl_feed_matches_paginated_feed(seeded: SeededData, api: Api, service: str) -> None:
     api.system.settle()
     # A background job may publish at any time, so read the feed both before and after the export.
     before = list(api.feed(service))
@@ -82,7 +82,9 @@ def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str)
         assert [json.loads(line) for line in rest[: len(lines) - 1]] == lines[1:]
 
 
-def test_public_exports_are_documented_and_match_their_workbooks(given: Given, api: Api) -> None:
+def test_public_exports_are_documented_and_match_their_workbooks(
+    seeded: SeededData, api: Api
+) -> None:
     api.system.settle()
     routes = re.findall(r"^\| (\w+) \| `(\S+)` \|", GUIDE, re.MULTILINE)
     public = {
@@ -92,7 +94,7 @@ def test_public_exports_are_documented_and_match_their_workbooks(given: Given, a
     }
     assert set(routes) == {(service, path) for service, path in public if path.endswith(".csv")}
     for service, path in routes:
-        address = f"{path.format(key='conversations')}?unit={given.home}"
+        address = f"{path.format(key='conversations')}?unit={seeded.home}"
         table = list(csv.reader(io.StringIO(exported(api, service, address), newline="")))
         if (service, path.replace(".csv", ".xlsx")) in public:
             sheet = cells(api.system.call("GET", service, address.replace(".csv", ".xlsx")).content)
@@ -101,7 +103,9 @@ def test_public_exports_are_documented_and_match_their_workbooks(given: Given, a
 
 
 @pytest.mark.servers("curl")
-def test_guide_examples_download_and_sum_correctly(given: Given, api: Api, tmp_path: Path) -> None:
+def test_guide_examples_download_and_sum_correctly(
+    seeded: SeededData, api: Api, tmp_path: Path
+) -> None:
     report = {"unit": "0180", "arena": "door", "held_on": "2026-05-04", "count": 3}
     assert api.system.call("POST", "campaign", "/conversations", report).status_code == 201
     api.system.settle()

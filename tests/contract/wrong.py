@@ -9,7 +9,7 @@ from typing import Any
 
 from infra.validation import partial_dates
 from tests.contract.api import JSON_TYPES, Operation, Schema, types
-from tests.contract.given.values import INSTEAD, TOMORROW
+from tests.contract.seeded_data.values import INSTEAD, TOMORROW
 
 MARK = "qz7-"
 """A marker added to invalid input, to detect responses that echo the input."""

@@ -23,7 +23,7 @@ from tests.servers import free_ports
 from tests.servers.pebble import self_signed
 from tests.support.gateway import GATEWAY, gateway
 from tests.support.process import PROJECT, eventually
-from tests.support.slow_clients import crowd
+from tests.support.slow_clients import stalled_connections
 
 pytestmark = pytest.mark.servers("nginx", "openssl")
 
@@ -223,7 +223,7 @@ def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) ->
 @pytest.mark.parametrize("size", [b"Content-Length: 5000000", b"Transfer-Encoding: chunked"])
 def test_small_requests_are_not_blocked_by_slow_uploads(tmp_path: Path, size: bytes) -> None:
     beginning = b"POST /campaign/conversations HTTP/1.1\r\nHost: slow\r\n%s\r\n\r\n" % size
-    with gateway(tmp_path) as (url, _), crowd(url, 40, beginning) as clients:
+    with gateway(tmp_path) as (url, _), stalled_connections(url, 40, beginning) as clients:
 
         def status(length: int) -> int:
             return requests.post(f"{url}/campaign/visits", b"x" * length, timeout=60).status_code

@@ -14,7 +14,7 @@ import requests
 from infra.config import DEFAULT_PORTS, SERVICES
 from tests.fixed_clock import MACHINE_CLOCK
 from tests.support import process
-from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running, eventually
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, ServiceProcess, eventually
 from tests.support.ticker import running
 
 pytestmark = pytest.mark.servers("curl")
@@ -23,7 +23,7 @@ README = (PROJECT / "README.md").read_text("utf-8")
 
 
 @pytest.fixture
-def samtal(tmp_path: Path) -> Iterator[Running]:
+def samtal(tmp_path: Path) -> Iterator[ServiceProcess]:
     """Samtal on the machine's real date, since the README's request asks `date` for the day."""
     with closing(process.start(SERVICES, tmp_path / "home", MACHINE_CLOCK)) as started:
         yield started
@@ -34,7 +34,7 @@ def listings(language: str) -> list[str]:
 
 
 def test_readme_request_causes_shown_event_and_reaches_goals_and_subscriber(
-    samtal: Running, tmp_path: Path
+    samtal: ServiceProcess, tmp_path: Path
 ) -> None:
     [report, read_counter], [subscriber], [shown] = map(listings, ("sh", "python", "json"))
     site = f"http://localhost:{DEFAULT_PORTS['access']}"

@@ -24,10 +24,10 @@ from samtal.broker.management_api import ManagementApi
 from samtal.doctor.database import connection_finding
 from samtal.keys.servers import BROKER_ADMIN, DATABASE_ADMIN, ROLES
 from tests.samtal.in_process import operate, samtal
+from tests.servers.external import PASSWORD, ExternalServers, external_servers, issue_certificate
 from tests.servers.postgres import install_clients
-from tests.servers.rented import PASSWORD, Rented, issue_certificate, rented
 from tests.support import process
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = [
     pytest.mark.servers("postgresql", "rabbitmq", "pgbouncer", "openssl"),
@@ -37,15 +37,15 @@ pytestmark = [
 
 
 @pytest.fixture(scope="module")
-def started() -> Iterator[Rented]:
-    with rented() as servers:
+def started() -> Iterator[ExternalServers]:
+    with external_servers() as servers:
         servers.broker.ctl("add_user", "reader", PASSWORD)
         servers.broker.ctl("set_user_tags", "reader", "monitoring")
         yield servers
 
 
 @pytest.fixture
-def servers(started: Rented) -> Rented:
+def servers(started: ExternalServers) -> ExternalServers:
     """The servers, without what earlier tests have left in PostgreSQL."""
     started.database.execute(
         *(f"DROP DATABASE IF EXISTS {name} (FORCE)" for name in SERVICES),
@@ -62,18 +62,18 @@ def accept_the_installed_postgres(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("samtal.keys.servers.OLDEST_POSTGRES", 15)
 
 
-def direct(servers: Rented) -> dict[str, str]:
+def direct(servers: ExternalServers) -> dict[str, str]:
     """Return the setting that bypasses PgBouncer, written as providers suggest."""
     address = f"127.0.0.1:{servers.database.port}"
     return {DATABASE_ADMIN: f"postgres://tenant:{PASSWORD}@{address}/postgres?sslmode=require"}
 
 
-def run_secrets(servers: Rented, home: Path, changes: dict[str, str], *, ok: bool) -> str:
+def run_secrets(servers: ExternalServers, home: Path, changes: dict[str, str], *, ok: bool) -> str:
     env = servers.settings | {"SAMTAL_SERVER_CA": str(servers.authority)} | changes
     return samtal(["secrets", f"{home}/made/keys", f"{home}/made"], home, env, ok=ok).stderr
 
 
-def set_up(servers: Rented, home: Path, changes: dict[str, str]) -> dict[str, str]:
+def set_up(servers: ExternalServers, home: Path, changes: dict[str, str]) -> dict[str, str]:
     """Set up the servers, and return the environment of the operator's commands."""
     run_secrets(servers, home, changes, ok=True)
     install_clients(home)
@@ -87,7 +87,7 @@ def set_up(servers: Rented, home: Path, changes: dict[str, str]) -> dict[str, st
     }
 
 
-def refusal(servers: Rented, home: Path, changes: dict[str, str]) -> str:
+def refusal(servers: ExternalServers, home: Path, changes: dict[str, str]) -> str:
     """Return the message of a set-up that must fail without changing anything."""
     state = ("SELECT rolname, rolpassword FROM pg_authid", "SELECT datname FROM pg_database")
     users = f"{servers.settings[BROKER_ADMIN]}/api/users"
@@ -116,7 +116,7 @@ def refusal(servers: Rented, home: Path, changes: dict[str, str]) -> str:
     ],
 )
 def test_unfit_database_is_refused(
-    servers: Rented, tmp_path: Path, statement: str, remedy: str
+    servers: ExternalServers, tmp_path: Path, statement: str, remedy: str
 ) -> None:
     servers.database.execute(statement)
     assert remedy in refusal(servers, tmp_path, direct(servers))
@@ -135,7 +135,7 @@ def test_unfit_database_is_refused(
     ],
 )
 def test_wrong_setting_is_refused(
-    servers: Rented, tmp_path: Path, setting: str, right: str, wrong: str, remedy: str
+    servers: ExternalServers, tmp_path: Path, setting: str, right: str, wrong: str, remedy: str
 ) -> None:
     message = refusal(servers, tmp_path, {setting: servers.settings[setting].replace(right, wrong)})
     assert setting in message
@@ -143,7 +143,7 @@ def test_wrong_setting_is_refused(
 
 
 @pytest.mark.parametrize("name", ["ca.pem", "ca.key", "missing", ""])
-def test_wrong_authority_is_refused(servers: Rented, tmp_path: Path, name: str) -> None:
+def test_wrong_authority_is_refused(servers: ExternalServers, tmp_path: Path, name: str) -> None:
     issue_certificate(tmp_path, "127.0.0.1")
     for unused in (DATABASE_ADMIN, BROKER_ADMIN):
         changes = {"SAMTAL_SERVER_CA": name and str(tmp_path / name), unused: ""}
@@ -151,14 +151,16 @@ def test_wrong_authority_is_refused(servers: Rented, tmp_path: Path, name: str) 
 
 
 def test_old_postgres_is_refused(
-    servers: Rented, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    servers: ExternalServers, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("samtal.keys.servers.OLDEST_POSTGRES", 99)
     assert "Upgrade to PostgreSQL 99" in refusal(servers, tmp_path, {})
 
 
 @pytest.mark.parametrize("setting", [DATABASE_ADMIN, BROKER_ADMIN])
-def test_server_is_left_only_on_purpose(servers: Rented, tmp_path: Path, setting: str) -> None:
+def test_server_is_left_only_on_purpose(
+    servers: ExternalServers, tmp_path: Path, setting: str
+) -> None:
     set_up(servers, tmp_path, {})
     record = tmp_path / "made" / setting
     assert f"delete {record}" in run_secrets(servers, tmp_path, {setting: ""}, ok=False)
@@ -166,7 +168,7 @@ def test_server_is_left_only_on_purpose(servers: Rented, tmp_path: Path, setting
     set_up(servers, tmp_path, {setting: ""})
 
 
-def test_move_to_an_occupied_server_is_refused(servers: Rented, tmp_path: Path) -> None:
+def test_move_to_an_occupied_server_is_refused(servers: ExternalServers, tmp_path: Path) -> None:
     set_up(servers, tmp_path, {DATABASE_ADMIN: ""})
     with closing(psycopg2.connect(servers.database.url("postgres"), application_name="samtal-x")):
         assert "Another Samtal" in run_secrets(servers, tmp_path, {}, ok=False)
@@ -177,7 +179,7 @@ def test_move_to_an_occupied_server_is_refused(servers: Rented, tmp_path: Path) 
 
 
 def test_set_up_that_fails_after_the_broker_is_completed_by_repeating_it(
-    servers: Rented, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    servers: ExternalServers, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with patch("samtal.keys.secrets._set_up_database", side_effect=ConfigError("It is gone.")):
         assert "It is gone." in run_secrets(servers, tmp_path, {}, ok=False)
@@ -187,7 +189,7 @@ def test_set_up_that_fails_after_the_broker_is_completed_by_repeating_it(
     samtal(["migrate", "--service", "mail"], tmp_path, os.environ)
 
 
-def test_login_that_the_server_rejects_is_named(servers: Rented, tmp_path: Path) -> None:
+def test_login_that_the_server_rejects_is_named(servers: ExternalServers, tmp_path: Path) -> None:
     file = Path(servers.database.execute("SHOW hba_file"))
     rules = file.read_text()
     try:
@@ -202,7 +204,7 @@ def test_login_that_the_server_rejects_is_named(servers: Rented, tmp_path: Path)
 
 @pytest.mark.parametrize("wrong", ["authority", "host"])
 def test_every_client_verifies_its_server(
-    servers: Rented, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, wrong: str
+    servers: ExternalServers, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, wrong: str
 ) -> None:
     for name, value in process.environment(tmp_path, {}, set_up(servers, tmp_path, {})).items():
         monkeypatch.setenv(name, value)
@@ -224,7 +226,7 @@ def test_every_client_verifies_its_server(
         ManagementApi(settings).get("users")
 
 
-def report_and_count(running: Running, expected: int) -> None:
+def report_and_count(running: ServiceProcess, expected: int) -> None:
     today = clock.today()
     body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": str(today), "count": 1}
     eventually(lambda: running.call("POST", "campaign", "/conversations", body).ok, "a report")
@@ -232,7 +234,7 @@ def report_and_count(running: Running, expected: int) -> None:
     eventually(lambda: running.call("GET", "metrics", path).json().get("value") == expected, path)
 
 
-def call_as_subscriber(running: Running, servers: Rented) -> None:
+def call_as_subscriber(running: ServiceProcess, servers: ExternalServers) -> None:
     arguments = ("add", "atlas", "--trusted", "--events", "campaign.conversation_logged")
     compose = {
         "SAMTAL_EXTERNAL_SERVERS": "rabbitmq",
@@ -252,7 +254,7 @@ def call_as_subscriber(running: Running, servers: Rented) -> None:
 
 @pytest.mark.parametrize("route", ["direct", "pgbouncer"])
 def test_installation_runs_rebuilds_and_restores(
-    servers: Rented, tmp_path: Path, route: str
+    servers: ExternalServers, tmp_path: Path, route: str
 ) -> None:
     changes = direct(servers) if route == "direct" else {}
     env, backup = set_up(servers, tmp_path, changes), tmp_path / "one.backup"

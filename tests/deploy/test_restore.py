@@ -21,7 +21,7 @@ from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres
 from tests.servers.process import folder_for
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
 
@@ -44,7 +44,7 @@ class Installation:
         """Run all services in two processes: one for publishers and one for subscribers."""
         self.env["SAMTAL_DATABASE_URL"] = databases.url_template
         with ExitStack() as stack:
-            found: dict[str, Running] = {}
+            found: dict[str, ServiceProcess] = {}
             for group in PUBLISHERS, SUBSCRIBERS:
                 one = fork_server.start(group, self.home, self.env, ports=self.ports)
                 stack.callback(one.close)

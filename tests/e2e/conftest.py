@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.e2e.shared import Platform, started_platform
+from tests.e2e.shared_platform import Platform, started_platform
 
 
 @pytest.fixture(scope="package")
@@ -14,7 +14,7 @@ def platform(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Platform]:
 
 
 @pytest.fixture
-def before(platform: Platform) -> int:
+def count_before(platform: Platform) -> int:
     """The conversation count before the test, once all pending events are handled."""
     platform.settle()
     return platform.conversations()

@@ -12,7 +12,7 @@ from infra.config import SERVICES
 from samtal.main import main
 from tests.servers import free_ports
 from tests.support import fork_server, process
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 
 def with_constant(name: str, number: float) -> list[str]:
@@ -27,14 +27,14 @@ def start(
     env: Mapping[str, str],
     ports: Mapping[str, int] | None = None,
     probe: str = "ready",
-) -> Running:
+) -> ServiceProcess:
     """Fork `SCRIPT... run SERVICES...`, and wait until the services pass the health check."""
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     log, variables = home / f"{'-'.join(services)}.log", process.environment(home, ports, env)
     with log.open("ab") as output:
         files = output.fileno(), output.fileno()
         forked = fork_server.fork([*script, "run", *services], variables, *files)
-    running = Running(forked, services, ports, variables, log)  # type: ignore[arg-type]
+    running = ServiceProcess(forked, services, ports, variables, log)  # type: ignore[arg-type]
     try:
         running.wait_ready(probe)
     except BaseException:

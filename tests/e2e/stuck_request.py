@@ -8,14 +8,14 @@ from typing import Any
 import psycopg2
 
 from tests.servers import PostgresServer
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'conversation'::regclass AND NOT granted"
 
 
 @contextmanager
-def unanswered(
-    report: Mapping[str, Any], campaign: Running, databases: PostgresServer
+def blocked_request(
+    report: Mapping[str, Any], campaign: ServiceProcess, databases: PostgresServer
 ) -> Iterator[None]:
     """Send a request to the campaign service and keep it blocked on a table lock.
 

@@ -14,11 +14,11 @@ from infra import clock
 from infra.config import SERVICES
 from tests.access.client import ok, signed_in
 from tests.conftest import System
-from tests.e2e.shared import Platform
+from tests.e2e.shared_platform import Platform
 from tests.samtal.in_process import operate, samtal
 from tests.servers import postgres, rabbitmq
 from tests.support.databases import is_published
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
 
@@ -43,7 +43,7 @@ def night(tmp_path: Path) -> Iterator[Platform]:
         yield platform
 
 
-def logged(running: Running, event: str) -> list[dict[str, Any]]:
+def logged(running: ServiceProcess, event: str) -> list[dict[str, Any]]:
     return [
         json.loads(line) for line in running.log.read_text().splitlines() if f'"{event}"' in line
     ]

@@ -17,10 +17,10 @@ import pytest
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.samtal import in_process
-from tests.servers import PostgresServer, RabbitServer, managed
+from tests.servers import PostgresServer, RabbitServer, rabbitmq_with_management
 from tests.support import fork_server
-from tests.support.databases import copied_for_all
-from tests.support.process import PROJECT, Running, eventually
+from tests.support.databases import clone_all_databases
+from tests.support.process import PROJECT, ServiceProcess, eventually
 from tests.support.ticker import read_settings
 
 pytestmark = pytest.mark.servers("node", "rabbitmq")
@@ -56,7 +56,7 @@ class Example:
             self._process.kill()
             self._process.wait()
 
-    def kept(self) -> dict[str, int]:
+    def stored_reports(self) -> dict[str, int]:
         """Return the example's stored reports as a map of report id to conversation count."""
         assert self._process is not None
         assert self._process.poll() is None, (self._folder / "log").read_text("utf-8")
@@ -79,7 +79,7 @@ class Example:
 class Site:
     """All services on a broker of their own, which a test may restart."""
 
-    def __init__(self, running: Running, broker: RabbitServer) -> None:
+    def __init__(self, running: ServiceProcess, broker: RabbitServer) -> None:
         self.running, self.broker = running, broker
         self.examples: list[Example] = []
         self._expected: dict[str, int] = {}
@@ -128,7 +128,9 @@ class Site:
 
     def check_kept(self, what: str) -> None:
         for each in self.examples:
-            eventually(lambda at=each: at.kept() == self._expected, f"{each.name} has {what}")
+            eventually(
+                lambda at=each: at.stored_reports() == self._expected, f"{each.name} has {what}"
+            )
 
     def check_consuming(self) -> None:
         def count_consumers(name: str) -> int:
@@ -143,9 +145,9 @@ class Site:
 
 @pytest.fixture
 def site(databases: PostgresServer, tmp_path: Path) -> Iterator[Site]:
-    with managed() as broker, ExitStack() as stack:
+    with rabbitmq_with_management() as broker, ExitStack() as stack:
         env = {"SAMTAL_AMQP_URI": broker.uri, "SAMTAL_BROKER_API": broker.api}
-        env |= copied_for_all(databases, "examples")
+        env |= clone_all_databases(databases, "examples")
         running = stack.enter_context(closing(fork_server.start(SERVICES, tmp_path, env)))
         System(dict.fromkeys(SERVICES, running), "real").settle()
         site = Site(running, broker)
@@ -199,4 +201,4 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
     site.check_kept("what its queue lost while it was connected")
     System(dict.fromkeys(SERVICES, site.running), "real").settle()
     goal = site.running.call("GET", "metrics", "/goals/conversations?unit=SE&year=2026").json()
-    assert {sum(each.kept().values()) for each in site.examples} == {goal["value"]}
+    assert {sum(each.stored_reports().values()) for each in site.examples} == {goal["value"]}

@@ -16,7 +16,7 @@ from infra.config import SERVICES
 from tests.servers import free_ports
 from tests.support import fork_server
 from tests.support.example_counts import examples
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
@@ -94,7 +94,7 @@ class Reporter(threading.Thread):
 
 
 @contextmanager
-def reporters(running: Running) -> Iterator[list[Reporter]]:
+def reporters(running: ServiceProcess) -> Iterator[list[Reporter]]:
     urls = {name: running.url(name) for name in SERVICES}
     started = [Reporter(urls, running.token(), SEED + n) for n in range(4)]
     for reporter in started:
@@ -108,20 +108,20 @@ def reporters(running: Running) -> Iterator[list[Reporter]]:
         assert reporter.failure is None
 
 
-def goal(running: Running, key: str, unit: str) -> int:
+def goal(running: ServiceProcess, key: str, unit: str) -> int:
     body = running.call("GET", "metrics", f"/goals/{key}?unit={unit}&year=2026").json()
     value: int = body["value"]
     return value
 
 
-def is_current(running: Running) -> bool:
+def is_current(running: ServiceProcess) -> bool:
     return all(
         running.call("GET", name, "/freshness").json()["current"]
         for name in ("training", "metrics")
     )
 
 
-@pytest.mark.tried
+@pytest.mark.property_test
 def test_counts_are_exact_after_sigkill_under_load(tmp_path: Path) -> None:
     chance = random.Random(SEED)
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))

@@ -8,36 +8,40 @@ import psycopg2
 
 from infra.rabbitmq.topology import queues
 from tests.chaos.proxy import Withheld, withheld
-from tests.e2e.shared import Platform
+from tests.e2e.shared_platform import Platform
 from tests.support.process import eventually
 
 FAILS = "the commit fails"
 
 
-def test_event_is_not_lost_when_handler_raises(platform: Platform, before: int) -> None:
-    had = platform.kept()
-    fails_on(platform, "BEFORE INSERT ON day_counter", "TRIGGER", "")
+def test_event_is_not_lost_when_handler_raises(platform: Platform, count_before: int) -> None:
+    letters_before = platform.dead_letter_count()
+    add_failing_trigger(platform, "BEFORE INSERT ON day_counter", "TRIGGER", "")
     try:
         platform.report(4, unit="0114")
-        eventually(lambda: platform.kept() > had, "the failed event is kept")
+        eventually(
+            lambda: platform.dead_letter_count() > letters_before, "the event is dead-lettered"
+        )
     finally:
-        fails_no_more(platform)
-    platform.counts(before + 4)
+        drop_failing_trigger(platform)
+    platform.assert_count(count_before + 4)
 
 
-def test_event_is_not_lost_when_commit_fails(platform: Platform, before: int) -> None:
-    had = platform.kept()
+def test_event_is_not_lost_when_commit_fails(platform: Platform, count_before: int) -> None:
+    letters_before = platform.dead_letter_count()
     deferred = "DEFERRABLE INITIALLY DEFERRED"
-    fails_on(platform, "AFTER INSERT ON day_counter", "CONSTRAINT TRIGGER", deferred)
+    add_failing_trigger(platform, "AFTER INSERT ON day_counter", "CONSTRAINT TRIGGER", deferred)
     try:
         platform.report(6, unit="0180")
-        eventually(lambda: platform.kept() > had, "the failed event is kept")
+        eventually(
+            lambda: platform.dead_letter_count() > letters_before, "the event is dead-lettered"
+        )
     finally:
-        fails_no_more(platform)
-    platform.counts(before + 6)
+        drop_failing_trigger(platform)
+    platform.assert_count(count_before + 6)
 
 
-def fails_on(platform: Platform, when: str, kind: str, deferred: str) -> None:
+def add_failing_trigger(platform: Platform, when: str, kind: str, deferred: str) -> None:
     """Add a trigger that makes `day_counter` inserts fail, immediately or at commit."""
     platform.database.execute(
         "CREATE FUNCTION fails() RETURNS trigger LANGUAGE plpgsql "
@@ -47,8 +51,8 @@ def fails_on(platform: Platform, when: str, kind: str, deferred: str) -> None:
     )
 
 
-def fails_no_more(platform: Platform) -> None:
-    """Remove the trigger that `fails_on` installed."""
+def drop_failing_trigger(platform: Platform) -> None:
+    """Remove the trigger that `add_failing_trigger` installed."""
     platform.database.execute(
         "DROP TRIGGER fails ON day_counter", "DROP FUNCTION fails", database="metrics"
     )
@@ -63,38 +67,44 @@ CONTENT_TYPES = (
 )
 
 
-def test_valid_event_is_counted_regardless_of_content_type(platform: Platform, before: int) -> None:
+def test_valid_event_is_counted_regardless_of_content_type(
+    platform: Platform, count_before: int
+) -> None:
     platform.report()
-    platform.offer(*((platform.stranger(count=3), properties) for properties in CONTENT_TYPES))
-    platform.counts(before + 1 + 3 * len(CONTENT_TYPES))
+    platform.publish_raw(
+        *((platform.forged_event(count=3), properties) for properties in CONTENT_TYPES)
+    )
+    platform.assert_count(count_before + 1 + 3 * len(CONTENT_TYPES))
 
 
 def test_event_is_counted_even_if_published_before_queue_exists(
-    platform: Platform, before: int
+    platform: Platform, count_before: int
 ) -> None:
     platform.running["metrics"].stop()
     platform.delete_queues("metrics.subscription", "metrics.subscription.dead")
     platform.report(7)
     eventually(platform.is_published, "campaign has published all")
     platform.start("metrics")
-    platform.counts(before + 7)
+    platform.assert_count(count_before + 7)
 
 
 def test_event_is_counted_once_when_broker_confirmation_is_lost(
-    platform: Platform, before: int
+    platform: Platform, count_before: int
 ) -> None:
     platform.report(2)
-    platform.counts(before + 2)
+    platform.assert_count(count_before + 2)
     lost = Withheld("broker", b"campaign.events")
     platform.to_broker.withhold(lost)
     platform.report(9)
     with withheld([platform.to_broker], lost):
         pass
     eventually(platform.is_published, "campaign has published all")
-    platform.counts(before + 11)
+    platform.assert_count(count_before + 11)
 
 
-def test_service_does_not_ack_messages_of_another_service(platform: Platform, before: int) -> None:
+def test_service_does_not_ack_messages_of_another_service(
+    platform: Platform, count_before: int
+) -> None:
     for name in ("training", "metrics"):
         platform.running[name].stop()
     both = platform.host(["training", "metrics"], platform.ports)
@@ -106,17 +116,21 @@ def test_service_does_not_ack_messages_of_another_service(platform: Platform, be
         eventually(lambda: platform.is_current("training"), "training is current")
         both.kill()
     platform.start("training", "metrics")
-    platform.counts(before + 8)
+    platform.assert_count(count_before + 8)
 
 
-def test_no_event_is_lost_when_active_queue_is_deleted(platform: Platform, before: int) -> None:
+def test_no_event_is_lost_when_active_queue_is_deleted(
+    platform: Platform, count_before: int
+) -> None:
     platform.delete_queues("metrics.subscription")
     for _ in range(5):
         platform.report(2)
-    platform.counts(before + 10)
+    platform.assert_count(count_before + 10)
 
 
-def test_queue_left_unbound_by_another_replica_is_bound(platform: Platform, before: int) -> None:
+def test_queue_left_unbound_by_another_replica_is_bound(
+    platform: Platform, count_before: int
+) -> None:
     metrics = platform.running["metrics"].process
     metrics.send_signal(signal.SIGSTOP)
     try:
@@ -129,6 +143,6 @@ def test_queue_left_unbound_by_another_replica_is_bound(platform: Platform, befo
         platform.report(2)
     finally:
         metrics.send_signal(signal.SIGCONT)
-    platform.counts(before + 2)
+    platform.assert_count(count_before + 2)
     platform.report(3)
-    platform.counts(before + 5)
+    platform.assert_count(count_before + 5)

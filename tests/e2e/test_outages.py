@@ -7,8 +7,8 @@ from uuid import uuid4
 import requests
 
 from tests.e2e import scripted
-from tests.e2e.shared import Platform
-from tests.e2e.stuck_request import unanswered
+from tests.e2e.shared_platform import Platform
+from tests.e2e.stuck_request import blocked_request
 from tests.servers import free_ports
 from tests.support.process import eventually
 
@@ -16,7 +16,7 @@ REQUESTS = 60
 
 
 def test_database_outage_neither_floods_log_nor_fails_scrape(
-    platform: Platform, before: int
+    platform: Platform, count_before: int
 ) -> None:
     campaign = platform.running["campaign"]
     size = campaign.log.stat().st_size
@@ -40,7 +40,7 @@ def test_database_outage_neither_floods_log_nor_fails_scrape(
     # Search the whole log, because an earlier test's outage may already have logged these events.
     log_events = {json.loads(line)["event"] for line in written.splitlines()}
     assert {"outage_started", "request_answered"} <= log_events
-    platform.counts(before)
+    platform.assert_count(count_before)
 
 
 def outages(platform: Platform, service: str) -> list[tuple[str, str]]:
@@ -61,7 +61,9 @@ def wait_until_logged(platform: Platform, down: str, event: str) -> None:
     eventually(lambda: all(map(is_logged, platform.running)), f"{event}: {down}")
 
 
-def test_every_service_logs_only_the_cause_of_outages(platform: Platform, before: int) -> None:
+def test_every_service_logs_only_the_cause_of_outages(
+    platform: Platform, count_before: int
+) -> None:
     for down, begin, end in (
         ("database", platform.database.kill, platform.database.start),
         ("broker", platform.to_broker.cut, platform.to_broker.heal),
@@ -81,7 +83,7 @@ def test_every_service_logs_only_the_cause_of_outages(platform: Platform, before
         expected = [("outage_started", down), ("outage_ended", down)]
         for name, count in earlier.items():
             assert outages(platform, name)[count:] == expected
-    platform.counts(before)
+    platform.assert_count(count_before)
 
 
 def test_broker_outage_shows_and_uses_up_no_codes(platform: Platform) -> None:
@@ -107,18 +109,18 @@ def test_broker_outage_shows_and_uses_up_no_codes(platform: Platform) -> None:
 
 
 def test_shutdown_does_not_wait_for_unresponsive_database(
-    platform: Platform, before: int, tmp_path: Path
+    platform: Platform, count_before: int, tmp_path: Path
 ) -> None:
     script = scripted.with_constant("infra.startup.runner.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
     ports = {**platform.ports, "campaign": free_ports(1)[0]}
     campaign = scripted.start(script, ["campaign"], tmp_path, platform.env, ports)
     platform.all.append(campaign)
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-03-03"}
-    with unanswered(report, campaign, platform.database):
+    with blocked_request(report, campaign, platform.database):
         assert campaign.stop() == 0
     last = campaign.log.read_text(encoding="utf-8").splitlines()[-1]
     assert json.loads(last)["event"] == "shutdown_timed_out"
     # The outcome of the first request is unknown, so retry it.
     again = platform.running["campaign"].call("POST", "campaign", "/conversations", report)
     assert again.ok
-    platform.counts(before + 1)
+    platform.assert_count(count_before + 1)

@@ -20,7 +20,7 @@ from tests.samtal import in_process
 from tests.samtal.broker_admin import manage
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server
-from tests.support.databases import copied_for_all
+from tests.support.databases import clone_all_databases
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload, stock_proxy
 
@@ -131,7 +131,7 @@ def restricted(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[RestrictedSystem]:
     home = tmp_path_factory.mktemp("permissions")
-    restricted = RestrictedSystem(home, broker, copied_for_all(databases, "permissions"))
+    restricted = RestrictedSystem(home, broker, clone_all_databases(databases, "permissions"))
     restricted.load()
     try:
         restricted.start(*SERVICES)

@@ -19,7 +19,7 @@ from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -74,7 +74,7 @@ def conversations(system: System) -> int:
     return value
 
 
-def begin(running: System | Running) -> dict[str, Any]:
+def begin(running: System | ServiceProcess) -> dict[str, Any]:
     """Start a rebuild and return its status."""
     response = running.call("POST", "metrics", "/rebuild", {"id": str(uuid4())})
     assert response.status_code == 201, response.text
@@ -82,14 +82,14 @@ def begin(running: System | Running) -> dict[str, Any]:
     return payload
 
 
-def rebuild_status(running: System | Running) -> dict[str, Any]:
+def rebuild_status(running: System | ServiceProcess) -> dict[str, Any]:
     response = running.call("GET", "metrics", "/rebuild")
     assert response.status_code == 200, response.text
     payload: dict[str, Any] = response.json()
     return payload
 
 
-def ended(running: System | Running) -> dict[str, Any]:
+def ended(running: System | ServiceProcess) -> dict[str, Any]:
     """Wait for the running rebuild to end and return its final status."""
 
     def over() -> dict[str, Any] | None:
@@ -169,7 +169,7 @@ def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
 @pytest.fixture(params=["embedded", "real"])
 def mortal(
     request: pytest.FixtureRequest, tmp_path: Path
-) -> Iterator[tuple[System, Running, dict[str, int]]]:
+) -> Iterator[tuple[System, ServiceProcess, dict[str, int]]]:
     """Yield (system, metrics process that the test may kill, port of each service).
 
     A rebuild in that process never gets past its first batch.
@@ -191,7 +191,7 @@ def mortal(
 
 
 def test_counters_are_unchanged_when_rebuild_is_killed(
-    mortal: tuple[System, Running, dict[str, int]], tmp_path: Path
+    mortal: tuple[System, ServiceProcess, dict[str, int]], tmp_path: Path
 ) -> None:
     system, running, ports = mortal
     load(system, 1)

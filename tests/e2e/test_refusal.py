@@ -17,8 +17,8 @@ from infra.rabbitmq.connections import connect
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer
 from tests.support import fork_server, process
-from tests.support.databases import copied_for_all
-from tests.support.process import Running, eventually
+from tests.support.databases import clone_all_databases
+from tests.support.process import ServiceProcess, eventually
 
 QUEUE = "metrics.subscription"
 QUORUM = {"x-queue-type": "quorum"}
@@ -29,7 +29,7 @@ class VirtualHost:
 
     def __init__(self, home: Path, uri: str, databases: PostgresServer) -> None:
         self.home, self.uri = home, uri
-        self.env = {"SAMTAL_AMQP_URI": self.uri, **copied_for_all(databases, "refusal")}
+        self.env = {"SAMTAL_AMQP_URI": self.uri, **clone_all_databases(databases, "refusal")}
         self.transport = connect(self.uri)
         self.channel: amqp.Channel = self.transport.channel()
 
@@ -152,7 +152,7 @@ def test_service_starts_once_conflicting_queue_is_deleted(vhost: VirtualHost) ->
     queue_of_another_type(vhost)
     assert vhost.start("metrics").wait(process.TIMEOUT_SECONDS) == 1
     vhost.channel.queue_delete(QUEUE)
-    running: Running = fork_server.start(["metrics"], vhost.home, vhost.env)
+    running: ServiceProcess = fork_server.start(["metrics"], vhost.home, vhost.env)
     try:
         eventually(lambda: consumers(vhost, QUEUE), "the queue is there, and taken from")
         assert running.stop() == 0

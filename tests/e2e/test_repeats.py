@@ -5,14 +5,14 @@ from contextlib import closing
 
 import pika
 
-from tests.e2e.shared import Platform
+from tests.e2e.shared_platform import Platform
 from tests.support.process import eventually
 
 QUEUE = "metrics.subscription"
 
 
 def test_poison_is_dead_lettered_without_redelivery_or_blocking(
-    platform: Platform, before: int
+    platform: Platform, count_before: int
 ) -> None:
     as_json = {"content_type": "application/json"}
     poison = [
@@ -21,16 +21,18 @@ def test_poison_is_dead_lettered_without_redelivery_or_blocking(
         (b"{}", {"content_type": "text/html"}),
         (b'{"specversion":"1.0"}', {"headers": {"nameko.call_id_stack": 5}}),
     ]
-    had, delivered = platform.kept(), platform.broker.counted("redelivered")
-    platform.offer(*poison)
+    had, delivered = platform.dead_letter_count(), platform.broker.counted("redelivered")
+    platform.publish_raw(*poison)
     platform.report(2)
-    eventually(lambda: platform.kept() == had + len(poison), "the poison is dead-lettered")
-    platform.counts(before + 2)
+    eventually(
+        lambda: platform.dead_letter_count() == had + len(poison), "the poison is dead-lettered"
+    )
+    platform.assert_count(count_before + 2)
     assert platform.broker.counted("redelivered") == delivered
 
 
 def test_consumer_crashes_do_not_dead_letter_valid_messages(
-    platform: Platform, before: int
+    platform: Platform, count_before: int
 ) -> None:
     platform.running["metrics"].stop()
     for _ in range(20):
@@ -39,7 +41,7 @@ def test_consumer_crashes_do_not_dead_letter_valid_messages(
     for _ in range(10):
         take_all_and_crash(platform, 20)
     platform.start("metrics")
-    platform.counts(before + 20)
+    platform.assert_count(count_before + 20)
     assert platform.queue_status(f"{QUEUE}.dead").message_count == 0
     # Redelivered messages are handled one at a time, so a crash raises only the faulty message's
     # delivery count.

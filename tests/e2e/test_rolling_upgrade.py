@@ -14,9 +14,9 @@ from uuid import uuid4
 
 from infra import clock
 from infra.config import SERVICES
-from tests.e2e.shared import Platform
+from tests.e2e.shared_platform import Platform
 from tests.support.next_release import write_next_release
-from tests.support.process import Running, environment, eventually, launch
+from tests.support.process import ServiceProcess, environment, eventually, launch
 
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
 JOIN = {"unit": "1280", "joined_on": "2026-03-03", "source": "digital", "name": "Kim Öst"}
@@ -33,7 +33,7 @@ REQUESTS: dict[str, tuple[str, str, Any, int]] = {
 class Traffic:
     """Sends requests to one replica of each service, as the gateway does."""
 
-    def __init__(self, replicas: dict[str, Running]) -> None:
+    def __init__(self, replicas: dict[str, ServiceProcess]) -> None:
         self.statuses: Counter[tuple[str, int]] = Counter()
         self._replicas = dict(replicas)
         self._lock = threading.Lock()
@@ -49,7 +49,7 @@ class Traffic:
                 is_over.set()
                 sender.result()
 
-    def switch(self, service: str, replica: Running) -> None:
+    def switch(self, service: str, replica: ServiceProcess) -> None:
         """Send the service's future requests to the given replica, and stop the old replica."""
         with self._lock:
             previous, self._replicas[service] = self._replicas[service], replica
@@ -73,7 +73,7 @@ def restart(platform: Platform, traffic: Traffic, service: str) -> None:
 
 
 def test_no_request_is_lost_during_rolling_upgrade(
-    platform: Platform, before: int, tmp_path: Path
+    platform: Platform, count_before: int, tmp_path: Path
 ) -> None:
     """The platform keeps the added columns, which later tests must not notice either."""
 
@@ -82,7 +82,7 @@ def test_no_request_is_lost_during_rolling_upgrade(
         return int(platform.database.execute(query, database="campaign"))
 
     write_next_release(tmp_path)
-    traffic, letters, stored = Traffic(platform.running), platform.kept(), count("id")
+    traffic, letters, stored = Traffic(platform.running), platform.dead_letter_count(), count("id")
     with traffic.flowing():
         env = environment(platform.home, {}, platform.env)
         migrate = [sys.executable, "-m", "samtal", "migrate"]
@@ -91,8 +91,8 @@ def test_no_request_is_lost_during_rolling_upgrade(
             restart(platform, traffic, service)
 
     assert set(traffic.statuses) == {(name, each[-1]) for name, each in REQUESTS.items()}
-    platform.counts(before + traffic.statuses["campaign", 201])
-    assert platform.kept() == letters
+    platform.assert_count(count_before + traffic.statuses["campaign", 201])
+    assert platform.dead_letter_count() == letters
     assert count("added") == stored + traffic.statuses["campaign", 201]
 
 

@@ -107,7 +107,7 @@ def timestamp(day: date, hour: time) -> float:
 class Life:
     """Does everything twice: in Samtal, and in the model."""
 
-    running: process.Running
+    running: process.ServiceProcess
     home: Path
     clock_url: str
     traveller: Any

@@ -22,8 +22,8 @@ from tests.e2e import scripted
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server, process
-from tests.support.databases import copied_for_all, copy_empty_file
-from tests.support.process import Running, eventually
+from tests.support.databases import clone_all_databases, copy_empty_file
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -47,7 +47,7 @@ class Traced:
 
 def start_traced(
     home: Path, services: list[str], env: dict[str, str], ports: Any
-) -> tuple[Running, Path]:
+) -> tuple[ServiceProcess, Path]:
     file = home / f"{services[0]}.spans"
     script = [str(process.PROJECT / "tests/support/traced.py"), str(file)]
     return scripted.start(script, services, home, env, ports), file
@@ -69,7 +69,7 @@ def real_traced(
     """The publisher in one process, and its subscribers in another."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     with virtual_host(broker, "traced") as uri, ExitStack() as stack:
-        env = {"SAMTAL_AMQP_URI": uri, **copied_for_all(databases, "traced")}
+        env = {"SAMTAL_AMQP_URI": uri, **clone_all_databases(databases, "traced")}
         traced = Traced(System({}, "real"), [])
         for names in (SERVICES[:1], SERVICES[1:]):
             running, file = start_traced(tmp_path, [*names], env, ports)

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from infra.database import Database
-from tests.infra.takes import Takes
+from tests.infra.fake_subscriber import FakeSubscriber
 from tests.servers import PostgresServer
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 
 PLUMBING = "campaign"
 """The service whose migrations these tests run.
@@ -25,13 +25,13 @@ def database(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Databas
     else:
         server: PostgresServer = request.getfixturevalue("databases")
         name = f"plumbing_{abs(hash(request.node.nodeid)) % 10**9}"
-        url = copied(server, name, PLUMBING)
+        url = clone_database(server, name, PLUMBING)
     made = new_database(url, PLUMBING)
     yield made
     made.close()
 
 
 @pytest.fixture
-def takes(database: Database) -> Takes:
+def fake_subscriber(database: Database) -> FakeSubscriber:
     """A subscription whose handler can be made to fail."""
-    return Takes(database)
+    return FakeSubscriber(database)

@@ -14,7 +14,7 @@ from services.mail.messages.deliveries import Delivery
 from tests.conftest import System
 from tests.servers.smtp import Received, SmtpServer
 from tests.support.answer_links import database_of
-from tests.support.people import somebody
+from tests.support.people import fake_person
 from tests.support.process import eventually
 
 
@@ -35,7 +35,7 @@ class MailSystem(System):
     def join(self, unit: str = "1280", prefix: str = "", **changes: object) -> Person:
         """Register a member who joined long ago. `prefix` chooses the mail server's reply."""
         address = f"{prefix}{uuid4().hex}@example.se"
-        body = {**somebody(), "email": address, "unit": unit, "joined_on": "2020-01-01"}
+        body = {**fake_person(), "email": address, "unit": unit, "joined_on": "2020-01-01"}
         body = {"source": "digital", **body, **changes}
         return Person(self.post("membership", "/members", body)["id"], body["email"])
 

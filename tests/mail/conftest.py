@@ -12,7 +12,7 @@ from infra.config import SERVICES
 from infra.database import Database
 from services.mail.sending.smtp import _tls_context
 from tests.mail.client import MailSystem
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
@@ -49,13 +49,13 @@ def mail(tmp_path_factory: pytest.TempPathFactory, smtp: SmtpServer) -> Iterator
 
 
 @pytest.fixture
-def office(
+def mail_harness(
     database: Database, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> Office:
+) -> MailHarness:
     for name, value in {**smtp.env, "SAMTAL_HOME": str(tmp_path)}.items():
         monkeypatch.setenv(name, value)
     _tls_context.cache_clear()
-    return Office(config.load(decrypts=True), database)
+    return MailHarness(config.load(decrypts=True), database)
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ from services.mail.messages.kinds import BULK
 from services.mail.messages.models import Message
 from tests.access.client import ok
 from tests.conftest import System
-from tests.support.people import somebody
+from tests.support.people import fake_person
 from tests.support.process import eventually
 
 
@@ -75,7 +75,7 @@ def published_data(session: Session, name: str) -> list[dict[str, Any]]:
 
 
 def create_member(system: System, unit: str, days_ago: int, **changes: object) -> str:
-    member = {**somebody(), "unit": unit, "source": "digital", **changes}
+    member = {**fake_person(), "unit": unit, "source": "digital", **changes}
     member["joined_on"] = str(clock.today() - timedelta(days=days_ago))
     return str(ok(system.call("POST", "membership", "/members", member))["id"])
 

@@ -24,7 +24,7 @@ from services.membership.member_details.vault import Vaults
 from tests.membership.factories.members import Row
 from tests.support import fork_server
 from tests.support.answer_links import database_of
-from tests.support.process import DATA_KEY, TIMEOUT_SECONDS, TOKEN_KEY, Running
+from tests.support.process import DATA_KEY, TIMEOUT_SECONDS, TOKEN_KEY, ServiceProcess
 
 WRITING = "membership:read membership:write"
 PURPOSE = "Insyn"
@@ -42,11 +42,11 @@ def token_of_role(role: str, unit: str = "1280") -> str:
     return token_of(role, unit, scopes_of([role]))
 
 
-class Client(Running):
+class Client(ServiceProcess):
     """A running membership service. The default token has all scopes, for the whole party."""
 
     @classmethod
-    def of(cls, running: Running) -> "Client":
+    def of(cls, running: ServiceProcess) -> "Client":
         return cls(**vars(running))
 
     @classmethod

@@ -16,7 +16,7 @@ from services.membership.member_details.vault import BlindIndex, Vault
 from tests.membership.client import Client
 from tests.membership.factories.members import apply_units, clear_published, small_edition
 from tests.servers import PostgresServer
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 from tests.support.process import SHARED
 
 RESET_TABLES = (
@@ -72,7 +72,9 @@ def small_database(empty: Database) -> Database:
 @pytest.fixture(scope="module")
 def module_postgresql(databases: PostgresServer) -> Iterator[Database]:
     """A migrated PostgreSQL database that `small_postgresql` resets for each test."""
-    db = new_database(copied(databases, f"membership_{uuid4().hex}", "membership"), "membership")
+    db = new_database(
+        clone_database(databases, f"membership_{uuid4().hex}", "membership"), "membership"
+    )
     yield db
     db.close()
 
@@ -92,7 +94,7 @@ def small_postgresql(module_postgresql: Database) -> Database:
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
     """Like the `database` fixture, but on PostgreSQL and shared by a file's tests."""
-    url = copied(databases, f"membership_{uuid4().hex}", "membership")
+    url = clone_database(databases, f"membership_{uuid4().hex}", "membership")
     db = new_database(url, "membership")
     with db.transaction() as session:
         apply_units(session)

@@ -545,7 +545,7 @@ def empty_files() -> Iterator[dict[str, Path]]:
         yield {name: Path(folder) / f"{name}.db" for name in SERVICES}
 
 
-@pytest.mark.tried
+@pytest.mark.property_test
 @pytest.mark.parametrize(
     "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, PARTS))]
 )

@@ -23,7 +23,7 @@ ID_OR_TIME = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|T\d\d:\d\d
 
 def join_body(**changes: Any) -> Row:
     """Return a member registration body for a different person on each call."""
-    person = people.somebody()
+    person = people.fake_person()
     body = {
         "unit": "1280",
         "joined_on": "2024-05-06",

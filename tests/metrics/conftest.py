@@ -19,7 +19,7 @@ from tests.metrics.factories import create_metrics, on_postgresql
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
 from tests.support import fork_server
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 from tests.support.process import SHARED
 
 
@@ -54,7 +54,9 @@ def session(database: Database) -> Iterator[Session]:
 
 @pytest.fixture(scope="module")
 def module_postgresql(databases: PostgresServer) -> Iterator[Database]:
-    database = new_database(copied(databases, f"metrics_{uuid4().hex[:12]}", "metrics"), "metrics")
+    database = new_database(
+        clone_database(databases, f"metrics_{uuid4().hex[:12]}", "metrics"), "metrics"
+    )
     yield database
     database.close()
 

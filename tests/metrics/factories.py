@@ -27,7 +27,7 @@ from services.metrics.goals.schemas import GoalResponse
 from tests.conftest import System
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 
 UNITS = {
     "SE": ("party", None),
@@ -172,7 +172,9 @@ def expected_totals(
     return {key: amount for key, amount in result.items() if amount}
 
 
-def counted(metrics: Metrics, prefixes: tuple[str, ...], day: date) -> dict[tuple[str, str], int]:
+def nonzero_counters(
+    metrics: Metrics, prefixes: tuple[str, ...], day: date
+) -> dict[tuple[str, str], int]:
     """Return the non-zero counters on `day` whose measure starts with one of `prefixes`."""
     with metrics.database.read_only() as session:
         reader = GoalReader(session, units.load_tree(session), Period(day.year, day))
@@ -189,7 +191,7 @@ def counted(metrics: Metrics, prefixes: tuple[str, ...], day: date) -> dict[tupl
 def on_postgresql(server: PostgresServer) -> Iterator[Metrics]:
     """Yield a metrics service on PostgreSQL with the test units registered."""
     name = f"metrics_{uuid4().hex[:12]}"
-    database = new_database(copied(server, name, "metrics"), "metrics")
+    database = new_database(clone_database(server, name, "metrics"), "metrics")
     result = Metrics(database)
     deliver(result, *(registered(code) for code in UNITS))
     yield result

@@ -15,7 +15,7 @@ from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Handler
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.service import MetricsService
-from tests.infra.takes import process
+from tests.infra.fake_subscriber import handle_messages
 from tests.support.handlers import subscription_of
 
 
@@ -75,7 +75,9 @@ class Metrics:
     def handle(self, entries: Sequence[Entry]) -> None:
         """Pass the entries to the subscription in batches of 500."""
         for start in range(0, len(entries), 500):
-            process(self.subscription, [entry.body for entry in entries[start : start + 500]])
+            handle_messages(
+                self.subscription, [entry.body for entry in entries[start : start + 500]]
+            )
 
     def plan(self) -> Plan:
         """Return the plan for rebuilding all counter tables."""

@@ -8,11 +8,11 @@ import pytest
 
 from infra.config import SERVICES
 from tests.support import fork_server
-from tests.support.process import SHARED, Running
+from tests.support.process import SHARED, ServiceProcess
 
 
 @pytest.fixture(scope="session")
-def installation(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def installation(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProcess]:
     """All services in embedded mode. Unlike in `embedded`, a test may change the whole party.
 
     Tests that count members or conversations each use a branch of their own.
@@ -23,7 +23,7 @@ def installation(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 @pytest.fixture
-def running(installation: Running, monkeypatch: pytest.MonkeyPatch) -> Running:
+def running(installation: ServiceProcess, monkeypatch: pytest.MonkeyPatch) -> ServiceProcess:
     """The shared installation. An import in the test's process runs its jobs instead of waiting."""
 
     def run_import_jobs(_seconds: float) -> None:

@@ -14,7 +14,7 @@ from unittest.mock import patch
 from click.testing import CliRunner
 
 from samtal.main import main
-from tests.support.process import PROJECT, Running, environment
+from tests.support.process import PROJECT, ServiceProcess, environment
 
 
 def samtal(
@@ -50,7 +50,9 @@ def samtal(
     return CompletedProcess(arguments, code, stdout, stderr)
 
 
-def operate(running: Running, *arguments: object, ok: bool | None = True) -> CompletedProcess[str]:
+def operate(
+    running: ServiceProcess, *arguments: object, ok: bool | None = True
+) -> CompletedProcess[str]:
     """Run a command with the settings of the running services."""
     return samtal([*map(str, arguments)], Path(running.env["SAMTAL_HOME"]), running.env, ok=ok)
 

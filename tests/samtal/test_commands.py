@@ -22,7 +22,7 @@ from tests.samtal import in_process
 from tests.samtal.in_process import operate
 from tests.support import fork_server, process
 from tests.support.databases import copy_empty_file
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 
 def conversations(folder: Path, *rows: str) -> str:
@@ -32,7 +32,7 @@ def conversations(folder: Path, *rows: str) -> str:
     return str(path)
 
 
-def count(running: Running, unit: str, goal: str = "conversations") -> int:
+def count(running: ServiceProcess, unit: str, goal: str = "conversations") -> int:
     board = running.call("GET", "metrics", f"/goals/{goal}?unit={unit}&year=2026").json()
     return int(board["value"])
 
@@ -55,7 +55,7 @@ def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
 
 
 def test_conversation_import_is_idempotent(
-    running: Running, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    running: ServiceProcess, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("samtal.importing.importer.BATCH_SIZE", 10)
     rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(15)]
@@ -74,7 +74,9 @@ def test_conversation_import_is_idempotent(
     eventually(lambda: count(running, "0114") == 26, "all are counted, once")
 
 
-def test_rejected_rows_cannot_be_written_over_input_file(running: Running, tmp_path: Path) -> None:
+def test_rejected_rows_cannot_be_written_over_input_file(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
     file = conversations(tmp_path, f"{uuid4()};0115;door;2026-03-01;2;")
     before = Path(file).read_bytes()
     result = operate(running, "import", "conversations", file, "--rejects", file, ok=False)
@@ -83,7 +85,7 @@ def test_rejected_rows_cannot_be_written_over_input_file(running: Running, tmp_p
 
 
 def test_unknown_column_is_refused_before_any_row_is_imported(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path = tmp_path / "conversations.csv"
     path.write_text(f"id,unit,arena,held_on,name\n{uuid4()},0115,door,2026-03-01,Åsa\n")
@@ -93,7 +95,7 @@ def test_unknown_column_is_refused_before_any_row_is_imported(
 
 
 def test_members_without_id_are_matched_by_personal_number(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path = tmp_path / "members.csv"
     path.write_text(
@@ -114,7 +116,7 @@ def test_goals_are_printed_as_counts_or_percentages() -> None:
     assert [format_number(*case) for case in cases] == ["12,000", "2.5", "93.5%", "-"]
 
 
-def test_goals_command_accepts_unit_and_year(running: Running) -> None:
+def test_goals_command_accepts_unit_and_year(running: ServiceProcess) -> None:
     result = operate(running, "goals", "--unit", "skane", "--year", "2025")
     assert "Skåne 2025" in result.stdout
     assert "members_recruited" in result.stdout
@@ -124,7 +126,9 @@ def test_goals_command_accepts_unit_and_year(running: Running) -> None:
 
 
 @pytest.mark.slow
-def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path: Path) -> None:
+def test_tail_command_prints_each_event_as_json_line(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
     output = tmp_path / "events"
     with output.open("wb") as file:
         tail = fork_server.fork(
@@ -147,7 +151,7 @@ def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path:
     assert set(event) == {"position", "type", "subject", "data"}
 
 
-def test_tail_command_rejects_unknown_event_type(running: Running) -> None:
+def test_tail_command_rejects_unknown_event_type(running: ServiceProcess) -> None:
     result = operate(running, "events", "tail", "--type", "nothing_happened", ok=False)
     assert "no such type" in result.stderr
 
@@ -164,7 +168,7 @@ def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
     assert "campaign.area_assigned.v1" not in parsed
 
 
-def test_doctor_passes_on_healthy_installation(running: Running) -> None:
+def test_doctor_passes_on_healthy_installation(running: ServiceProcess) -> None:
     def well() -> bool:
         result = operate(running, "doctor", ok=None)
         rows = [line.split()[:3] for line in result.stdout.splitlines()[2:]]

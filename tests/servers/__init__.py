@@ -9,7 +9,7 @@ Requires Linux and the packages from `scripts/servers-install`. Root access is o
 
 from tests.servers.postgres import PostgresServer, postgres
 from tests.servers.process import Process, ServerFailed, free_ports, wait_until
-from tests.servers.rabbitmq import RabbitNode, RabbitServer, managed, rabbitmq
+from tests.servers.rabbitmq import RabbitNode, RabbitServer, rabbitmq, rabbitmq_with_management
 
 __all__ = [
     "PostgresServer",
@@ -18,8 +18,8 @@ __all__ = [
     "RabbitServer",
     "ServerFailed",
     "free_ports",
-    "managed",
     "postgres",
     "rabbitmq",
+    "rabbitmq_with_management",
     "wait_until",
 ]

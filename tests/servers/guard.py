@@ -47,7 +47,7 @@ def send(pids: list[int], number: signal.Signals) -> None:
             os.kill(pid, number)
 
 
-def gone(pids: list[int], timeout: float) -> bool:
+def wait_until_gone(pids: list[int], timeout: float) -> bool:
     """Wait up to `timeout` seconds and return whether all the processes have exited."""
     deadline = time.monotonic() + timeout
     while not parents().keys().isdisjoint(pids):
@@ -60,7 +60,7 @@ def gone(pids: list[int], timeout: float) -> bool:
 def kill(pids: list[int]) -> None:
     """Kill the processes and wait. Raises TimeoutError if one survives."""
     send(pids, signal.SIGKILL)
-    if not gone(pids, KILL_TIMEOUT_SECONDS):
+    if not wait_until_gone(pids, KILL_TIMEOUT_SECONDS):
         raise TimeoutError(f"processes {pids} survive a kill")
 
 
@@ -80,7 +80,7 @@ def discard_tree(root: int, how: signal.Signals) -> None:
     if how != signal.SIGKILL:
         send(pids[:1], how)
         send(pids, signal.SIGCONT)
-        if gone(pids, 5.0):
+        if wait_until_gone(pids, 5.0):
             return
     kill(pids)
 

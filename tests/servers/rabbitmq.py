@@ -48,7 +48,7 @@ def scripts() -> Path:
     raise ServerFailed("rabbitmq-server is not installed: run scripts/servers-install")
 
 
-def listens(port: int) -> bool:
+def is_listening(port: int) -> bool:
     try:
         socket.create_connection((LOCALHOST, port), timeout=1).close()
     except OSError:
@@ -144,7 +144,7 @@ class RabbitServer:
     """A RabbitMQ broker with one or more nodes. `uri` and `ctl` use the first node."""
 
     api = ""
-    """The management API's URL, with credentials. Empty unless `managed()` started the broker."""
+    """The management API's URL, with credentials. Only `rabbitmq_with_management()` sets it."""
 
     def __init__(
         self, folder: Path, count: int, config: str, plugins: Sequence[str], advanced: str
@@ -159,7 +159,7 @@ class RabbitServer:
             "epmd",
             [*mapper_command(), "-port", str(mapper_port), "-address", LOCALHOST],
             folder,
-            lambda: listens(mapper_port),
+            lambda: is_listening(mapper_port),
             env=clean_env(),
         )
         names = [f"samtal{number}@localhost" for number in range(1, count + 1)]
@@ -253,7 +253,7 @@ def rabbitmq(
 
 
 @contextmanager
-def managed() -> Iterator[RabbitServer]:
+def rabbitmq_with_management() -> Iterator[RabbitServer]:
     """Run a single broker node with the management API enabled."""
     [port] = free_ports(1)
     config = (

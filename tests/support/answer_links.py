@@ -14,17 +14,17 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vaults
 from services.membership.panel.models import SampledMember
 from services.membership.panel.use_cases import create_answer_links
-from tests.support.process import DATA_KEY, Running
+from tests.support.process import DATA_KEY, ServiceProcess
 
 
-def consultation_link_token(access: Running, consultation_id: str, member_id: str) -> str:
+def consultation_link_token(access: ServiceProcess, consultation_id: str, member_id: str) -> str:
     """Return the token of a new link that lets the member answer the consultation."""
     request = AnswerLinksRequest(question_id=UUID(consultation_id), member_ids=[UUID(member_id)])
     with closing(database_of(access, "access")) as database, database.transaction() as session:
         return create_links(session, request).links[0].path.removeprefix("/svara#r=")
 
 
-def panel_tokens(membership: Running, wave_id: str) -> dict[str, str]:
+def panel_tokens(membership: ServiceProcess, wave_id: str) -> dict[str, str]:
     """Return a new token for each member who was drawn for the wave, by member id."""
     with closing(database_of(membership, "membership")) as database:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
@@ -37,7 +37,7 @@ def panel_tokens(membership: Running, wave_id: str) -> dict[str, str]:
     return {str(link.member_id): link.path.removeprefix("/svara#p=") for link in links}
 
 
-def invitation_token(membership: Running, prospect_id: str) -> str:
+def invitation_token(membership: ServiceProcess, prospect_id: str) -> str:
     """Return the token with which the prospect signs up from an invitation."""
     with closing(database_of(membership, "membership")) as database:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
@@ -47,7 +47,7 @@ def invitation_token(membership: Running, prospect_id: str) -> str:
     return create_invitation_token(vault, prospect.id, email or "")
 
 
-def database_of(running: Running, service: str) -> Database:
+def database_of(running: ServiceProcess, service: str) -> Database:
     embedded = f"sqlite:///{running.env['SAMTAL_HOME']}/{{service}}.db"
     url = running.env.get("SAMTAL_DATABASE_URL", embedded).replace("{service}", service)
     return Database(url.replace("postgresql://", "postgresql+psycopg2://"), service)

@@ -45,15 +45,15 @@ for owner in (Browser, BrowserContext):
     owner.new_page = _on_fixed_clock(owner.new_page)  # type: ignore[method-assign]
 
 
-def installed(names: Sequence[str] = (HEADLESS_SHELL, *WHOLE_BROWSERS)) -> str | None:
+def browser_path(names: Sequence[str] = (HEADLESS_SHELL, *WHOLE_BROWSERS)) -> str | None:
     """Return the browser's path, or None. On Debian, `scripts/servers-install` installs one."""
     return next(filter(None, map(shutil.which, names)), None)
 
 
 @contextmanager
-def launched() -> Iterator[Browser]:
+def headless_browser() -> Iterator[Browser]:
     """Run a headless browser for the duration of the block."""
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=installed(), args=OPTIONS)
+        browser = playwright.chromium.launch(executable_path=browser_path(), args=OPTIONS)
         yield browser
         browser.close()

@@ -31,7 +31,7 @@ NOON = "(day + time '12:00')"
 
 
 @dataclass(frozen=True)
-class Years:
+class ReportHistory:
     """A generated data set of conversation reports.
 
     `per_day` has the number of reports on each day, up to the day `last`. `units` take turns to
@@ -47,14 +47,14 @@ class Years:
         """An SQL subquery with the columns `n`, `id`, `unit`, `arena`, `day` and `amount`."""
         ends = list(accumulate(self.per_day))
         return f"""(
-            SELECT n, md5('report ' || n)::uuid AS id, {in_turn(self.units)} AS unit,
-                {in_turn(ARENAS, f"n / {len(self.units)}")} AS arena, 1 + n % 5 AS amount,
+            SELECT n, md5('report ' || n)::uuid AS id, {sql_cycle(self.units)} AS unit,
+                {sql_cycle(ARENAS, f"n / {len(self.units)}")} AS arena, 1 + n % 5 AS amount,
                 date '{self.last}' - {len(ends) - 1} + width_bucket(n, ARRAY{ends}) AS day
             FROM generate_series(0, {ends[-1] - 1}) n OFFSET 0
         ) report"""
 
 
-def in_turn(words: Iterable[str], number: str = "n") -> str:
+def sql_cycle(words: Iterable[str], number: str = "n") -> str:
     """Return SQL that picks the next of the words for each number, and then starts over."""
     listed = list(words)
     # The type `name` has a fixed length, so PostgreSQL need not search the array.
@@ -110,9 +110,9 @@ def publish(
     )
 
 
-def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
+def fill_campaign(server: PostgresServer, name: str, years: ReportHistory) -> None:
     """Add the reports, with one topic each, and their published events to a campaign database."""
-    topic = in_turn(("skola", "jobb", "vård"))
+    topic = sql_cycle(("skola", "jobb", "vård"))
     shared = {"topic_group": "id", "unit": "unit"}
     report = {"id": "id", "arena": "arena", "held_on": "day", "count": "amount", "logged_at": NOON}
     report |= {"topics": f"json_build_array({topic})", "logged_by": "'volunteer-' || n % 500"}
@@ -139,7 +139,11 @@ def mark_processed(subscription: str, source: str, epoch: str, count: int) -> st
 
 
 def fill_metrics(
-    server: PostgresServer, name: str, years: Years, parents: Mapping[str, str], *others: str
+    server: PostgresServer,
+    name: str,
+    years: ReportHistory,
+    parents: Mapping[str, str],
+    *others: str,
 ) -> None:
     """Add the reports to the counters of their units, of those units' parents and of the party.
 

@@ -19,7 +19,7 @@ OTHER_EVENTS = select(OutboxRow).where(~IS_CHANGE).order_by(OutboxRow.id)
 
 
 @contextmanager
-def announces(database: Database, *ids: UUID) -> Iterator[Session]:
+def assert_announces(database: Database, *ids: UUID) -> Iterator[Session]:
     """Open a transaction, and check that it announces exactly these records, once each."""
     with database.transaction() as session:
         session.execute(delete(OutboxRow))

@@ -23,7 +23,7 @@ def is_waiting_for_lock(database: Database) -> bool:
         return bool(session.scalar(text(WAITING)))
 
 
-def during(
+def run_overlapping(
     database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
 ) -> Future[Any]:
     """Run two functions in overlapping transactions.

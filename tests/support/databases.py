@@ -43,20 +43,20 @@ def copy_empty_file(service: str, file: Path) -> None:
     shutil.copy(Path(_pattern(service).name) / "empty.db", file)
 
 
-def copied(server: PostgresServer, name: str, service: str) -> str:
+def clone_database(server: PostgresServer, name: str, service: str) -> str:
     """Create a migrated PostgreSQL database from a cached template and return its URL."""
     template = _template(server, service, partitions.PARTITION_POSITIONS)
     server.execute(f'CREATE DATABASE "{name}" TEMPLATE "{template}"')
     return _url(server, name)
 
 
-def copied_for_all(server: PostgresServer, prefix: str) -> dict[str, str]:
+def clone_all_databases(server: PostgresServer, prefix: str) -> dict[str, str]:
     """Create a migrated database for each service.
 
     Returns the environment variable that points the services to these databases.
     """
     for service in SERVICES:
-        copied(server, f"{prefix}_{service}", service)
+        clone_database(server, f"{prefix}_{service}", service)
     template = server.url_template.replace("{service}", f"{prefix}_{{service}}")
     return {"SAMTAL_DATABASE_URL": template}
 

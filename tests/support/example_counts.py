@@ -21,16 +21,16 @@ def examples(maximum: int) -> int:
     return max(1, round(maximum * SHARE))
 
 
-def some(cases: Iterable[Case]) -> Iterator[Case]:
+def sample_cases(cases: Iterable[Case]) -> Iterator[Case]:
     """Return an evenly spaced sample of the cases, to keep the test run short."""
     return islice(cases, 0, None, round(1 / SHARE))
 
 
-def tried(maximum: int) -> Callable[[Any], Any]:
+def max_examples(maximum: int) -> Callable[[Any], Any]:
     """Return a decorator that limits a Hypothesis test to at most `maximum` examples."""
 
     def mark(function: Any) -> Any:
         limited = settings(max_examples=examples(maximum))(function)
-        return pytest.mark.tried(limited)
+        return pytest.mark.property_test(limited)
 
     return mark

@@ -28,7 +28,7 @@ from infra.config import SERVICES
 from tests.fixed_clock.sitecustomize import offset_seconds, shift_clock
 from tests.servers import free_ports
 from tests.support import process
-from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, ServiceProcess
 
 LARGEST = 200_000
 """The maximum size of a fork request (arguments and environment), in bytes."""
@@ -84,7 +84,7 @@ def start(
     env: Mapping[str, str] | None = None,
     *,
     ports: Mapping[str, int] | None = None,
-) -> Running:
+) -> ServiceProcess:
     """Start services in one process and wait until they are ready."""
     running = launch(services, home, env, ports=ports)
     try:
@@ -101,7 +101,7 @@ def launch(
     env: Mapping[str, str] | None = None,
     *,
     ports: Mapping[str, int] | None = None,
-) -> Running:
+) -> ServiceProcess:
     """Start services in one process without waiting."""
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     home.mkdir(parents=True, exist_ok=True)
@@ -119,7 +119,7 @@ def launch(
     with log.open("ab") as output:
         variables = full | {process.JOBS_PORT_VARIABLE: str(jobs_port)}
         forked = fork(["run", *services], variables, output.fileno(), output.fileno())
-    return Running(forked, services, ports, full, log, jobs_port)  # type: ignore[arg-type]
+    return ServiceProcess(forked, services, ports, full, log, jobs_port)  # type: ignore[arg-type]
 
 
 def samtal(

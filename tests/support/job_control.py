@@ -1,6 +1,6 @@
 """Lets a test run the background jobs of a forked Samtal, so that it need not wait for a timer.
 
-This module runs in the service's process, and `Running.run_jobs` is its client.
+This module runs in the service's process, and `ServiceProcess.run_jobs` is its client.
 
 In an installation that tests share, a timer would change data in the middle of whichever test
 happens to be running. There, a job therefore runs only at startup and when a test asks. The

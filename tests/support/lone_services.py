@@ -16,7 +16,7 @@ from pathlib import Path
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running, environment
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, ServiceProcess, environment
 
 SITE_PACKAGES = Path(sysconfig.get_path("purelib"))
 
@@ -75,7 +75,7 @@ class LoneService:
             check=False,
         )
 
-    def launch(self, env: Mapping[str, str], ports: Mapping[str, int]) -> Running:
+    def launch(self, env: Mapping[str, str], ports: Mapping[str, int]) -> ServiceProcess:
         """Start the service without waiting for it to be ready."""
         variables, log = environment(self.folder / "var", ports, env), self.folder / "service.log"
         with log.open("ab") as output:
@@ -86,7 +86,7 @@ class LoneService:
                 stdout=output,
                 stderr=subprocess.STDOUT,
             )
-        return Running(process, [self.name], ports, variables, log)
+        return ServiceProcess(process, [self.name], ports, variables, log)
 
     def _command(self, *arguments: str) -> list[str]:
         return [str(self.folder / "venv/bin/python"), "-m", "samtal", *arguments]

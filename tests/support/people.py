@@ -9,7 +9,7 @@ from stdnum import luhn
 NUMBERS = count(1)
 
 
-def somebody() -> dict[str, Any]:
+def fake_person() -> dict[str, Any]:
     """Return the personal data for registering a member. Each call returns a new person."""
     number = next(NUMBERS)
     return {

@@ -31,7 +31,7 @@ def event(**data: Any) -> dict[str, Any]:
     }
 
 
-def into_outbox(home: Path, envelope: dict[str, Any]) -> None:
+def insert_into_outbox(home: Path, envelope: dict[str, Any]) -> None:
     """Insert an event into the campaign service's SQLite outbox, ready to be published."""
     event_id = envelope["id"].replace("-", "")
     row = (event_id, LOGGED.split(".")[1], envelope["time"], json.dumps(envelope))
@@ -39,7 +39,7 @@ def into_outbox(home: Path, envelope: dict[str, Any]) -> None:
         database.execute("INSERT INTO outbox (event_id, name, time, body) VALUES (?, ?, ?, ?)", row)
 
 
-def onto_exchange(uri: str, body: bytes) -> None:
+def publish_to_exchange(uri: str, body: bytes) -> None:
     """Publish a raw message directly to the campaign service's exchange."""
     connection = pika.BlockingConnection(pika.URLParameters(uri))
     connection.channel().basic_publish("campaign.events", LOGGED.split(".")[1], body)
@@ -47,7 +47,7 @@ def onto_exchange(uri: str, body: bytes) -> None:
 
 
 @contextmanager
-def closed_table_of_sqlite(home: Path, unit: str) -> Iterator[None]:
+def failing_counters_on_sqlite(home: Path, unit: str) -> Iterator[None]:
     """Make writes to the unit's counters fail inside the `with` block.
 
     The counters of fulfilled commitments stay writable, because events from other tests may update
@@ -66,7 +66,7 @@ def closed_table_of_sqlite(home: Path, unit: str) -> Iterator[None]:
 
 
 @contextmanager
-def closed_table_of_postgresql(server: PostgresServer, unit: str) -> Iterator[None]:
+def failing_counters_on_postgresql(server: PostgresServer, unit: str) -> Iterator[None]:
     """Make writes to the unit's counters fail inside the `with` block.
 
     The counters of fulfilled commitments stay writable, because events from other tests may update
@@ -107,7 +107,7 @@ class RawHeader(pika.BasicProperties):  # type: ignore[misc]
         return [struct.pack(">HI", self.FLAG_HEADERS, len(self._table)), self._table]
 
 
-def nested(depth: int) -> bytes:
+def nested_header(depth: int) -> bytes:
     """Return an encoded header value of arrays within arrays."""
     value = b"V"
     for _ in range(depth):

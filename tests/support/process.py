@@ -80,7 +80,7 @@ def session() -> requests.Session:
 
 
 @dataclass
-class Running:
+class ServiceProcess:
     """One process that hosts some services."""
 
     process: subprocess.Popen[bytes]
@@ -199,7 +199,7 @@ def start(
     ports: Mapping[str, int] | None = None,
     probe: str = "ready",
     module: Sequence[str] = ("samtal",),
-) -> Running:
+) -> ServiceProcess:
     """Start services in one process and wait until they pass the given health check."""
     running = launch(services, home, env, ports=ports, module=module)
     try:
@@ -218,7 +218,7 @@ def launch(
     ports: Mapping[str, int] | None = None,
     module: Sequence[str] = ("samtal",),
     code: Path = PROJECT,
-) -> Running:
+) -> ServiceProcess:
     """Start services in one process without waiting for them to be ready.
 
     The command line is `python -m <module...> run <services...>`, run in the folder `code`.
@@ -235,4 +235,4 @@ def launch(
             stdout=output,
             stderr=subprocess.STDOUT,
         )
-    return Running(process, services, ports, variables, log)
+    return ServiceProcess(process, services, ports, variables, log)

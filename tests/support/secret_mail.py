@@ -23,7 +23,7 @@ NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
 _returned: set[Path] = set()
 
 
-def other_than(code: str) -> str:
+def code_other_than(code: str) -> str:
     return f"{code[:-1]}{int(code[-1]) ^ 1}"
 
 

@@ -17,7 +17,9 @@ def connect(url: str) -> socket.socket:
 
 
 @contextmanager
-def crowd(url: str, count: int, beginning: bytes = HALF) -> Iterator[list[socket.socket]]:
+def stalled_connections(
+    url: str, count: int, beginning: bytes = HALF
+) -> Iterator[list[socket.socket]]:
     """Yield open connections that have each sent only the first bytes of a request."""
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
@@ -28,7 +30,7 @@ def crowd(url: str, count: int, beginning: bytes = HALF) -> Iterator[list[socket
         yield clients
 
 
-def drip(clients: list[socket.socket], letter: bytes = b"x") -> int:
+def send_one_byte(clients: list[socket.socket], letter: bytes = b"x") -> int:
     """Send one more byte on each connection, and return how many the server has closed."""
     gone = 0
     for client in clients:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.membership.importing.schemas import PART_BYTES
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 BUSY = ("reading", "previewing", "applying")
 WAIT_SECONDS = 300
@@ -16,7 +16,7 @@ WAIT_SECONDS = 300
 class Uploader:
     """A person's token expires within a minute, so give a function that fetches a new one."""
 
-    membership: Running
+    membership: ServiceProcess
     token: str | Callable[[], str] | None = None
     wait_seconds: int = WAIT_SECONDS
 

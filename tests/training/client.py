@@ -5,12 +5,12 @@ from typing import Any
 
 import requests
 
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 
 @dataclass(frozen=True)
 class Client:
-    process: Running
+    process: ServiceProcess
 
     def request(
         self,

@@ -14,7 +14,7 @@ from infra.domain.tree import Tree
 from services.training.courses.models import Course
 from tests.servers import PostgresServer
 from tests.support import fork_server
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 from tests.support.process import SHARED
 from tests.training.client import Client
 from tests.training.factories import NOW, UNITS, course, create_database
@@ -75,7 +75,7 @@ def module_database(home: Path) -> Iterator[Database]:
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
     """Like `module_database`, but on PostgreSQL."""
-    url = copied(databases, f"training_{uuid4().hex[:12]}", "training")
+    url = clone_database(databases, f"training_{uuid4().hex[:12]}", "training")
     database = new_database(url, "training")
     with database.transaction() as session:
         units.apply_unit_events(session, UNITS)

@@ -176,7 +176,7 @@ HANDLERS: list[tuple[Callable[[Session, list[Event[Any]]], None], tuple[str, ...
 ]
 
 
-def offerable(session: Session, kind: str = EDUCATION) -> UUID:
+def create_open_course(session: Session, kind: str = EDUCATION) -> UUID:
     """Create a course that is always open, and return the id of its session."""
     return course(session, units.load_tree(session), kind=kind, always_open=True).id
 
@@ -185,7 +185,9 @@ def offer_training(
     session: Session, on: date, kind: str = EDUCATION, member_id: UUID = MEMBER
 ) -> UUID:
     """Record that the member was offered training, and return the offer's id."""
-    request = OfferRequest(member_id=member_id, session_id=offerable(session, kind), offered_on=on)
+    request = OfferRequest(
+        member_id=member_id, session_id=create_open_course(session, kind), offered_on=on
+    )
     offer, _ = record_offer(session, lambda unit: True, request)
     return offer.id
 

@@ -26,7 +26,7 @@ from tests.access.client import Device, Member, ok, signed_in
 from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System
 from tests.support import fork_server
-from tests.support.browser import OPTIONS, installed
+from tests.support.browser import OPTIONS, browser_path
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
@@ -56,7 +56,7 @@ def playwright() -> Iterator[Playwright]:
 
 @pytest.fixture(scope="package")
 def browser(playwright: Playwright) -> Iterator[Browser]:
-    browser = playwright.chromium.launch(executable_path=installed(), args=OPTIONS)
+    browser = playwright.chromium.launch(executable_path=browser_path(), args=OPTIONS)
     yield browser
     _spare_pages.clear()
     browser.close()
@@ -214,7 +214,7 @@ def expect_on_board(page: Page, system: System, query: str = "", **values: objec
         expect(shown).to_have_text(str(value))
 
 
-def check(page: Page) -> None:
+def check_accessibility(page: Page) -> None:
     """Nothing is against WCAG 2.2 AA as far as axe knows, and nothing is wider than the screen."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(f"{AXE_SCRIPT}\n;null")
@@ -224,7 +224,7 @@ def check(page: Page) -> None:
 
 
 @pytest.fixture
-def empty(tmp_path: Path) -> Iterator[System]:
+def empty_installation(tmp_path: Path) -> Iterator[System]:
     running = fork_server.start(SERVICES, tmp_path)
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()

@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.support.panel import GRADED
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
-from tests.web.conftest import check
+from tests.web.conftest import check_accessibility
 from tests.web.controls import press_last, row_with
 from tests.web.menus import choose_more, open_tab
 from tests.web.steps.members import add_member
@@ -23,7 +23,7 @@ BRANCH = "1280"
 QUESTION, PROPOSAL = "Ska kongressen hållas på våren?", "Fler nattåg till Norrland."
 
 
-def set_scene(system: System) -> list[str]:
+def add_members_and_proposal(system: System) -> list[str]:
     """Add ten members in Skåne, and a proposal to the party. Returns the members' addresses."""
     addresses = [f"panel{number}@example.org" for number in range(MIN_PANEL_ANSWERS)]
     for number, address in enumerate(addresses):
@@ -97,7 +97,7 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
     results = page.locator(".results li")
     expect(results.filter(has_text="Min röst")).to_contain_text(re.compile(r"70\s%"))
     expect(results.filter(has_text="givande")).to_contain_text("För få svar")
-    check(page)
+    check_accessibility(page)
 
 
 def answer_proposal(page: Page) -> None:

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 
 from infra import config
 from services.access.sign_in.demo_roles import DEMO_BRANCH as BRANCH
-from tests.support.browser import launched
+from tests.support.browser import headless_browser
 from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "docs" / "images" / "screens"
@@ -117,5 +117,5 @@ def take_all(browser: Browser) -> None:
 
 
 if __name__ == "__main__":
-    with launched() as chromium:
+    with headless_browser() as chromium:
         take_all(chromium)

@@ -11,7 +11,14 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of, wait_until_loaded
+from tests.web.conftest import (
+    check_accessibility,
+    expect_on_board,
+    new_page,
+    sign_in,
+    site_of,
+    wait_until_loaded,
+)
 from tests.web.controls import field, press, save
 from tests.web.menus import choose_list, choose_more
 from tests.web.steps.activities import call, create_activity
@@ -43,7 +50,7 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     field(page, "Från").fill("01:30")
     field(page, "Till").fill("01:00")
     expect(page.get_by_text("Mötet slutar dagen efter.")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     field(page, "Till").fill("03:30")
     save(page, "25 mars 2040")
     [activity] = call(embedded, f"/activities?unit={unit}")["items"]
@@ -144,7 +151,7 @@ def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System)
     expect(page.get_by_text("Bara styrelsen", exact=True)).to_be_visible()
     page.get_by_role("link", name="Budget").click()
     expect(page.get_by_text("Styrelsen följer upp verksamheten")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     expect(page.get_by_role("button", name="Kalla styrelsen")).to_be_visible()
 
 
@@ -181,7 +188,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
         field(page, "Lägg till en medlem").fill(name)
         page.get_by_role("button", name=f"{name} Provgren").click()
     field(page, "Gäster").fill("50")
-    check(page)
+    check_accessibility(page)
     save(page, "53 kom", "Spara: 53 kom")
     page.goto(f"/activities/{dates[0]['id']}")
     press(page, "Rätta närvaron")
@@ -210,11 +217,11 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
     page.goto("/activities")
 
     expect(page.locator("[data-total]").first).to_have_text("Att rapportera hos er (1)")
-    check(page)
+    check_accessibility(page)
     press(page, "Vilka kom?: Höstfika")
     expect(page.locator(".ticks b")).to_have_text(["Li Sund", "Ada Sund", "Bo Sund"])
     tick(page, "Bo Sund").check()
-    check(page)
+    check_accessibility(page)
     save(page, "2 kom")
 
     assert call(embedded, f"{path}/attendance")["member_ids"] == sorted([li, bo])
@@ -312,7 +319,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     page.goto("/activities/templates")
     link = page.get_by_role("link", name="Bokbord")
     expect(link).to_be_visible()
-    check(page)
+    check_accessibility(page)
     link.click()
 
     choose_more(page, "Ändra")
@@ -365,7 +372,7 @@ def test_past_activities_are_found_by_year_and_organiser(page: Page, embedded: S
     page.get_by_label("År", exact=True).select_option("2024")
     expect(page.get_by_text("2 i listan")).to_be_visible()
     expect(titles.filter(has_text="Fika")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("link", name="Bara våra egna").click()
     expect(titles).to_have_text(["Vårfest"])
 
@@ -382,7 +389,7 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     press(page, "Skapa en adress")
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert "SUMMARY:Höstfest" in page.request.get(address).text()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Stäng av adressen").click()
     press(page, "Stäng av adressen")
     expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)

@@ -9,9 +9,9 @@ from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press, row_of
-from tests.web.steps.members import choose
+from tests.web.steps.members import choose_search_result
 
 
 def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:
@@ -28,7 +28,7 @@ def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:
 
     expect(page.get_by_role("row", name=member.name)).to_contain_text("Betald")
     expect(page.locator(".sheet")).to_contain_text("Medlemmar: 2. Av dem har 1 betalat.")
-    check(page)
+    check_accessibility(page)
 
 
 def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) -> None:
@@ -41,7 +41,7 @@ def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) ->
     chairs.get_by_label("Vakant").check()
     page.get_by_role("group", name="Beslut om sekreterare").get_by_label("Byt ut").check()
     page.get_by_role("button", name="Välj en medlem").click()
-    choose(page, new.name, new.name)
+    choose_search_result(page, new.name, new.name)
     press(page, "Spara den nya styrelsen")
     expect(chairs).to_contain_text("En styrelse måste ha")
 
@@ -53,7 +53,7 @@ def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) ->
 
     term.fill(str(today() + timedelta(days=365)))
     expect(page.locator("form")).to_contain_text(f"{old.name} förlorar behörigheten")
-    check(page)
+    check_accessibility(page)
     press(page, "Spara den nya styrelsen")
 
     expect(row_of(page, "Styrelsen", new.name)).to_contain_text("Sekreterare")

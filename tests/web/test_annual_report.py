@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.annual_reports import print_on_a4
 
 DISTRICT, BRANCH = "vasterbotten", "2409"
@@ -48,5 +48,5 @@ def test_report_of_several_years_is_printed(page: Page, embedded: System) -> Non
     page.get_by_label("Omfattning").select_option(str(year - 1))
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {year - 1}–{year}")
     expect(page.get_by_role("heading", name="År för år")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     print_on_a4(page)

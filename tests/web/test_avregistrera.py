@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 from services.mail.choices.preferences import CHOICES
 from tests.conftest import System
 from tests.mail.factories import token_in
-from tests.web.conftest import check
+from tests.web.conftest import check_accessibility
 
 
 def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: System) -> None:
@@ -21,7 +21,7 @@ def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: 
 
     page.goto(f"/avregistrera#k={token}")
     expect(invitations).to_be_checked()
-    check(page)
+    check_accessibility(page)
     assert turned_off() == []
 
     stop.click()

@@ -17,15 +17,15 @@ from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
 from tests.samtal.monitoring.log_files import followed
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than
-from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.support.secret_mail import code_other_than, code_sent_to, joining_code_sent_to
+from tests.web.conftest import check_accessibility, expect_on_board, new_page, sign_in
 from tests.web.controls import field, press, save
 from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import enter_code, prospects, send, send_details
 from tests.web.steps.mailbox import wait_for_mail
-from tests.web.steps.sign_in import ask_for_code, enter
+from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 EDA, TORSBY, KIL, MUNKFORS, YDRE = "1730", "1737", "1715", "1762", "0512"
 """Branches that no other test uses."""
@@ -70,11 +70,11 @@ def confirm_newcomer(officer: Page, browser: Browser, system: System, address: s
     with new_page(browser, system) as phone:
         phone.goto("/")
         ask_for_code(phone, address)
-        enter(phone, code_sent_to(system, address))
+        enter_sign_in_code(phone, code_sent_to(system, address))
         expect(phone.get_by_text("Ditt medlemskap bekräftas när")).to_be_visible()
         phone.goto("/me/help")
         expect(phone.get_by_text("Ditt medlemskap bekräftas när")).to_be_visible()
-        check(phone)
+        check_accessibility(phone)
 
         officer.goto(f"/members?unit={EDA}&list=unconfirmed")
         officer.get_by_role("link", name="Bo Ström").click()
@@ -110,9 +110,9 @@ def test_prospect_comes_to_an_activity_and_joins(
     code = joining_code_sent_to(embedded, address)
     assert goal(embedded, EDA)["value"] == 0
     page.reload()
-    enter_code(page, other_than(code))
+    enter_code(page, code_other_than(code))
     expect(page.get_by_role("alert")).to_contain_text("Koden stämmer inte")
-    check(page)
+    check_accessibility(page)
     enter_code(page, code)
     expect(page.locator("h1")).to_have_text("Välkommen som medlem!")
     wait_for_mail(embedded, address, "Välkommen som medlem")
@@ -182,7 +182,7 @@ def test_registrar_approves_one_applicant_and_declines_another(
     page.get_by_label("Betalsida").fill("https://pay.example/")
     page.get_by_role("button", name="Spara").click()
     expect(page.get_by_role("button", name="Ångra")).to_be_visible()
-    check(page)
+    check_accessibility(page)
 
     addresses = {name: f"{uuid4().hex[:8]}@example.se" for name in ("Ida Ek", "<b>Robot</b>")}
     for name, address in addresses.items():
@@ -242,7 +242,7 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     visitor.get_by_label("Land, om").select_option(label="Norge")
     visitor.get_by_label("Fackförbund (").fill("Kommunal")
     visitor.get_by_label("får spara vilket fackförbund").check()
-    check(visitor)
+    check_accessibility(visitor)
     send_details(visitor, name, address)
     enter_code(visitor, joining_code_sent_to(embedded, address))
     pay = visitor.get_by_role("link", name="Betala avgiften")
@@ -260,7 +260,7 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     page.goto(f"/members/duplicates?unit={KIL}")
     pairs = page.get_by_role("row").filter(has_text="Namn och arbetarekommun")
     expect(pairs).to_have_count(2)
-    check(page)
+    check_accessibility(page)
     pairs.first.get_by_role("button", name="Inte samma person").click()
     expect(pairs).to_have_count(1)
     pairs.get_by_role("button", name="Jämför").click()
@@ -305,6 +305,6 @@ def test_child_gets_an_explanation_and_the_contact_address(page: Page, embedded:
     page.get_by_role("button", name="Bli medlem").click()
     expect(page.locator("main")).to_contain_text("när du har fyllt 13 år")
     expect(page.get_by_role("link", name=contact["email"])).to_be_visible()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Tillbaka till formuläret").click()
     expect(page.get_by_label("För- och efternamn")).to_have_value("Lillan Liten")

@@ -9,11 +9,11 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.members import open_list
-from tests.web.steps.roles import choose
+from tests.web.steps.roles import click_and_choose_member
 
 
 @pytest.mark.parametrize(
@@ -46,14 +46,14 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
     sign_in(page, embedded, "treasurer", unit)
     page.goto("/fees")
     expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
-    check(page)
+    check_accessibility(page)
 
     click(page, f"Markera betald: {member.name}")
     expect(page.get_by_text("Ingen har en avgift som har gått ut")).to_be_visible()
     click(page, "Ångra")
     expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
 
-    choose(page, "Sök medlem", member)
+    click_and_choose_member(page, "Sök medlem", member)
     dialog.get_by_label("Avgiften betald till").fill(f"{today().year + 5}-06-30")
     click(dialog, "Spara")
     open_list(page, "Betald", 1)
@@ -90,7 +90,7 @@ def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: 
     dialog.get_by_label("Uppdrag").fill("Revisor")
     dialog.get_by_label("Varför?").fill("Hon är noggrann.")
     expect(dialog.get_by_label("Enhet")).to_have_value(unit)
-    check(page)
+    check_accessibility(page)
     click(dialog, "Skicka nomineringen")
     expect(page.get_by_text("Nomineringen är skickad")).to_be_visible()
 
@@ -102,7 +102,7 @@ def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: 
     click(dialog, nominee.name)
     click(dialog, "Ja, visa uppgifterna")
     expect(row).to_contain_text(nominee.email)
-    check(page)
+    check_accessibility(page)
     choose_more(row, "Ta bort")
     click(dialog, "Ta bort")
     expect(page.get_by_text("Ingen är nominerad än")).to_be_visible()

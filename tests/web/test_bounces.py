@@ -11,7 +11,7 @@ from tests.membership.factories.mail import flag_address
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import expect_notice, press_action
 
 BRANCH, WARNING = unused_branch(), "har kommit tillbaka flera gånger"
@@ -23,7 +23,7 @@ def test_member_removes_the_flag_with_a_code(page: Page, embedded: System) -> No
     for path in ("/me", "/me/details"):
         page.goto(path)
         expect(page.get_by_text(WARNING)).to_contain_text(member.email)
-    check(page)
+    check_accessibility(page)
 
     press_action(page, "Adressen fungerar")
     press_action(page, "Skicka kod")
@@ -56,7 +56,7 @@ def test_officer_removes_the_flag(page: Page, embedded: System) -> None:
         flag_address(embedded, person_id)
         page.goto(f"/{kind}/{person_id}")
         expect(page.get_by_text(WARNING)).to_be_visible()
-        check(page)
+        check_accessibility(page)
         press_action(page, "Skicka mejl igen")
         press_action(page.get_by_role("dialog"), "Skicka mejl igen")
         expect_notice(page, "Adressen får mejl igen.")

@@ -19,10 +19,10 @@ from tests.conftest import System
 from tests.membership.factories.mail import bounce, choose_calls
 from tests.support.answer_links import database_of
 from tests.support.branches import unused_branch
-from tests.support.browser import OPTIONS, WHOLE_BROWSERS, installed
+from tests.support.browser import OPTIONS, WHOLE_BROWSERS, browser_path
 from tests.support.course_sessions import plan_session
 from tests.support.process import DATA_KEY, eventually
-from tests.web.conftest import check, sign_in, site_of
+from tests.web.conftest import check_accessibility, sign_in, site_of
 from tests.web.controls import press_last, row_with
 from tests.web.menus import choose_more
 from tests.web.steps.goal_board import figures
@@ -178,7 +178,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     page.get_by_role("textbox", name="Första sysslan").fill("Ring 070-174 06 05")
     press_last(page, "Spara")
     expect(page.get_by_text("utan telefonnummer").last).to_be_visible()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("textbox", name="Första sysslan").fill("Koka kaffe")
     press_last(page, "Spara")
     expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
@@ -232,7 +232,7 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
     expect(names.first).to_be_in_viewport()
     expect(page.locator(".shortcuts a[href='/calls']")).to_have_attribute("data-count", "3")
     expect(row_with(page, "Alex Avgift")).to_contain_text("Obetald avgift")
-    check(page)
+    check_accessibility(page)
 
 
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:
@@ -282,7 +282,7 @@ def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System
     press_last(page, "Öppna: Tyra Tyst")
     expect(page.get_by_role("dialog")).to_contain_text("har bett om att inte bli uppringd")
     expect(page.locator("a[href^='tel:'], a[href^='sms:']")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
 
 
 def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System) -> None:
@@ -306,7 +306,7 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
     choose_more(page, "Rensa skräp")
     press_last(page, "Markera alla")
     page.get_by_role("checkbox", name="Linnéa Lindén").uncheck()
-    check(page)
+    check_accessibility(page)
     press_last(page, "Ta bort 3 markerade")
     press_last(page, "Ta bort som skräp")
     expect(page.get_by_role("rowheader")).to_have_text(["Linnéa Lindén"])
@@ -320,7 +320,7 @@ def test_officers_browser_stores_nothing_about_a_member(
     create(embedded, "membership", "/members", person.joining(unit))
     # A whole browser also stores its history, and what was typed into forms.
     with playwright.chromium.launch_persistent_context(
-        tmp_path, executable_path=installed(WHOLE_BROWSERS), args=OPTIONS, locale="sv-SE"
+        tmp_path, executable_path=browser_path(WHOLE_BROWSERS), args=OPTIONS, locale="sv-SE"
     ) as context:
         page = context.pages[0]
         page.set_default_timeout(60_000)

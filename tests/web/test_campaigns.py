@@ -9,7 +9,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import name_of, unused_branch
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import press, submit_form
 from tests.web.menus import choose_more
 from tests.web.steps.goal_board import conversations_on_board
@@ -31,7 +31,7 @@ def create_campaign(page: Page) -> None:
     page.get_by_label("Namn", exact=True).fill("Vi lyssnar")
     page.get_by_label("Sista dag").fill(str(today() + timedelta(days=30)))
     page.get_by_label("Mål, antal samtal").fill("40")
-    check(page)
+    check_accessibility(page)
     submit_form(page)
     expect(page.get_by_role("row").filter(has_text="Vi lyssnar")).to_contain_text("0 av 40")
     page.get_by_role("link", name="Vi lyssnar").click()
@@ -60,7 +60,7 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
 
     page.goto("/doors/results")
     expect(page.locator(".door-figures dd")).to_have_text(["10", "24", "9", "3", "2"])
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Stryk rapporterna: ").click()
     page.get_by_role("dialog").get_by_role("button", name="Stryk rapporterna").click()
     expect(page.get_by_text("Inget är rapporterat från dörrarna")).to_be_visible()

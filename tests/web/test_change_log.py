@@ -6,7 +6,7 @@ from infra import clock
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 
 
 def test_everyday_changes_are_shown_on_request(page: Page, embedded: System) -> None:
@@ -23,4 +23,4 @@ def test_everyday_changes_are_shown_on_request(page: Page, embedded: System) -> 
         switch.click()
         expect(main).to_contain_text("Registrerade medlemskapet")
         expect(switch).to_be_checked()
-        check(page)
+        check_accessibility(page)

@@ -8,8 +8,8 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.secret_mail import address_code_sent_to, code_link_sent_to, code_sent_to
-from tests.web.conftest import check
-from tests.web.steps.sign_in import ask_for_code, enter
+from tests.web.conftest import check_accessibility
+from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 BRANCH = unused_branch()
 
@@ -24,7 +24,7 @@ def test_link_signs_in_with_one_tap_and_leads_on(page: Page, embedded: System) -
     page.goto(code_link_sent_to(embedded, member.email))
     expect(page.get_by_label("E-postadress")).to_have_value(member.email)
     expect(page.get_by_label("Kod")).to_have_value(code.replace(" ", ""))
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Logga in").click()
 
     expect(page.locator(".facts")).to_contain_text(member.email)
@@ -40,12 +40,12 @@ def test_link_for_a_new_address_survives_signing_in(page: Page, embedded: System
 
     page.goto(code_link_sent_to(embedded, email))
     ask_for_code(page, member.email)
-    enter(page, code_sent_to(embedded, member.email))
+    enter_sign_in_code(page, code_sent_to(embedded, member.email))
 
     expect(page.get_by_label("Kod", exact=True)).to_have_value(code.replace(" ", ""))
-    check(page)
+    check_accessibility(page)
     page.get_by_role("dialog").get_by_role("button", name="Byt e-postadress").click()
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
-    enter(page, code_sent_to(embedded, email))
+    enter_sign_in_code(page, code_sent_to(embedded, email))
     expect(page.locator(".facts")).to_contain_text(email)

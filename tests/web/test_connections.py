@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click
 from tests.web.steps.connections import read_credentials
 
@@ -21,7 +21,7 @@ def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: Syst
     click(page, "Anslut ett system")
     dialog = page.get_by_role("dialog").last
     dialog.get_by_label("Namn", exact=True).fill("Vårt avgiftssystem")
-    check(page)
+    check_accessibility(page)
     click(dialog, "Anslut")
     fees = read_credentials(page)
     card = page.locator(".card", has=page.get_by_role("heading", name="vart_avgiftssystem"))
@@ -37,7 +37,7 @@ def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: Syst
     page.reload()
     expect(card).to_contain_text("Exportera nya medlemmar")
     expect(card).not_to_contain_text("Inte än")
-    check(page)
+    check_accessibility(page)
 
     click(card, "Ändra: vart_avgiftssystem")
     dialog.get_by_label("Exportera nya medlemmar").uncheck()
@@ -71,7 +71,7 @@ def test_chair_takes_over_a_suspended_connection(page: Page, embedded: System) -
         card = page.locator(".card", has=page.get_by_role("heading", name="veras_system"))
         expect(card).to_contain_text("Spärrad sedan")
         expect(card).to_contain_text("Vera Vice")
-        check(page)
+        check_accessibility(page)
         click(card, "Ta över: veras_system")
         click(page.get_by_role("dialog").last, "Ta över")
         read_credentials(page).fetch_token()

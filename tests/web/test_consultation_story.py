@@ -17,7 +17,7 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
-from tests.web.conftest import check, join_canvass, new_page, sign_in
+from tests.web.conftest import check_accessibility, join_canvass, new_page, sign_in
 from tests.web.controls import press_last
 from tests.web.head_office import mailed_token
 from tests.web.menus import choose_more
@@ -115,7 +115,7 @@ def read_result_and_reply(page: Page) -> None:
     expect(dividing).to_contain_text(
         [re.compile(rf"{DIVISIVE}.*50\s% håller med.*50\s% emot", re.DOTALL)]
     )
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Svara senast").click()
     page.get_by_label("Ert svar").fill(REPLY)
     press_last(page, "Skicka svaret")

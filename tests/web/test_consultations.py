@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.answer_links import consultation_link_token
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.menus import choose_more
 
 BRANCH = "2180"
@@ -39,14 +39,14 @@ def test_member_answers_once_and_officer_follows_turnout(
         press(page, "Nytt rådslag")
         page.get_by_label("De väljer ett alternativ").check()
         page.get_by_label("Fråga", exact=True).fill(QUESTION)
-        check(page)
+        check_accessibility(page)
         press(page, "Ställ frågan")
         expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
         asked = page.url.rpartition("/")[2]
 
         phone.goto(f"/me/consultations/{asked}")
         press(phone, "Nej")
-        check(phone)
+        check_accessibility(phone)
         press(phone, "Skicka svaret")
         expect(phone.get_by_text("Ditt svar är sparat.")).to_be_focused()
 
@@ -70,7 +70,7 @@ def test_member_answers_once_and_officer_follows_turnout(
     page.route(re.compile(f"/campaign/consultations/{asked}"), as_closed, times=2)
     page.reload()
     expect(page.locator(".results b")).to_have_text([re.compile(r"6 \(75"), re.compile(r"2 \(25")])
-    check(page)
+    check_accessibility(page)
     page.reload()
     choose_more(page, "Dra tillbaka")
     page.get_by_label("Skäl").fill("Fel vecka.")

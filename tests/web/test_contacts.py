@@ -6,7 +6,7 @@ from infra.clock import today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import click
 
 BRANCH, ADDRESS = unused_branch(), "styrelsen@example.org"
@@ -44,25 +44,25 @@ def test_member_reaches_mentor_officer_and_branch(page: Page, embedded: System) 
     expect(page.get_by_text("Mentor och adept kan nå varandra när")).to_be_visible()
     page.get_by_role("switch", name="Visa min e-postadress").click()
     expect(page.get_by_role("switch", name="Visa min e-postadress")).to_be_checked()
-    check(page)
+    check_accessibility(page)
     expect(people.first.get_by_role("link")).to_have_attribute("href", "tel:+46701740651")
     page.goto("/me")
     call = page.get_by_role("link", name="Ring: Åsa Provlind")
     expect(call).to_have_attribute("href", "tel:+46701740651")
     wait_until_loaded(page)
-    check(page)
+    check_accessibility(page)
     page.goto("/me/calendar")
     click(page, "Läs: Nytt i höst")
     expect(page.get_by_role("dialog").locator("strong")).to_have_text("Folkets hus")
-    check(page)
+    check_accessibility(page)
 
     page.goto("/me/help")
     task = page.get_by_role("listitem").filter(has_text="Koka kaffe")
     expect(task).to_contain_text("Tisdagar 18.30, en halvtimme.")
     expect(task).to_contain_text("Fråga Sara Testberg, 070-174 06 52")
-    check(page)
+    check_accessibility(page)
 
     page.context.clear_cookies()
     page.goto(f"/mot-oss/{BRANCH}")
     expect(page.get_by_role("link", name=ADDRESS)).to_have_attribute("href", f"mailto:{ADDRESS}")
-    check(page)
+    check_accessibility(page)

@@ -12,7 +12,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press_last, row_with
 from tests.web.menus import choose_list, choose_more, open_tab
 from tests.web.steps.mailbox import recipients
@@ -44,7 +44,7 @@ def plan_in_browser(page: Page, title: str) -> str:
     page.get_by_label("Lokal").fill("Folkets hus")
     page.get_by_label("Antal platser").fill("2")
     page.get_by_label("Medlemmar från andra enheter").uncheck()
-    check(page)
+    check_accessibility(page)
     press_last(page, "Planera")
     page.wait_for_url("/courses/sessions/*")
     return page.url.rpartition("/")[2]
@@ -55,7 +55,7 @@ def test_organiser_reads_the_outline_of_a_course_from_above(page: Page, embedded
     page.goto("/courses/catalogue")
     row_with(page, "Samtal vid dörren").get_by_role("button", name="Om kursen").click()
     expect(page.get_by_role("dialog")).to_contain_text("Rollspel")
-    check(page)
+    check_accessibility(page)
 
 
 @pytest.mark.story(8)

@@ -9,14 +9,14 @@ from services.access.sign_in.demo_roles import DEMO_BRANCH
 from tests.access.client import Member, ok
 from tests.access.conftest import set_progress  # noqa: F401
 from tests.conftest import System
-from tests.web.conftest import check, new_page
+from tests.web.conftest import check_accessibility, new_page
 
 SetProgress = Callable[[float], None]
 
 
 def switch_role(page: Page, title: str) -> None:
     page.get_by_role("button", name="Switch role").click()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("dialog").get_by_role("button", name=title).click()
 
 
@@ -56,7 +56,7 @@ def test_first_page_shows_progress(visitor: Page, set_progress: SetProgress) -> 
     set_progress(0)
     visitor.goto("/")
     expect(visitor.get_by_text("Filling in the demo: 0%")).to_be_visible()
-    check(visitor)
+    check_accessibility(visitor)
 
 
 def test_finished_demo_refreshes_the_screen_and_keeps_what_was_typed(

@@ -16,7 +16,7 @@ from tests.access.client import Member, ok
 from tests.access.conftest import set_progress
 from tests.conftest import System
 from tests.support.process import PROJECT
-from tests.web.conftest import DESK, PHONE, check, new_page, site_of
+from tests.web.conftest import DESK, PHONE, check_accessibility, new_page, site_of
 from tests.web.own_installation import embedded
 
 __all__ = ["embedded", "set_progress"]
@@ -99,7 +99,7 @@ def test_engineer_watches_each_core_event_being_counted(page: Page, embedded: Sy
     expect_counters(page, "conversations", counted, 3)
     assert page.context.cookies() == []
     page.set_viewport_size(PHONE)
-    check(page)
+    check_accessibility(page)
 
     page.get_by_role("link", name="Event catalogue").click()
     expect(page.get_by_text("training.course_completed.v1")).to_be_visible()

@@ -4,7 +4,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more
 from tests.web.steps.doors import start_canvass, take_area
@@ -30,7 +30,7 @@ def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: Sys
     fill("Ring 070-174 06 05")
     expect(dialog.get_by_label("Adress")).to_have_attribute("aria-invalid", "true")
     expect(dialog.get_by_role("button", name="Rita på karta")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
     dialog.get_by_label("Adress").fill("Storgatan 1")
     click(dialog, "Spara området")
     expect(row_of(page, "Områden", name)).to_contain_text("12 av 12")

@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.campaign.areas.shapes import square
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
@@ -68,7 +68,7 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
     send_file(page, workbook(["Riksdagsvalet"], COLUMNS, islands, other))
     cells = row_of(page, "Valdistrikt", "Öarna").get_by_role("cell")
     expect(cells).to_contain_text(["80 %", "40 %", "80"])
-    check(page)
+    check_accessibility(page)
 
 
 def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded: System) -> None:
@@ -91,7 +91,7 @@ def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded:
         choose_file(page, "Fil från Valmyndigheten", content)
         if needs_mapping:
             page.get_by_label("Vi", exact=True).select_option("party")
-            check(page)
+            check_accessibility(page)
         page.get_by_role("dialog").get_by_role("button", name="Läs in", exact=True).click()
         expect(cells).to_contain_text(["81 %", share])
 
@@ -118,7 +118,7 @@ def test_district_without_addresses_shows_outline_and_no_total(
         phone.get_by_role("button", name="Ingen öppnade").click()
         expect(phone.get_by_text("1 dörr knackad")).to_be_visible()
         expect(phone.get_by_text(ALL_SENT, exact=True)).to_be_visible()
-        check(phone)
+        check_accessibility(phone)
     assert embedded.call("GET", "campaign", f"/areas/progress?unit={unit}").json()["rounds"] == [
         {"round": 1, "doors": 1, "reached": 0, "conversations": 0, "share": None}
     ]
@@ -142,7 +142,7 @@ def test_doors_open_on_map_of_districts_with_progress(page: Page, embedded: Syst
 
     expect(page.locator(".levels li")).to_have_text(["Inte påbörjat", "Inga områden än"])
     expect(page.locator("path[data-level]")).to_have_count(2)
-    check(page)
+    check_accessibility(page)
     page.locator(".border-map [data-level=waiting]").click()
     expect(page.get_by_role("dialog").get_by_role("link", name="Torget")).to_be_visible()
     page.keyboard.press("Escape")
@@ -190,7 +190,7 @@ def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: Sys
     assert list_areas(embedded, unit) == {"Byn": []}
     dialog.get_by_label("Jag vet inte").check()
     expect(dialog.get_by_text("Adresser: 2. Dörrar: okänt antal.")).to_be_visible()
-    check(page)
+    check_accessibility(page)
 
     lines = ["Adress;Våningar;Dörrar", "Ågatan 1;;", "Ågatan 2;2;1 3"]
     lines += [f"Ågatan 3 lgh {flat};;" for flat in (1101, 1102, 1201)]

@@ -12,7 +12,7 @@ from tests.campaign.factories.areas import square
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import SHARED
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import row_of
 from tests.web.tiles import tile_server
 
@@ -113,7 +113,7 @@ def test_crossing_border_is_corrected_and_snaps_to_its_neighbour(
 
     expect(page.get_by_role("alert")).to_contain_text("Området korsar Möllevången 2.")
     expect(page.locator(CROSSING)).to_have_count(2)
-    check(page)
+    check_accessibility(page)
     assert set(stored_areas(embedded, unit)) == {"Möllevången 2"}
 
     west, north, east, south = box_of(page.locator(CROSSING).last)
@@ -131,7 +131,7 @@ def test_keyboard_draws_a_border_that_is_corrected_later(page: Page, embedded: S
     create_area(embedded, unit, polygon=square(5))
     open_map(page, embedded, unit)
     page.emulate_media(color_scheme="dark")
-    check(page)
+    check_accessibility(page)
     page.get_by_label("Namn").fill("Norra Fäladen")
     for label, value in (("Adress", "Storgatan 1"), ("Våningar", "3"), ("Dörrar per", "4")):
         page.get_by_label(label).fill(value)

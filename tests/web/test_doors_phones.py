@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.doors import take_area
@@ -49,7 +49,7 @@ def test_withdrawal_voids_reports_and_frees_areas(
     dialog = page.get_by_role("dialog")
     click(phones.first, "Stäng av")
     dialog.get_by_label("Stryk rapporterna").check()
-    check(page)
+    check_accessibility(page)
     click(dialog, "Bekräfta")
     expect(page.get_by_text("Strukna rapporter: 1. Frigjorda områden: 1.")).to_be_visible()
     assert count_conversations_and_free_areas(embedded) == (200, 1)

@@ -3,7 +3,7 @@
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 
 BRANCH = "2084"
 """Avesta, which no other test uses."""
@@ -29,7 +29,7 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
 
     page.get_by_role("button", name="Jämför").click()
     expect(dialog.locator("del").first).to_have_text("Siv <b>Ek</b> Ås")
-    check(page)
+    check_accessibility(page)
     dialog.get_by_role("radio", checked=False).click()
     expect(dialog.locator("del").first).to_have_text("Siv Ek")
     assert embedded.call("PATCH", "membership", old, {"paid_until": "2031-12-31"}).ok
@@ -61,4 +61,4 @@ def test_match_with_expelled_member_is_among_the_weeks_things(page: Page, embedd
     page.get_by_role("button", name="Jämför").click()
     expect(page.get_by_role("dialog")).to_contain_text("Den tidigare medlemmen går med igen")
     expect(page.get_by_role("dialog")).to_contain_text("släpper in den uteslutna medlemmen igen")
-    check(page)
+    check_accessibility(page)

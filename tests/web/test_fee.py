@@ -17,7 +17,7 @@ from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
-from tests.web.conftest import check, expect_on_board, new_page
+from tests.web.conftest import check_accessibility, expect_on_board, new_page
 from tests.web.controls import click
 from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.joining import enter_code, send_details
@@ -52,7 +52,7 @@ def join_and_pay(page: Page, system: System) -> None:
     expect(pay).to_have_attribute("href", LINK)
     expect(page.get_by_text("Nästa steg")).to_be_visible()
     expect(page.locator("main [data-variant=primary]")).to_have_text(["Betala avgiften"])
-    check(page)
+    check_accessibility(page)
     page.set_viewport_size({"width": 1280, "height": 800})
     [code] = zxingcpp.read_barcodes(Image.open(BytesIO(page.screenshot())))
     assert code.text == LINK
@@ -71,14 +71,14 @@ def remind(page: Page, system: System, treasurer: Member) -> None:
     offer.click()
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("1 medlem får mejlet")
-    check(page)
+    check_accessibility(page)
     click(dialog, "Skicka påminnelsen")
     wait_for_mail(system, EMAIL, "vi har ingen betalning registrerad")
     expect(offer).to_have_count(0)
     page.goto("/fees")
     click(page, "Påminn om avgiften")
     expect(dialog).to_contain_text("Redan påminda de senaste 30 dagarna: 1.")
-    check(page)
+    check_accessibility(page)
 
 
 def end_membership(page: Page, system: System, registrar: Member) -> None:
@@ -87,7 +87,7 @@ def end_membership(page: Page, system: System, registrar: Member) -> None:
     click(page, "Avsluta förfallna medlemskap")
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("påminnelsen till någon av dem mejlades 20 mars")
-    check(page)
+    check_accessibility(page)
     click(dialog, "Avsluta medlemskapen")
     wait_for_mail(system, EMAIL, "Du är välkommen tillbaka")
     assert sum(LINK in text for text in texts_sent_to(system, EMAIL)) == 3

@@ -11,7 +11,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.workbooks import cells
-from tests.web.conftest import check, expect_on_board, sign_in
+from tests.web.conftest import check_accessibility, expect_on_board, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.members import open_list, upload
@@ -32,7 +32,7 @@ def preview(page: Page, file: Path, rows: list[str]) -> None:
 def apply(page: Page, label: str) -> None:
     click(page, label)
     expect(page.get_by_role("dialog")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     click(page.get_by_role("dialog"), "Läs in")
     page.get_by_role("link", name="Till avgifterna").click()
 
@@ -52,7 +52,7 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
 
     preview(page, file, rows)
     expect(main).to_contain_text("Filen saknar 1 av 8 medlemmar")
-    check(page)
+    check_accessibility(page)
     apply(page, "Läs in 5 rader")
     open_list(page, "Ingen betalning", 3)
     expect(row_of(page, "Ingen betalning", "Finn Fur")).to_be_visible()
@@ -75,7 +75,7 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     preview(page, file, [each.replace(f";{year};", f";{year - 1};") for each in rows[:3]])
     expect(main).to_contain_text("Filen verkar gälla ett annat år")
     expect(main).to_contain_text("Filen saknar 4 av 8 medlemmar")
-    check(page)
+    check_accessibility(page)
 
     preview(page, file, [*rows, f"{BRANCH}9;Nour Ny;{year};"])
     apply(page, "Läs in 1 rad")
@@ -87,7 +87,7 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     page.goto("/fees?list=missing")
     for is_undone in (True, False):
         page.get_by_label("Välj Gun Gran").check()
-        check(page)
+        check_accessibility(page)
         click(page, "Avsluta medlemskap")
         click(page.get_by_role("dialog"), "Avsluta medlemskapet")
         expect(main).to_contain_text("Ingen saknas")

@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.membership.factories.uploads import REGISTER
 from tests.support import fork_server
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import check
+from tests.web.conftest import check_accessibility
 from tests.web.controls import click, follow, row_of
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.steps.first_day import FIRST_STEPS, expect_steps_done, set_contact_address
@@ -33,8 +33,8 @@ PEOPLE = [
 
 
 @pytest.fixture
-def party(browser: Browser, empty: System) -> Iterator[Page]:
-    with new_device(browser, empty) as page:
+def party(browser: Browser, empty_installation: System) -> Iterator[Page]:
+    with new_device(browser, empty_installation) as page:
         yield page
 
 
@@ -60,7 +60,7 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     expect(page.locator(".week li")).to_have_text([re.compile("Första dagen, steg 1 av 7")])
     expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
     expect(page.locator("main svg:not(.icon)")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
     follow(page, "Ange namn")
     page.get_by_label("Partiets namn").fill("Exempelpartiet")
     click(page, "Spara")
@@ -204,17 +204,17 @@ def read_log(page: Page) -> None:
 
 @pytest.mark.story(1)
 def test_checklist_leads_from_setup_to_branch_officers(
-    browser: Browser, empty: System, party: Page, tmp_path: Path
+    browser: Browser, empty_installation: System, party: Page, tmp_path: Path
 ) -> None:
-    set_up_party(party, empty, tmp_path)
+    set_up_party(party, empty_installation, tmp_path)
     import_register(party, tmp_path)
-    expect_steps_done(party, empty, 2)
+    expect_steps_done(party, empty_installation, 2)
     state_fee(party)
-    expect_steps_done(party, empty, 3)
+    expect_steps_done(party, empty_installation, 3)
     set_contact_address(party)
-    expect_steps_done(party, empty, 4)
+    expect_steps_done(party, empty_installation, 4)
     review_privacy_notice(party)
-    expect_steps_done(party, empty, 5)
+    expect_steps_done(party, empty_installation, 5)
     follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
     choose_more(row_of(party, OWN, "Petra Partsson"), "Avsluta")
@@ -223,20 +223,23 @@ def test_checklist_leads_from_setup_to_branch_officers(
     click(party, "Avbryt")
     fill_vacancy(party, "Ordförande, Skåne", "Dan Distriktsson", "göra allt i Skåne")
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
-    appoint_last_chair(party, empty)
-    expect_steps_done(party, empty, 6)
+    appoint_last_chair(party, empty_installation)
+    expect_steps_done(party, empty_installation, 6)
     set_targets(party)
     expect_new_party(party)
 
-    with new_device(browser, empty) as district:
-        accept_invitation(district, empty, "dan@example.org", "Ordförande i Skåne")
+    with new_device(browser, empty_installation) as district:
+        accept_invitation(district, empty_installation, "dan@example.org", "Ordförande i Skåne")
         follow(district, "Utse ordförande")
         fill_vacancy(district, "Ordförande, Malmö", "Karin Kommunsson", "göra allt i Malmö")
-    with new_device(browser, empty) as branch, new_device(browser, empty) as officer:
-        accept_invitation(branch, empty, "karin@example.org", "Ordförande i Malmö")
+    with (
+        new_device(browser, empty_installation) as branch,
+        new_device(browser, empty_installation) as officer,
+    ):
+        accept_invitation(branch, empty_installation, "karin@example.org", "Ordförande i Malmö")
         appoint_officers(branch)
-        accept_invitation(officer, empty, "viktor@example.org", "Verksamhetsansvarig")
-        sign_in_and_lose_role(officer, branch, empty)
+        accept_invitation(officer, empty_installation, "viktor@example.org", "Verksamhetsansvarig")
+        sign_in_and_lose_role(officer, branch, empty_installation)
 
     open_place(party, "Styrelse")
     read_log(party)
@@ -247,8 +250,10 @@ def test_checklist_leads_from_setup_to_branch_officers(
         expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(f"mål {target}")
 
 
-def test_untidy_register_gets_in_at_first_try(party: Page, empty: System, tmp_path: Path) -> None:
-    set_up_party(party, empty, tmp_path)
+def test_untidy_register_gets_in_at_first_try(
+    party: Page, empty_installation: System, tmp_path: Path
+) -> None:
+    set_up_party(party, empty_installation, tmp_path)
     party.goto("/members/import")
     party.get_by_label("Fil med medlemmar").set_input_files(REGISTER)
     click(party, "Ladda upp")
@@ -256,7 +261,7 @@ def test_untidy_register_gets_in_at_first_try(party: Page, empty: System, tmp_pa
     main = party.get_by_role("main")
     expect(main).to_contain_text("Alla 300 kan läsas in")
     expect(main).to_contain_text("Ordförande, Lund: Maja Påhittsdal")
-    check(party)
+    check_accessibility(party)
     click(party, "Visa raderna: 13 personer har uppdrag")
     expect(party.get_by_role("dialog")).to_contain_text("Ordförande, Dalby S-förening")
     party.keyboard.press("Escape")
@@ -271,5 +276,5 @@ def test_untidy_register_gets_in_at_first_try(party: Page, empty: System, tmp_pa
 
     expect(main).to_contain_text("Filen är inläst")
     expect(main).to_contain_text("Nya: 300.")
-    units = empty.call("GET", "membership", "/units?kind=association").json()["items"]
+    units = empty_installation.call("GET", "membership", "/units?kind=association").json()["items"]
     assert len(units) == 6

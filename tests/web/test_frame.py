@@ -16,7 +16,14 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import PROJECT, eventually
-from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
+from tests.web.conftest import (
+    DESK,
+    check_accessibility,
+    new_page,
+    sign_in,
+    site_of,
+    wait_until_loaded,
+)
 from tests.web.menus import open_place, open_tab
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
@@ -91,7 +98,7 @@ def check_screen(page: Page, address: str) -> None:
     wait_until_loaded(page)
     expect(page).to_have_title(re.compile(r"\S+.* \u2013 .+"))
     expect(page.locator(".failure, img[src=x]")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
     assert page.evaluate(SMALL_TEXTS) == [], address
 
 
@@ -175,7 +182,7 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     page.get_by_role("button", name="Hjälp", exact=True).click()
     section = page.get_by_role("dialog").get_by_role("heading", level=3).first
     expect(section).to_have_text("Ta hand om förslagen")
-    check(page)
+    check_accessibility(page)
     page.get_by_role("link", name="Läs resultatet").click()
     expect(section).to_have_text("Läs resultatet")
     page.get_by_role("link", name="Råd från partiet").click()
@@ -235,4 +242,4 @@ def test_english_labels_in_a_members_bottom_menu_stand_apart(page: Page, embedde
     assert home
     assert calendar
     assert calendar["x"] - home["x"] - home["width"] >= 10
-    check(page)
+    check_accessibility(page)

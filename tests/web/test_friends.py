@@ -8,7 +8,7 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
-from tests.web.conftest import check, new_page, share_cookies, sign_in
+from tests.web.conftest import check_accessibility, new_page, share_cookies, sign_in
 from tests.web.controls import field, press
 from tests.web.menus import choose_more
 from tests.web.steps.activities import plan_activity
@@ -24,7 +24,7 @@ def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = Fal
     page.get_by_label("E-post").fill(address)
     page.get_by_label("får spara mina uppgifter").check()
     page.get_by_label("Mejla mig också").set_checked(wants_mail)
-    check(page)
+    check_accessibility(page)
     press(page, "Jag kommer")
     expect(page.locator("h1")).to_contain_text("Vi ses")
 
@@ -42,10 +42,10 @@ def test_friend_comes_joins_later_and_is_credited(
     press(page, "Språkkafé")
     from_dialog = share(page, "Fråga en vän: Språkkafé")
     page.keyboard.press("Escape")
-    check(page)
+    check_accessibility(page)
     page.goto("/me/help")
     link = share(page, "Dela: Språkkafé")
-    check(page)
+    check_accessibility(page)
     assert link == from_dialog
     assert maja.member_id not in link
 
@@ -59,7 +59,7 @@ def test_friend_comes_joins_later_and_is_credited(
         friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#m="))
         press(friend, "Ja, mejla mig")
         expect(friend.locator("h1")).to_contain_text("Din e-postadress är bekräftad")
-        check(friend)
+        check_accessibility(friend)
     with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
         sign_in(officer, embedded, unit=BRANCH)
         invite_prospects(officer, plan_activity(embedded, BRANCH, "Bussen"), "1 intresserad får")
@@ -95,7 +95,7 @@ def test_person_from_paper_list_gets_mail_and_withdraws(
     expect(dialog.locator("form").get_by_role("status")).to_contain_text("Cia Ceder är inlagd")
     expect(field(page, "Namn")).to_be_empty()
     expect(dialog.get_by_role("checkbox")).not_to_be_checked()
-    check(page)
+    check_accessibility(page)
     press(page, "Klar")
 
     press(page, "Skriv till dem")
@@ -107,7 +107,7 @@ def test_person_from_paper_list_gets_mail_and_withdraws(
     with new_page(browser, embedded) as phone:
         phone.goto(mailed_path(embedded, address, "/avregistrera#k="))
         expect(phone.locator("h1")).to_have_text("Vill du inte höra av oss?")
-        check(phone)
+        check_accessibility(phone)
         press(phone, "Radera mina uppgifter")
         expect(phone.locator("h1")).to_have_text("Vi hör inte av oss igen")
     eventually(lambda: not prospects(embedded, OTHER_BRANCH), "the prospect is erased")

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, Route, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.support.panel import answered_wave
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.menus import choose_more
 from tests.web.own_installation import embedded
 
@@ -137,7 +137,7 @@ def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> N
     points = page.evaluate("Chart.getChart(document.querySelector('canvas')).data.datasets[0].data")
     assert points[-1]["y"] == 0
     wait_until_loaded(page)
-    check(page)
+    check_accessibility(page)
 
 
 def test_overview_shows_goals_and_activities_independently(page: Page, embedded: System) -> None:

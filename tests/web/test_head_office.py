@@ -10,13 +10,13 @@ from infra.clock import today
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.support import fork_server
-from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.conftest import check_accessibility, expect_on_board, new_page, sign_in
 from tests.web.controls import follow, press_last
 from tests.web.head_office import (
+    add_members_and_proposal,
     answer_proposal,
     ask_all_members,
     run_panel_wave,
-    set_scene,
 )
 from tests.web.menus import choose_list
 from tests.web.steps.annual_reports import print_on_a4
@@ -49,7 +49,7 @@ def draft_next_annual_plan(page: Page, year: int) -> None:
     page.get_by_label("Sista dag").fill(f"{year}-02-01")
     press_last(page, "Spara")
     expect(page.get_by_role("alert")).to_contain_text("Välj den första dagen eller en senare.")
-    check(page)
+    check_accessibility(page)
     page.get_by_label("Sista dag").fill(f"{year}-04-30")
     press_last(page, "Spara")
     expect(page.get_by_text("Aktiviteten finns i årshjulet.")).to_be_visible()
@@ -95,7 +95,7 @@ def hold_conference(page: Page, officer: Page) -> None:
     officer.route("**/access/branches", lambda request: held.insert(0, request))
     officer.goto("/plan/conference")
     expect(officer.get_by_role("rowheader").first).to_have_text("…")
-    check(officer)
+    check_accessibility(officer)
     held.pop().continue_()
     officer.unroute_all()
     for each, units in officer_and_units:
@@ -110,7 +110,7 @@ def hold_conference(page: Page, officer: Page) -> None:
 
 @pytest.mark.story(11)
 def test_head_office_publishes_asks_answers_and_reports(browser: Browser, system: System) -> None:
-    addresses = set_scene(system)
+    addresses = add_members_and_proposal(system)
     with new_page(browser, system) as page:
         sign_in(page, system, "chair", "SE")
         with new_page(browser, system) as officer:

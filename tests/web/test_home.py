@@ -8,7 +8,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 
 BRANCH = unused_branch()
 
@@ -62,6 +62,6 @@ def test_home_fits_on_one_phone_screen_with_readable_text(page: Page, embedded: 
     assert page.evaluate("document.documentElement.scrollHeight") == 844
     assert page.evaluate(SMALLEST_TEXT) == 16
     expect(page.locator("[data-variant=primary]")).to_have_count(1)
-    check(page)
+    check_accessibility(page)
     page.emulate_media(color_scheme="dark")
-    check(page)
+    check_accessibility(page)

@@ -14,7 +14,13 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.secret_mail import texts_sent_to
 from tests.web import leaders
-from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
+from tests.web.conftest import (
+    check_accessibility,
+    expect_on_board,
+    new_page,
+    share_cookies,
+    sign_in,
+)
 from tests.web.controls import click, expect_notice, follow, submit
 from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.joining import send, share
@@ -34,7 +40,7 @@ def offer_to_host(phone: Page, day: date, place: str) -> None:
     phone.get_by_label(COFFEE).check()
     for label, value in (("Dag", day), ("Från", "10:00"), ("Till", "11:00"), ("Plats", place)):
         phone.get_by_label(label, exact=True).fill(str(value))
-    check(phone)
+    check_accessibility(phone)
     click(phone, "Fråga")
     expect_notice(phone, "Du får svaret med e-post.")
     expect(phone.get_by_text("Väntar på svar").first).to_be_visible()
@@ -44,7 +50,7 @@ def answer(chair: Page, place: str, button: str) -> None:
     row = chair.get_by_role("listitem").filter(has_text=place)
     click(row, "Svara")
     expect(chair.get_by_role("dialog")).to_contain_text(HOST)
-    check(chair)
+    check_accessibility(chair)
     submit(chair, button, "Vi mejlar")
     expect(row).to_have_count(0)
 
@@ -57,7 +63,7 @@ def invite_people(phone: Page, system: System, host: Member) -> str:
     phone.goto("/me")
     follow(phone, "Se mötet")
     expect(phone.get_by_role("button", name="Läs upplägget")).to_be_visible()
-    check(phone)
+    check_accessibility(phone)
     return share(phone, "Bjud in folk")
 
 
@@ -65,7 +71,7 @@ def sign_up(guest: Page, link: str) -> None:
     guest.goto(link)
     expect(guest.get_by_text("ser den som håller i mötet ditt namn")).to_be_visible()
     assert HOST not in guest.content()
-    check(guest)
+    check_accessibility(guest)
     send(guest)
     expect(guest.locator("h1")).to_contain_text("Vi ses")
 

@@ -11,7 +11,7 @@ from tests.conftest import System
 from tests.membership.factories.exports import EXAMPLES, Export
 from tests.support.branches import unused_branch
 from tests.support.process import PROJECT
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.steps.members import upload
 
@@ -51,11 +51,11 @@ def test_ending_half_the_memberships_needs_their_number(
     page.get_by_label("Orsak").select_option("left_on")
     click(page, "Granska resultatet")
     expect(page.get_by_role("alert")).to_contain_text("redan valt för en annan kolumn")
-    check(page)
+    check_accessibility(page)
     page.get_by_label("Orsak").select_option("reason")
     click(page, "Granska resultatet")
     expect(page.get_by_role("main")).to_contain_text("Filen avslutar 3 av")
-    check(page)
+    check_accessibility(page)
     click(page, "Läs in 3 rader")
     dialog = page.get_by_role("dialog")
     dialog.get_by_role("textbox").fill("2")
@@ -79,7 +79,7 @@ def test_preview_warns_that_single_sign_on_opens_roles(
     upload(page, file)
     click(page, "Granska resultatet")
     expect(page.get_by_role("main")).to_contain_text("ger behörighet direkt, utan inbjudan")
-    check(page)
+    check_accessibility(page)
 
 
 def test_open_question_is_answered_before_importing(
@@ -95,7 +95,7 @@ def test_open_question_is_answered_before_importing(
     main = page.get_by_role("main")
     expect(main).to_contain_text(f"Dag Betalsson har då betalat till den 19 december {year}")
     expect(page.get_by_role("button", name="Läs in")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
     page.get_by_role("combobox", name="Vad betyder datumen").select_option("year_end")
     page.get_by_role("button", name="Läs in").click()
     click(page.get_by_role("dialog"), "Läs in")

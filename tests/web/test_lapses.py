@@ -8,7 +8,7 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click
 
 BRANCH = unused_branch()
@@ -26,11 +26,11 @@ def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: S
     click(page, "Avsluta förfallna medlemskap")
     expect(dialog).to_contain_text(f"2 under {year}.")
     expect(dialog).to_contain_text("En förtroendevald hoppas över: Kim Öst")
-    check(page)
+    check_accessibility(page)
     click(dialog, "Avsluta medlemskapen")
     expect(main).not_to_contain_text("Mona Malm")
     expect(main).to_contain_text("De som står kvar har ett uppdrag")
-    check(page)
+    check_accessibility(page)
 
     click(page, "Ångra avslutet")
     click(dialog, "Återställ medlemskapen")

@@ -9,7 +9,7 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.secret_mail import texts_sent_to
 from tests.web import leaders
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 
 BRANCH, FAR_BRANCH = "2280", "2281"
 
@@ -42,7 +42,7 @@ def test_branch_asks_a_representative_who_accepts(
         leaders.choose_representative(page, "Maja Talare")
         page.get_by_text("Samarbetspartner").click()
         page.get_by_label("LO", exact=True).check()
-        check(page)
+        check_accessibility(page)
         save(page, "planerade")
         page.get_by_role("status").get_by_role("link").click()
         expect(page.locator("dd", has_text="Maja Talare")).to_contain_text("Tillfrågad")
@@ -51,7 +51,7 @@ def test_branch_asks_a_representative_who_accepts(
 
         leaders.accept_to_lead(phone, "Skolan i Härnösand", is_public=True)
         expect(phone.get_by_text("Du leder ”Skolan i Härnösand”")).to_be_visible()
-        check(phone)
+        check_accessibility(phone)
 
     page.reload()
     expect(page.locator("dd", has_text="Maja Talare")).to_contain_text("Har tackat ja")
@@ -86,7 +86,7 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         with phone.expect_response(lambda each: each.request.method == "POST") as correction:
             phone.get_by_role("button", name="Spara närvaron").click()
         assert correction.value.ok
-        check(phone)
+        check_accessibility(phone)
         phone.get_by_role("link", name="Så leder du ett möte").click()
         expect(phone.locator("h1")).to_have_text("Aktivitetsledare")
 

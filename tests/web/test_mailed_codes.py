@@ -12,9 +12,9 @@ from tests.support.secret_mail import (
     code_sent_to,
     joining_code_sent_to,
 )
-from tests.web.conftest import check, new_page
+from tests.web.conftest import check_accessibility, new_page
 from tests.web.steps.joining import enter_code, send_details
-from tests.web.steps.sign_in import ask_for_code, enter
+from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 BRANCH = "2083"
 """Hedemora."""
@@ -29,18 +29,18 @@ def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None
 
     page.goto(code_link_sent_to(embedded, member.email))
     page.get_by_label("E-postadress").fill(f" {member.email}\u200b")
-    check(page)
+    check_accessibility(page)
     expect(page.get_by_label("Kod")).to_have_value(code.replace(" ", ""))
     page.get_by_role("button", name="Logga in").click()
     expect(page.locator("h1")).to_contain_text("Hej")
 
     page.goto(code_link_sent_to(embedded, email))
     expect(page.get_by_label("Kod", exact=True)).to_have_value(address_code.replace(" ", ""))
-    check(page)
+    check_accessibility(page)
     page.get_by_role("dialog").get_by_role("button", name="Byt e-postadress").click()
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
-    enter(page, code_sent_to(embedded, email))
+    enter_sign_in_code(page, code_sent_to(embedded, email))
     expect(page.locator(".facts")).to_contain_text(email)
 
 
@@ -62,7 +62,7 @@ def test_fourth_form_says_the_limit_and_first_code_works_elsewhere(
         phone.goto("/bli-medlem")
         phone.get_by_role("button", name="Jag har redan en kod").click()
         phone.get_by_label("E-post").fill(address)
-        check(phone)
+        check_accessibility(phone)
         enter_code(phone, code)
         expect(phone.get_by_text("Hedemora")).to_be_visible()
         phone.get_by_role("link", name="Till Min sida").click()
@@ -86,9 +86,9 @@ def test_pages_say_that_mail_is_stopped(page: Page, embedded: System) -> None:
     page.goto("/start")
     ask_for_code(page, f"{uuid4().hex}@example.se")
     expect(page.get_by_role("alert")).to_contain_text("Vi kan inte skicka mejl just nu")
-    check(page)
+    check_accessibility(page)
     page.goto(f"/bli-medlem/{BRANCH}")
     send_details(page, "Siv Sen", f"{uuid4().hex}@example.se")
     expect(page.get_by_role("alert")).to_contain_text("Vi kan inte skicka mejl just nu")
     expect(page.get_by_text("Vi har skickat")).to_be_hidden()
-    check(page)
+    check_accessibility(page)

@@ -6,7 +6,7 @@ from playwright.sync_api import Page, Route, expect
 
 from infra.clock import TIME_ZONE, today
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.mailbox import recipients
 
 BRANCH = "2581"
@@ -55,7 +55,7 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
     expect(page.locator(".tally > li > b")).to_have_text(["2", "1"])
     expect(page.locator(".tally")).to_contain_text("Saknar e-postadress: 1")
     expect(page.locator(".letter")).to_have_text(TEXT)
-    check(page)
+    check_accessibility(page)
     expected = ["pitea1@example.org", author.email, author.email]
     assert recipients(embedded, "Torgdag i Piteå") == sorted(expected)
 
@@ -100,14 +100,14 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     page.get_by_label("Skicka senare").fill(f"{day}T18:30")
     send()
     expect(page.get_by_role("alert")).to_contain_text("”Falsk.pdf” är tom, låst eller inte det")
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Ta bort: Falsk.pdf").click()
     send()
 
     expect(page.get_by_text("Schemalagt")).to_be_visible()
     expect(page.locator(".facts")).to_contain_text("Dagordning.pdf (1 kB)")
     expect(page.locator(".letter strong")).to_have_text("Kom")
-    check(page)
+    check_accessibility(page)
     [stored] = embedded.call("GET", "mail", "/messages?unit=2506").json()["items"]
     assert datetime.fromisoformat(stored["due_at"]) == datetime.combine(
         day, time(18, 30), TIME_ZONE
@@ -162,7 +162,7 @@ def test_waiting_mailing_says_why_sending_is_paused(page: Page, embedded: System
     notice = page.locator(".ds-alert", has_text="Utskicket är pausat")
     expect(notice).to_contain_text(reply)
     expect(page.get_by_text("Pausat", exact=True)).to_be_visible()
-    check(page)
+    check_accessibility(page)
     transport["pause"] = None
     expect(notice).to_have_count(0)
     page.unroute_all(behavior="ignoreErrors")

@@ -11,10 +11,16 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import address_code_sent_to, code_sent_to
-from tests.web.conftest import check, expect_on_board, share_cookies, sign_in, wait_until_loaded
+from tests.web.conftest import (
+    check_accessibility,
+    expect_on_board,
+    share_cookies,
+    sign_in,
+    wait_until_loaded,
+)
 from tests.web.controls import expect_notice, press_action
 from tests.web.steps.goal_board import figures
-from tests.web.steps.sign_in import ask_for_code, enter
+from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
 """Mora and Orsa, which no other test uses."""
@@ -60,7 +66,7 @@ def take_first_steps(page: Page) -> None:
     page.get_by_role("link", name="Till nästa steg").click()
     step = page.locator(".card").filter(has_text="Nästa steg")
     expect(step).to_contain_text("6 lediga platser")
-    check(page)
+    check_accessibility(page)
     press_action(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
     step.get_by_role("link", name="Se lediga sysslor").click()
@@ -100,7 +106,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
 
     page.goto("/")
     ask_for_code(page, member.email)
-    enter(page, code_sent_to(embedded, member.email))
+    enter_sign_in_code(page, code_sent_to(embedded, member.email))
     expect(page.locator("h1")).to_have_text("Hej Omar")
     take_first_steps(page)
     speak_up(page)
@@ -135,7 +141,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     page.get_by_role("textbox", name="Ort").fill("Mora")
     press_action(page, "Spara")
     expect(page.get_by_role("textbox", name="Telefon")).to_have_attribute("aria-invalid", "true")
-    check(page)
+    check_accessibility(page)
     page.get_by_role("textbox", name="Telefon").fill("0701740698")
     press_action(page, "Spara")
     expect(page.locator(".facts")).to_contain_text("070-174 06 98")
@@ -149,7 +155,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     page.get_by_label("Har fackligt uppdrag").check()
     press_action(page, "Spara")
     expect(page.get_by_role("dialog")).to_contain_text("sparas bara med samtycke")
-    check(page)
+    check_accessibility(page)
     page.get_by_label("får spara mitt fackförbund").check()
     press_action(page, "Spara")
     for stated in ("1998", "Kvinna", "Kommunal, har fackligt uppdrag"):
@@ -159,17 +165,17 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     page.get_by_label("Ny e-postadress").fill(email)
     press_action(page, "Skicka kod")
     page.get_by_label("Kod", exact=True).fill(address_code_sent_to(embedded, email))
-    check(page)
+    check_accessibility(page)
     press_action(page, "Byt e-postadress")
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
-    enter(page, code_sent_to(embedded, email))
+    enter_sign_in_code(page, code_sent_to(embedded, email))
     expect(page.locator(".facts")).to_contain_text(email)
 
     press_action(page, "Gå ur partiet")
     press_action(page.get_by_role("dialog"), "Gå ur partiet")
     expect_notice(page, "Du har gått ur partiet.")
-    check(page)
+    check_accessibility(page)
     assert figures(embedded, OTHER_BRANCH)["members_left"][0] == 1
 
 
@@ -177,7 +183,7 @@ def test_head_office_edits_the_introduction(page: Page, embedded: System) -> Non
     sign_in(page, embedded, unit="SE")
     page.goto("/settings?tab=introduction")
     page.get_by_label("Svenska").fill("# Hej <b>\nFörsta raden\n- ett\n- två\n\nSlut")
-    check(page)
+    check_accessibility(page)
     press_action(page, "Spara")
     expect_notice(page, "Introduktionen är sparad.")
     page.get_by_role("link", name="Se den som medlem").click()

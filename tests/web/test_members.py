@@ -9,7 +9,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.workbooks import cells
-from tests.web.conftest import DESK, check, sign_in
+from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.menus import choose_more
 
 BRANCH, SMALL_BRANCH = "2401", "2417"
@@ -63,7 +63,7 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/members")
     expect(names.nth(3)).to_be_in_viewport()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Filtrera").click()
     expect(page.get_by_label("Intresse")).to_be_visible()
     for name in ("Medlem 00", "Medlem 01"):

@@ -4,7 +4,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import DESK, PHONE, check, sign_in, wait_until_loaded
+from tests.web.conftest import DESK, PHONE, check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import field, press, save
 from tests.web.steps.activities import call, create_activity
 from tests.web.steps.members import create
@@ -41,10 +41,10 @@ def test_month_shows_each_kind_on_the_partys_days(page: Page, embedded: System) 
     expect(entries_on(page, "03-10")).to_contain_text(["Kurs 10:00 Talarkurs"])
     expect(entries_on(page, "03-11")).to_contain_text(["Fortsätter Talarkurs"])
     expect(entries_on(page, "03-31")).to_have_text(["Möte 19:00 Fika"])
-    check(page)
+    check_accessibility(page)
     page.set_viewport_size(PHONE)
     expect(page.locator(".rows a")).to_have_text(["Natten", "Talarkurs", "Fika"])
-    check(page)
+    check_accessibility(page)
     page.get_by_role("link", name="Nästa månad").click()
     expect(page.get_by_role("heading", name="April 2040")).to_be_visible()
     expect(page.get_by_text("Inget är planerat den här månaden.")).to_be_visible()

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.web.conftest import check
+from tests.web.conftest import check_accessibility
 from tests.web.own_installation import embedded
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import prospects, send
@@ -39,11 +39,11 @@ def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: Syst
     send(page, "Skicka", phone="1")
     phone = page.get_by_label("Telefon")
     expect(phone).to_have_accessible_description(re.compile("riktnummer"))
-    check(page)
+    check_accessibility(page)
     phone.fill("070-174 06 99")
     page.get_by_role("button", name="Skicka", exact=True).click()
     expect(page.get_by_text("Pajala hör av sig inom 7 dagar")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     assert [each["wish"] for each in prospects(embedded, PAJALA)] == ["join"]
 
     page.goto(f"/mot-oss/{PAJALA}")
@@ -150,7 +150,7 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
     page.goto("about:blank")
     page.goto(f"{link}).")
     expect(page.get_by_text("Bussarna")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     assert statuses() == ["signed_up"]
     page.get_by_role("button", name="Avanmäl mig").click()
     expect(page.locator("h1")).to_have_text("Du är avanmäld")
@@ -164,10 +164,10 @@ def test_visitor_signs_up_for_a_series(page: Page, embedded: System) -> None:
     expect(page.get_by_role("listitem").filter(has_text="Studiecirkel")).to_have_count(1)
     page.get_by_role("link", name="Se alla 3 gånger: Studiecirkel").click()
     page.get_by_role("checkbox", name="Anmäl mig till alla 3 gånger").check()
-    check(page)
+    check_accessibility(page)
     send(page)
     expect(page.locator("h1")).to_contain_text("Vi ses")
-    check(page)
+    check_accessibility(page)
     embedded.settle()
     dates = embedded.call("GET", "campaign", f"/activities?series_id={first}").json()["items"]
     assert [each["signed_up_prospects"] for each in dates] == [1, 1, 1]

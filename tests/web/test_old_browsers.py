@@ -7,7 +7,7 @@ from tests.conftest import System
 from tests.support.secret_mail import code_sent_to
 from tests.web.conftest import new_page, sign_in, wait_until_loaded
 from tests.web.page_scripts import SAFARI_15
-from tests.web.steps.sign_in import ask_for_code, enter
+from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 BRANCH = "1280"
 MESSAGE = """() => {
@@ -34,7 +34,7 @@ def test_member_signs_in_without_the_functions_that_safari_15_lacks(
         page.add_init_script(SAFARI_15)
         page.goto("/")
         ask_for_code(page, member.email)
-        enter(page, code_sent_to(embedded, member.email))
+        enter_sign_in_code(page, code_sent_to(embedded, member.email))
         expect(page.locator("h1")).to_have_text("Hej Iris")
         wait_until_loaded(page)
         assert page.evaluate(MESSAGE) == ""

@@ -6,7 +6,7 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press, submit_form
 from tests.web.steps.goal_board import conversations_on_board
 
@@ -42,7 +42,7 @@ def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: S
     for count in (1, 2):
         press(page, "Jag har haft ett samtal: Simhallen")
         expect(page.get_by_text(f"Du har rapporterat {count} samtal i år.")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     press(page, "Ångra")
     expect(page.get_by_text("Du har rapporterat 1 samtal i år.")).to_be_visible()
     page.goto("/doors/results")

@@ -10,8 +10,8 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.support.people import somebody
-from tests.web.conftest import DESK, check, new_page, sign_in, wait_until_loaded
+from tests.support.people import fake_person
+from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.page_scripts import SLEEP
 
 BRANCH = unused_branch()
@@ -21,7 +21,7 @@ BORAS = "1490"
 
 
 def join(system: System, joined_on: str, source: str = "digital", unit: str = BRANCH) -> str:
-    body = {**somebody(), "unit": unit, "joined_on": joined_on, "source": source}
+    body = {**fake_person(), "unit": unit, "joined_on": joined_on, "source": source}
     return str(system.call("POST", "membership", "/members", body).json()["id"])
 
 
@@ -96,7 +96,7 @@ def test_headline_counts_the_last_seven_days_and_follows_a_report(
 
     expect(page.locator(".news")).to_contain_text(" 23 samtal")
     expect(page.get_by_role("img", name="Diagram: Väljarsamtal")).to_be_visible()
-    check(page)
+    check_accessibility(page)
 
 
 def test_each_reader_gets_only_the_cards_that_they_may_read(page: Page, embedded: System) -> None:
@@ -139,7 +139,7 @@ def test_district_sees_its_map_and_can_open_a_branch_from_the_list(
     page.get_by_text("Visa alla som en lista").click()
     expect(page.locator(".ranking li")).to_have_count(8)
     expect(page.locator(".ranking li").last).to_contain_text("0 av 60")
-    check(page)
+    check_accessibility(page)
     page.locator(".ranking").get_by_role("link", name="Borås").press("Enter")
     page.wait_for_url(f"/?unit={BORAS}")
 
@@ -188,7 +188,7 @@ def test_figures_show_last_years_months_until_march(page: Page, embedded: System
     assert counts == [1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 1]
     expect(recruited).to_contain_text("2022: 3")
     expect(page.locator("[data-goal=conversations]")).to_contain_text("2022, ett valår: 40")
-    check(page)
+    check_accessibility(page)
     # The second day is in the unit's first year, which has no earlier months to show.
     for day in ("2023-03-01", "2022-02-28"):
         open_overview_as_of(page, day)

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.client import Member, ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 
 BRANCH = "1260"
 LINK = "https://mote.example.se/varden"
@@ -57,7 +57,7 @@ def test_member_waits_gets_a_seat_and_withdraws(page: Page, embedded: System) ->
     expect(row.get_by_role("link", name="Anslut till mötet")).to_have_attribute("href", LINK)
 
     row.get_by_role("button", name="Vården i Bjuv", exact=True).click()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("dialog").get_by_role("button", name="Avanmäl").click()
     page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()
     expect(row.get_by_role("button", name="Jag kommer")).to_be_visible()
@@ -75,7 +75,7 @@ def test_activity_has_a_description_and_somebody_to_ask(page: Page, embedded: Sy
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("Du behöver inga förkunskaper.")
     expect(dialog.get_by_role("link", name=address)).to_have_attribute("href", f"mailto:{address}")
-    check(page)
+    check_accessibility(page)
 
 
 def test_member_reports_conversations_and_joins_a_canvass(
@@ -88,7 +88,7 @@ def test_member_reports_conversations_and_joins_a_canvass(
     page.get_by_role("button", name="Rapportera samtal").click()
     page.get_by_label("Hur många samtal?").fill("3")
     page.get_by_label("Vad pratade ni mest om?").select_option("skola")
-    check(page)
+    check_accessibility(page)
     page.get_by_role("dialog").get_by_role("button", name="Spara").click()
     expect(page.get_by_text("Du har rapporterat 3 samtal i år.")).to_be_visible()
     assert conversations(embedded) == before + 3
@@ -115,7 +115,7 @@ def test_member_signs_up_for_a_series_and_withdraws(page: Page, embedded: System
     page.goto("/me/calendar")
     show_all(page)
     rows = page.get_by_role("listitem").filter(has_text="Läsecirkel")
-    check(page)
+    check_accessibility(page)
     rows.get_by_role("button", name="Alla 3 gånger").click()
     expect(rows.filter(has_text="Anmäld")).to_have_count(3)
     rows.nth(1).get_by_role("button", name="Avanmäl").click()

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.web.conftest import DESK, check, wait_until_loaded
+from tests.web.conftest import DESK, check_accessibility, wait_until_loaded
 
 SCREEN = """async () => {
   const main = document.querySelector("script[src]").src;
@@ -64,7 +64,7 @@ def test_more_options_close_and_get_the_focus_back(screen: Page) -> None:
         close()
         expect(rare).to_be_hidden()
     more.press("Enter")
-    check(screen)
+    check_accessibility(screen)
     screen.keyboard.press("Tab")
     screen.keyboard.press("Enter")
     screen.get_by_role("dialog").get_by_role("button", name="Avbryt").click()
@@ -82,7 +82,7 @@ def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
     name.fill("Åsa")
     save.click()
     expect(name).to_have_accessible_description("Namnet är upptaget.")
-    check(screen)
+    check_accessibility(screen)
     screen.route("/saved", lambda route: route.abort())
     save.click()
     expect(screen.get_by_role("alert")).to_contain_text("Inget svar från servern")

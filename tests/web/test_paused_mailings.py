@@ -8,7 +8,7 @@ from infra import clock
 from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press, submit
 
 
@@ -27,7 +27,7 @@ def test_chair_confirms_an_expelled_chairs_mailings_together(page: Page, embedde
     page.goto("/roles")
     card = page.locator(".card", has_text="Pausade utskick")
     expect(card.get_by_role("link")).to_have_text(["Följ mig"] * 2)
-    check(page)
+    check_accessibility(page)
     press(page, "Bekräfta alla 2")
     submit(page, "Bekräfta", "Bekräftat")
 

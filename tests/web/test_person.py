@@ -9,10 +9,16 @@ from playwright.sync_api import Locator, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.client import Member, signed_in
 from tests.conftest import System
-from tests.web.conftest import DESK, check, expect_on_board, sign_in, wait_until_loaded
+from tests.web.conftest import (
+    DESK,
+    check_accessibility,
+    expect_on_board,
+    sign_in,
+    wait_until_loaded,
+)
 from tests.web.controls import press, submit
 from tests.web.steps.goal_board import figures
-from tests.web.steps.members import add_member, choose, create, manage
+from tests.web.steps.members import add_member, choose_more_option, choose_search_result, create
 
 DISTRICT, HOME, NEW_HOME = "halland", "1383", "1381"
 BRANCH = "1860"
@@ -82,13 +88,13 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     open_member(page, "Omar Provberg", "provberg")
     correct_numbers(page)
 
-    manage(page, "Flytta")
-    choose(page, "laholm", "Laholm")
+    choose_more_option(page, "Flytta")
+    choose_search_result(page, "laholm", "Laholm")
     submit(page, "Flytta", "flyttad till Laholm")
     expect(page.locator("h1 + p")).to_contain_text("Medlem i Laholm")
 
-    manage(page, "Slå ihop")
-    choose(page, "omar", "Omar Prowberg")
+    choose_more_option(page, "Slå ihop")
+    choose_search_result(page, "omar", "Omar Prowberg")
     page.get_by_label("Behåll post 1").check()
     submit(page, "Slå ihop", "sammanslagna")
     expect(details(page)).to_contain_text("omar.provberg@example.org")
@@ -97,7 +103,7 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     # The death is first recorded for the wrong one of the couple.
     for name, search in {"Greta Gammal": "131507", "Gösta Gammal": "gösta gammal"}.items():
         open_member(page, name, search)
-        manage(page, "Avsluta medlemskapet")
+        choose_more_option(page, "Avsluta medlemskapet")
         end_membership(page, "Avliden")
         expect(page.locator("main")).to_contain_text("Avled")
         if name == "Greta Gammal":
@@ -105,14 +111,14 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
             expect(page.locator("main")).not_to_contain_text("Avled")
 
     page.goto(omar)
-    manage(page, "Lämna ut personens uppgifter")
+    choose_more_option(page, "Lämna ut personens uppgifter")
     with page.expect_download() as download:
         press(page, "Hämta läsbar fil")
     assert "omar.provberg@example.org" in download.value.path().read_text("utf-8")
-    manage(page, "Radera personen")
+    choose_more_option(page, "Radera personen")
     press(page.get_by_role("dialog"), "Avsluta medlemskapet")
     end_membership(page, "Egen begäran")
-    manage(page, "Radera personen")
+    choose_more_option(page, "Radera personen")
     expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
     submit(page, "Radera för alltid", "Personen är raderad.")
     page.goto(omar)
@@ -139,7 +145,7 @@ def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: Sys
         submit(page, "Spara", "Ändringen är sparad.")
         press(second, "Spara")
         expect(second.get_by_role("alert")).to_contain_text("Någon annan har just ändrat")
-        check(second)
+        check_accessibility(second)
         press(second, "Avbryt")
         expect(details(second)).to_contain_text("070-174 06 53")
         undo(page)
@@ -174,11 +180,11 @@ def test_page_shows_each_role_what_its_scopes_allow(page: Page, embedded: System
         assert {part for part in parts if part in text} == shown, role
         assert "Omar" not in page.title()
 
-    manage(page, "Avsluta medlemskapet")
+    choose_more_option(page, "Avsluta medlemskapet")
     end_membership(page, "Obetald avgift")
-    manage(page, "Registrera återinträde")
+    choose_more_option(page, "Registrera återinträde")
     expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
-    check(page)
+    check_accessibility(page)
     submit(page, "Registrera återinträde", "Personen är medlem igen.")
     page.context.clear_cookies()
     sign_in(page, embedded, "registrar", "2584")
@@ -192,13 +198,13 @@ def test_registrar_pseudonymises_a_protected_member(page: Page, embedded: System
     sign_in(page, embedded, "registrar", BRANCH)
     page.goto(f"/members/{member}")
 
-    manage(page, "Skyddade personuppgifter")
-    check(page)
+    choose_more_option(page, "Skyddade personuppgifter")
+    check_accessibility(page)
     press(page.get_by_role("dialog"), "Ta ut ur Samtal")
 
     expect(page.locator("h1")).to_contain_text("Kodnamn")
     expect(page.locator(".notice")).to_contain_text("Anteckna kodnamnet")
-    check(page)
+    check_accessibility(page)
     assert "Sara" not in page.content()
 
 
@@ -208,12 +214,12 @@ def test_branch_registrar_is_shown_whom_to_ask_for_move(page: Page, embedded: Sy
     member = Member(embedded, "1384", name="Frida Flytt")
     page.goto(f"/members/{member.member_id}")
 
-    manage(page, "Flytta")
-    choose(page, "laholm", "Laholm")
+    choose_more_option(page, "Flytta")
+    choose_search_result(page, "laholm", "Laholm")
 
     link = page.get_by_role("dialog").get_by_role("link", name=mover.email)
     expect(link).to_have_attribute("href", re.compile(f"^mailto:.*Laholm.*{member.member_id}"))
-    check(page)
+    check_accessibility(page)
 
 
 def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: System) -> None:
@@ -222,18 +228,18 @@ def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: Sys
     page.goto(f"/members/{veteran}")
     expect(details(page)).to_contain_text("Okänd dag")
     expect(page.locator("main")).not_to_contain_text(re.compile("1900|Inte än"))
-    check(page)
+    check_accessibility(page)
 
     page.get_by_role("button", name="Ändra").first.click()
     page.get_by_label("Födelsedag").fill("1961-04")
     page.get_by_label("Kön").select_option("Annat")
     page.get_by_role("textbox", name="Fackförbund").fill("Seko")
     page.get_by_label("Medlemmen har samtyckt").check()
-    check(page)
+    check_accessibility(page)
     submit(page, "Spara", "sparad")
     expect(details(page)).to_contain_text(re.compile(r"apr\. 1961.*Annat.*Seko", re.DOTALL))
 
-    manage(page, "Rätta")
+    choose_more_option(page, "Rätta")
     page.get_by_label("Gick med").fill("1987")
     press(page.get_by_role("dialog"), "Spara")
     expect(page.locator("main")).to_contain_text("Medlem i Laxå sedan 1987")
@@ -242,11 +248,11 @@ def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: Sys
 def test_officer_records_an_opt_out_given_by_telephone(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "registrar", BRANCH)
     page.goto(f"/members/{Member(embedded, BRANCH).member_id}")
-    manage(page, "Notera nej till kontakt")
+    choose_more_option(page, "Notera nej till kontakt")
     dialog = page.get_by_role("dialog")
     press(dialog, "Notera nej till kontakt")
     expect(dialog).to_contain_text("Kryssa i minst ett val.")
-    check(page)
+    check_accessibility(page)
     dialog.get_by_label("Att bli uppringd").check()
     dialog.get_by_label("Utskick, inbjudningar").check()
     submit(page, "Notera nej till kontakt", "Medlemmens nej är noterat.")

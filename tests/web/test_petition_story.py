@@ -11,7 +11,13 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web import leaders
-from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
+from tests.web.conftest import (
+    check_accessibility,
+    expect_on_board,
+    new_page,
+    share_cookies,
+    sign_in,
+)
 from tests.web.controls import field, press, save
 from tests.web.steps.activities import begin_planning
 from tests.web.steps.joining import enter_code, invite_prospects, send_details, share
@@ -53,10 +59,10 @@ def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
     assert f"Ledare: {REPRESENTATIVE}, Riksdagsledamot" in "".join(texts_sent_to(system, email))
     expect(phone.get_by_text(f"Leds av {REPRESENTATIVE}, Riksdagsledamot").first).to_be_visible()
     expect(phone.get_by_text("Mejlade vi inbjudan till dig?")).to_be_visible()
-    check(phone)
+    check_accessibility(phone)
     press(phone, "Ja, anmäl mig")
     expect(phone.locator("h1")).to_contain_text("Vi ses")
-    check(phone)
+    check_accessibility(phone)
     phone.get_by_role("link", name="Bli medlem").click()
     send_details(phone, SIGNER, email)
     enter_code(phone, joining_code_sent_to(system, email))

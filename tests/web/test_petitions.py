@@ -9,7 +9,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import signature_link_sent_to, texts_sent_to
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.menus import choose_more
 from tests.web.steps.petitions import sign_petition, start_petition
 
@@ -30,7 +30,7 @@ def test_petition_is_signed_listed_answered_and_counted(
     with new_page(browser, embedded) as phone:
         phone.goto(public)
         expect(phone.get_by_text("Det lämnas till regionen.")).to_be_visible()
-        check(phone)
+        check_accessibility(phone)
         sign_petition(phone, embedded, "Siv Sen", email, may_contact=True)
         phone.reload()
         sign_petition(phone, embedded, "Musse Pigg", f"{uuid4().hex}@example.se")
@@ -55,7 +55,7 @@ def test_petition_is_signed_listed_answered_and_counted(
         phone.goto("about:blank")
         phone.goto(signature_link_sent_to(embedded, email))
         expect(phone.locator(".facts")).to_contain_text("Listan öppnades")
-        check(phone)
+        check_accessibility(phone)
         phone.get_by_role("button", name="Ta bort min underskrift").click()
         phone.get_by_role("dialog").get_by_role("button", name="Ta bort min").click()
         expect(phone.get_by_text("Här finns ingen underskrift")).to_be_visible()

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
 from tests.web.own_installation import embedded
@@ -41,11 +41,11 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "programme_officer", "1060")
     page.goto("/plan")
     expect(page.get_by_role("button", name=TITLE, exact=True)).to_be_visible()
-    check(page)
+    check_accessibility(page)
     expect(page.get_by_role("link", name="årshjul")).to_have_count(0)
     press_last(page, TITLE)
     expect(page.get_by_role("dialog")).to_contain_text("Kaffe")
-    check(page)
+    check_accessibility(page)
     press_last(page, "Anpassa")
     page.get_by_role("textbox", name="Namn").fill("Söndagsfika")
     press_last(page, "Spara")
@@ -71,7 +71,7 @@ def test_district_publishes_and_unpublishes_its_own_annual_plan(
     press_last(page, "Spara")
     press_last(page, "Publicera")
     expect(page.get_by_text("Årshjulet är publicerat.")).to_be_visible()
-    check(page)
+    check_accessibility(page)
 
     with new_page(browser, embedded) as branch:
         sign_in(branch, embedded, "programme_officer", "0980")
@@ -93,7 +93,7 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
     page.goto("/guides?guide=registrar")
     press_last(page, "Ändra guiden")
     page.get_by_label("Text (Svenska)").fill("- Rätta adresser varje vecka")
-    check(page)
+    check_accessibility(page)
     press_last(page, "Spara")
     expect(page.get_by_text("Guiden är sparad.")).to_be_visible()
 

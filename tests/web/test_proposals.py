@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import now, rfc3339
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.conftest import check, join_canvass, new_page, sign_in
+from tests.web.conftest import check_accessibility, join_canvass, new_page, sign_in
 from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
 from tests.web.steps.goal_board import figures
@@ -48,7 +48,7 @@ def test_members_proposal_is_passed_up_and_its_answer_returns(
     page.goto("/me")
     page.get_by_role("link", name="Om ditt förslag").click()
     expect(page.locator(".proposal")).to_contain_text("Vi driver det i regionen.")
-    check(page)
+    check_accessibility(page)
     assert figures(embedded, BRANCH)["proposals_answered"] == 1
     press_last(page, f"Radera: {PROPOSAL}")
     page.get_by_role("dialog").get_by_role("button", name="Radera").click()
@@ -85,7 +85,7 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
     expect(page.get_by_role("row", name=HEARD)).to_contain_text("Kollektivtrafik")
     for text in (PROPOSAL, HEARD):
         page.get_by_role("row", name=text).get_by_role("checkbox").check()
-    check(page)
+    check_accessibility(page)
     press_last(page, "Slå ihop dubbletter")
     page.get_by_role("dialog").get_by_label(HEARD).check()
     page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()

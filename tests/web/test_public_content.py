@@ -10,7 +10,7 @@ from infra.clock import now, rfc3339
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.images import SVG, as_file, plain_file
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.petitions import start_petition
 
 BRANCH = unused_branch()
@@ -39,7 +39,7 @@ def test_petition_gets_a_picture_and_an_update(page: Page, embedded: System) -> 
     page.get_by_label("Vad har hänt?").fill("Regionen har svarat.")
     page.get_by_role("button", name="Publicera").click()
     expect(page.locator(".rows")).to_contain_text("Regionen har svarat.")
-    check(page)
+    check_accessibility(page)
 
 
 def test_chair_chooses_the_picture_and_the_member_count(page: Page, embedded: System) -> None:
@@ -55,7 +55,7 @@ def test_chair_chooses_the_picture_and_the_member_count(page: Page, embedded: Sy
     page.get_by_role("button", name="Ta bort bilden").click()
     page.get_by_role("dialog").get_by_role("button", name="Ta bort bilden").click()
     expect(page.get_by_alt_text("En buss")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
 
 
 def test_chair_takes_down_a_petition(page: Page, embedded: System) -> None:

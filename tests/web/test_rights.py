@@ -6,7 +6,7 @@ from pathlib import Path
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 
 
 def download(page: Page, label: str) -> str:
@@ -27,7 +27,7 @@ def test_member_downloads_own_data_in_own_language(page: Page, embedded: System)
 
     page.route("**/membership/me/export", lambda route: route.fulfill(status=503, json={}))
     page.get_by_role("button", name="Hämta mina uppgifter").click()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Hämta läsbar fil").click()
     expect(page.get_by_text("Ingen fil skapades.")).to_be_visible()
 

@@ -7,7 +7,7 @@ from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.roles import OWN, choose_member
@@ -36,7 +36,7 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     dialog.get_by_label("Uppdrag").select_option("Registeransvarig")
     expect(dialog).to_contain_text("radera alla personuppgifter om medlemmarna i Älmhult")
     expect(dialog.locator(".ds-alert").first).to_contain_text(f"av {chair.name}. Fråga medlemmen")
-    check(page)
+    check_accessibility(page)
     click(dialog, "Utse")
     expect(row_of(page, OWN, member.name)).to_contain_text(
         "För att logga in behövs en egen e-postadress"

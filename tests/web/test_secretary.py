@@ -12,7 +12,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
-from tests.web.conftest import check, expect_on_board, sign_in
+from tests.web.conftest import check_accessibility, expect_on_board, sign_in
 from tests.web.controls import field, press, save
 
 BRANCH, DISTRICT, BRANCH_BELOW = "1444", "uppsala-lan", "0305"
@@ -47,7 +47,7 @@ def plan(page: Page, kind: str, title: str) -> None:
 def invite(page: Page, count: str, submit: str = "Skicka inbjudan") -> None:
     """Send the open dialog's invitation, and open its page."""
     expect(page.get_by_role("dialog")).to_contain_text(count)
-    check(page)
+    check_accessibility(page)
     save(page, "på väg", submit)
     page.locator(".notice").get_by_role("link").click()
 
@@ -67,7 +67,7 @@ def print_letters(page: Page) -> None:
     ):
         expect(sheets.first).to_contain_text(text)
     expect(page.locator(".ds-alert", has_text="postadress").locator("li")).to_have_text(["Dan Ek"])
-    check(page)
+    check_accessibility(page)
     assert b"/Count 2" in page.pdf(prefer_css_page_size=True)
     press(page, "Dela upp brevet: Ada Berg, Bo Berg")
     expect(sheets).to_have_count(3)
@@ -106,7 +106,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     invite(page, "3 medlemmar får mejlet")
     expect(page.get_by_text("4 nåddes inte")).to_be_visible()
     expect(page.locator("tbody th")).to_have_text(["Ada Berg", "Bo Berg", "Cia Ceder", "Dan Ek"])
-    check(page)
+    check_accessibility(page)
     everybody = sorted([chair.email, secretary.email, member.email])
     assert addresses(embedded, "Årsmöte i Grästorp") == everybody
     assert {each["Reply-To"] for each in mailed(embedded, "Årsmöte i Grästorp")} == {CONTACT}
@@ -127,7 +127,7 @@ def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: S
     page.get_by_label("Mottagare i").select_option("holders")
     page.get_by_label("Uppdrag", exact=True).select_option("treasurer")
     expect(page.locator(".audience")).to_contain_text("1 medlem får mejlet")
-    check(page)
+    check_accessibility(page)
     page.get_by_label("Ämne").fill("Till kassörerna")
     page.get_by_label("Text", exact=True).fill("Dags för bokslut.")
     press(page, "Skicka …")

@@ -7,7 +7,7 @@ from tests.conftest import System
 from tests.web.conftest import (
     DESK,
     add_authenticator,
-    check,
+    check_accessibility,
     share_cookies,
     sign_in,
     wait_until_loaded,
@@ -55,7 +55,7 @@ def test_menu_and_links_choose_among_several_roles(page: Page, embedded: System)
     expect(page.locator("h1")).to_have_text("Översikt")
     expect(person).to_contain_text("Verksamhetsansvarig")
     page.get_by_role("button", name="Byt uppdrag").click()
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name="Välj: Västerbotten").click()
     expect(person).to_contain_text("Registeransvarig")
     officer.step_down()

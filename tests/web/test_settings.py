@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import DESK, check, sign_in
+from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.controls import click, expect_notice
 from tests.web.menus import choose_list
 
@@ -42,7 +42,7 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     expect(public.get_by_role("banner")).to_contain_text("<i>Prov</i> i Malmö")
     expect(public.locator("img.logo")).to_have_js_property("naturalHeight", 96)
     expect(public.locator(".primary")).to_have_css("background-color", "rgb(255, 213, 0)")
-    check(public)
+    check_accessibility(public)
 
     page.get_by_role("button", name="Ångra").click()
     expect(page.get_by_label("Partiets namn")).to_have_value("")
@@ -68,9 +68,9 @@ def test_menu_has_the_name_and_buttons_a_readable_colour(
         primary = page.locator("[data-variant=primary], .primary").filter(has_text=label)
         expect(primary).to_have_css("background-color", f"rgb{colour}")
         expect(page.locator("a[aria-current], footer a").first).to_have_css("color", INK)
-        check(page)
+        check_accessibility(page)
         page.emulate_media(color_scheme="dark")
-        check(page)
+        check_accessibility(page)
         page.emulate_media(color_scheme="light")
 
 
@@ -89,7 +89,7 @@ def test_chair_adds_words(page: Page, embedded: System) -> None:
         dialog.get_by_label("Ord").fill(word.lower())
         click(dialog, "Lägg till")
         expect(page.locator(".card", has_text=kind).first).to_contain_text(word)
-    check(page)
+    check_accessibility(page)
 
 
 def test_chair_writes_and_empties_the_harassment_text(page: Page, embedded: System) -> None:
@@ -101,7 +101,7 @@ def test_chair_writes_and_empties_the_harassment_text(page: Page, embedded: Syst
     field.fill("Ring\x07")
     click(page, "Spara")
     expect(page.get_by_role("link", name="Skriv högst 2 000 tecken")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     for text, shown in (
         ("Ring <b>Tyra</b>.\nEller Ture.", "Ring <b>Tyra</b>."),
         (" ", "Har du eller någon annan"),

@@ -6,9 +6,9 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import Member
 from tests.conftest import System
-from tests.support.secret_mail import code_sent_to, invitation_sent_to, other_than
-from tests.web.conftest import add_authenticator, check, new_page, site_of
-from tests.web.steps.sign_in import ask_for_code, enter
+from tests.support.secret_mail import code_other_than, code_sent_to, invitation_sent_to
+from tests.web.conftest import add_authenticator, check_accessibility, new_page, site_of
+from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 BRANCH = "2418"
 """Malå."""
@@ -26,10 +26,10 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     ask_for_code(page, email)
     code = code_sent_to(embedded, email)
     page.reload()
-    enter(page, other_than(code))
+    enter_sign_in_code(page, code_other_than(code))
     expect(page.get_by_role("alert")).to_contain_text("Koden stämmer inte")
-    check(page)
-    enter(page, code)
+    check_accessibility(page)
+    enter_sign_in_code(page, code)
     page.get_by_role("button", name=bea.name).click()
     expect(page.locator("h1")).to_have_text("Hej Bea")
     own_pages = ["Hem", "Kalender", "Påverka", "Hjälp till", "Mina uppgifter"]
@@ -47,13 +47,13 @@ def test_spent_code_is_replaced_and_opens_no_role(page: Page, embedded: System) 
     officer.appoint("study_organiser", BRANCH)
     page.goto("/goals")
     ask_for_code(page, officer.email)
-    wrong = other_than(code_sent_to(embedded, officer.email))
+    wrong = code_other_than(code_sent_to(embedded, officer.email))
     for _ in range(5):
-        enter(page, wrong)
+        enter_sign_in_code(page, wrong)
     expect(page.get_by_role("alert")).to_contain_text("provad för många gånger")
     page.get_by_role("button", name="Skicka en ny kod").click()
     expect(page.get_by_role("alert")).to_have_text("En ny kod är på väg.")
-    enter(page, code_sent_to(embedded, officer.email))
+    enter_sign_in_code(page, code_sent_to(embedded, officer.email))
     expect(page.get_by_text("Ett uppdrag är låst: Studieorganisatör, Malå")).to_be_visible()
     page.get_by_role("link", name="Logga in för ditt uppdrag").click()
     expect(page.get_by_role("button", name=SIGN_IN)).to_be_visible()
@@ -71,7 +71,7 @@ def test_invitation_creates_the_passkey_that_signs_in(page: Page, embedded: Syst
     device("setUserVerified", isUserVerified=False)
     page.get_by_role("button", name="Skapa nyckel").click()
     expect(page.get_by_role("alert")).to_contain_text("Det avbröts")
-    check(page)
+    check_accessibility(page)
     device("setUserVerified", isUserVerified=True)
     page.get_by_role("button", name="Skapa nyckel").click()
     page.get_by_role("button", name="Mer", exact=True).click()

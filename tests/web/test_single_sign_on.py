@@ -14,7 +14,7 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.servers import free_ports
 from tests.support import fork_server
-from tests.web.conftest import add_authenticator, check, new_page, site_of
+from tests.web.conftest import add_authenticator, check_accessibility, new_page, site_of
 from tests.web.sessions import age_sessions
 
 pytestmark = pytest.mark.browser("node")
@@ -77,7 +77,7 @@ def test_officer_signs_in_and_confirms_in_another_tab(page: Page, site: System) 
     page.get_by_role("button", name=SIGN_IN).click()
     page.get_by_role("link", name="Cancel").click()
     expect(page.get_by_role("alert")).to_have_text("Du avbröt inloggningen.")
-    check(page)
+    check_accessibility(page)
     page.get_by_role("button", name=SIGN_IN).click()
     log_in(page, anna.member_id)
     page.get_by_role("button", name="Continue").click()

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Request, expect
 
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 
 NewLink = Callable[..., dict[str, Any]]
 
@@ -31,16 +31,16 @@ def test_way_from_link_to_report_is_accessible(
         page.goto("/start")
         expect(page.locator(".sign-in")).to_be_visible()
         expect(page).to_have_title(f"{titles[0]} – Samtal")
-        check(page)
+        check_accessibility(page)
         page.goto(f"/start?next=/goals#k={new_link()['token']}")
         expect(page.locator(".primary")).to_be_visible()
         expect(page.locator("footer a")).to_have_attribute("href", "/integritet")
-        check(page)
+        check_accessibility(page)
         page.locator(".primary").click()
         page.locator("form .primary").click()
         expect(page.locator(".last button")).to_be_visible()
         expect(page).to_have_title(f"{titles[1]} – Samtal")
-        check(page)
+        check_accessibility(page)
 
 
 def test_mangled_link_works_or_says_what_to_do(page: Page, new_link: NewLink) -> None:
@@ -90,7 +90,7 @@ def test_used_link_leads_on_and_code_opens_another_browser(
     page.goto(address)
     page.wait_for_url("**/ute")
     page.get_by_role("button", name="Meny").click()
-    check(page)
+    check_accessibility(page)
     with page.expect_response("**/access/codes") as response:
         page.get_by_role("button", name="Byt telefon eller webbläsare").click()
     with new_page(browser, embedded) as other:

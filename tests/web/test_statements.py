@@ -10,11 +10,11 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.access.factories import UNIT, Respondent
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.controls import press_last
 from tests.web.menus import choose_more
 from tests.web.page_scripts import STORED
-from tests.web.steps.member_voice import address
+from tests.web.steps.member_voice import answer_path
 
 BRANCH = "1401"
 """Härryda, which no other test uses."""
@@ -46,7 +46,7 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
 
     with new_page(browser, embedded, reuse=False) as page:
         page.route("**/answers", lose_first_response)
-        page.goto(address(asked))
+        page.goto(answer_path(asked))
         link = page.url
         press_last(page, "Var med · 2 minuter")
         seen = []
@@ -60,7 +60,7 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
         press_last(page, "Tillbaka")
         assert read_statement(page, 7) == seen[-1]
         expect(page.get_by_role("button", pressed=True)).to_have_text("Håller med")
-        check(page)
+        check_accessibility(page)
         press_last(page, "Avstår")
         page.go_back()
         expect(page.get_by_text("Dina svar är inte skickade.")).to_be_visible()
@@ -96,7 +96,7 @@ def test_door_topic_begins_a_draft_with_its_proposals(page: Page, embedded: Syst
     press_last(page, "Spara")
     expect(page.get_by_role("listitem")).to_contain_text("Från dörrarna i Härryda")
     expect(page.get_by_role("button", name="Öppna rådslaget")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
     press_last(page, "Ta bort: Fler lärare.")
     expect(page.get_by_role("button", name="Ta med: Mer skola.")).to_be_visible()
     choose_more(page, "Kasta utkastet")
@@ -136,7 +136,7 @@ def test_result_says_that_too_few_answered_or_that_nothing_unites(
     first = page.locator("[data-verdict=dividing] li").first
     expect(first).to_contain_text("I den mindre gruppen: 10 % I den större gruppen: ≥ 95 %")
     expect(page.get_by_text("valde själva att vara med")).to_be_visible()
-    check(page)
+    check_accessibility(page)
 
     page.get_by_role("link", name="Visa på ett möte").click()
     expect(page.get_by_text("1 av 4")).to_be_visible()
@@ -145,4 +145,4 @@ def test_result_says_that_too_few_answered_or_that_nothing_unites(
         expect(page.locator("h1")).to_have_text(statement)
     page.reload()
     expect(page.get_by_text("Fråga 3 av 3")).to_be_visible()
-    check(page)
+    check_accessibility(page)

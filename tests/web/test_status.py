@@ -3,7 +3,7 @@
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.menus import choose_list
 
 REMEDY = "The disk of the backup folder has 40 MB free, and a backup needs 320 MB: free some space."
@@ -24,7 +24,7 @@ def test_status_shows_stopped_backup_and_lost_database(page: Page, embedded: Sys
     expect(page.get_by_text("Något behöver åtgärdas.")).to_be_visible()
     expect(lines.filter(has_text="Problem")).to_contain_text([REMEDY])
     expect(lines.filter(has_text="Certifikat")).to_contain_text("Giltigt till 3 mars 2031")
-    check(page)
+    check_accessibility(page)
 
     assert embedded.call("PUT", "access", "/status", {"parts": parts[:4]}).ok
     page.reload()

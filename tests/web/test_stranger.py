@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.secret_mail import code_link_sent_to, texts_sent_to
-from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.conftest import check_accessibility, expect_on_board, new_page, sign_in
 from tests.web.controls import save
 from tests.web.page_scripts import SAFARI_15
 from tests.web.steps.activities import begin_planning
@@ -40,7 +40,7 @@ def send_signature(page: Page, name: str, address: str) -> None:
 def test_stranger_signs_comes_and_joins_with_one_confirmation(
     browser: Browser, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
-    system: System = request.getfixturevalue("empty")
+    system: System = request.getfixturevalue("empty_installation")
     options = ["--name", "Karin Kommunsson", "--email", "karin@example.org", "--branch", "Malmö"]
     setup = fork_server.samtal(["setup", *options], tmp_path, system.running["access"].env)
     with new_device(browser, system) as chair, new_page(browser, system) as phone:
@@ -56,7 +56,7 @@ def test_stranger_signs_comes_and_joins_with_one_confirmation(
         phone.goto(code_link_sent_to(system, ADDRESS))
         phone.get_by_role("button", name="Bekräfta underskriften").click()
         expect(phone.locator("h1")).to_have_text("Tack, Lea!")
-        check(phone)
+        check_accessibility(phone)
 
         phone.get_by_role("link", name="Kom på mötet").click()
         phone.get_by_label("får spara mina uppgifter").check()
@@ -91,7 +91,7 @@ def test_link_works_in_another_browser_and_confirms_only_that_one(
         phone.goto(f"{link}).")
         expect(phone.get_by_text("<b>Siv</b> Sen")).to_be_visible()
         expect(phone.locator("h1")).to_have_text(DEMAND)
-        check(phone)
+        check_accessibility(phone)
         phone.get_by_role("button", name="Bekräfta underskriften").click()
         expect(phone.get_by_text("Du är nummer 1.")).to_be_visible()
         assert "#" not in phone.url

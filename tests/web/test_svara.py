@@ -12,9 +12,9 @@ from tests.access.factories import UNIT, Respondent
 from tests.conftest import System
 from tests.support.answer_links import panel_tokens
 from tests.support.process import eventually
-from tests.web.conftest import check, new_page
+from tests.web.conftest import check_accessibility, new_page
 from tests.web.page_scripts import STORED
-from tests.web.steps.member_voice import address
+from tests.web.steps.member_voice import answer_path
 
 
 def ended(system: System) -> Respondent:
@@ -60,9 +60,9 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
 
     with new_page(browser, embedded, reuse=False) as page:
         page.route("**/answers", lose_first_response)
-        page.goto(f"{address(asked)}).?utm_source=mail")
+        page.goto(f"{answer_path(asked)}).?utm_source=mail")
         expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
-        check(page)
+        check_accessibility(page)
         page.get_by_role("button", name="B", exact=True).click()
         expect(page.get_by_role("dialog", name="Ditt svar: B")).to_be_visible()
         page.go_back()
@@ -81,7 +81,7 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
 
 def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: System) -> None:
     asked = Respondent(embedded)
-    page.goto(address(asked))
+    page.goto(answer_path(asked))
     expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
     assert asked.answer(0).ok
     answer(page, "B")
@@ -94,7 +94,7 @@ def test_closed_question_refuses_late_answer_and_shows_results(
     page: Page, embedded: System
 ) -> None:
     change_question(page, status="open")
-    page.goto(address(ended(embedded)))
+    page.goto(answer_path(ended(embedded)))
     answer(page, "A")
     expect(page.get_by_text("kom för sent, och räknas inte.")).to_be_focused()
     expect(page.get_by_text("Frågan är stängd. 0 svarade.")).to_be_visible()
@@ -106,7 +106,7 @@ def test_closed_question_refuses_late_answer_and_shows_results(
     expect(page.get_by_text("Frågan är stängd. 25 svarade.")).to_be_visible()
     expect(page.get_by_role("listitem")).to_contain_text(["25 (100 %)", "0 (0 %)"])
     expect(page.get_by_text("Visas inte")).to_have_count(0)
-    check(page)
+    check_accessibility(page)
 
 
 def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> None:
@@ -118,7 +118,7 @@ def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> 
         expect(page.locator("h1")).to_have_text("Länken är ofullständig")
         expect(page.get_by_role("link", name="Se öppna möten")).to_be_visible()
 
-    open_anew(page, address(asked))
+    open_anew(page, answer_path(asked))
     expect(page.get_by_text("Frågan öppnar")).to_be_visible()
     path = f"/consultations/{asked.consultation_id}/withdraw"
     assert embedded.call("POST", "campaign", path, {"reason": "Fel fråga."}).ok
@@ -149,6 +149,6 @@ def test_member_answers_panel_once(page: Page, embedded: System) -> None:
         for grade in grades.all():
             grade.check()
         if choice == "Ja":
-            check(page)
+            check_accessibility(page)
         page.get_by_role("button", name="Skicka").click()
         expect(page.locator("h1")).to_contain_text(ending)

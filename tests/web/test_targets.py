@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 
 YEAR = today().year
@@ -69,7 +69,7 @@ def test_district_chair_supports_branch_and_breaks_target_down(
     expect(page.get_by_text("20 för mycket")).to_be_visible()
     click(page, "Spara")
     expect(page.get_by_role("alert")).to_contain_text("Delarna är större än målet")
-    check(page)
+    check_accessibility(page)
     click(page, "Justera övriga")
     expect(part_of(page, "Karlskrona")).to_have_value("15")
     click(page, "Spara")
@@ -103,7 +103,7 @@ def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded
     departures = row_of(page, "Årets mål", "Utträden")
     expect(departures).to_contain_text(re.compile(r"50\s*Årsmötet\s*40\s*Från utgångsläget"))
     page.get_by_text("Programmets övriga mål").click()
-    check(page)
+    check_accessibility(page)
 
     other = page.context.new_page()
     other.goto(f"/goals/targets?unit=2583&year={YEAR + 1}&goal=members_left")

@@ -8,11 +8,11 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more, open_place, open_tab
 from tests.web.steps.members import add_interest
-from tests.web.steps.roles import choose
+from tests.web.steps.roles import click_and_choose_member
 
 
 def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: System) -> None:
@@ -22,7 +22,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     page.goto("/")
     open_place(page, "Sysslor")
     choose_list(page, "Vill hjälpa till")
-    choose(page, "Lägg till någon", member)
+    click_and_choose_member(page, "Lägg till någon", member)
     expect(dialog.get_by_label("Ta en syssla")).to_be_checked()
     click(dialog, "Spara")
     link = row_of(page, "Vill hjälpa till", "Kultur").get_by_role("link", name=member.name)
@@ -38,7 +38,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     click(dialog, "Spara")
     choose_more(row_of(page, "Lediga", "En kväll i mars."), "Ändra")
     add_interest(page, "Kultur")
-    check(page)
+    check_accessibility(page)
     click(dialog, "Spara")
     expect(row_of(page, "Lediga", "Ordna filmkväll")).to_contain_text("1 medlem")
     click(page, "Ge till någon")
@@ -58,7 +58,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     dialog.get_by_label("Erfarenheter").fill("Boka lokalen\ntidigt.")
     click(dialog, "Spara")
     expect(row_of(page, "Pågående", member.name)).to_contain_text("5 av 5")
-    check(page)
+    check_accessibility(page)
     choose_more(row_of(page, "Pågående", member.name), "Avsluta")
     click(dialog, "Avsluta sysslan")
     choose_list(page, "Avslutade")
@@ -66,7 +66,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     expect(row_of(page, "Avslutade", member.name)).to_contain_text("Boka lokalen tidigt.")
     choose_list(page, "Lediga")
     expect(page.get_by_role("button", name="Lediga (1)")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     choose_more(row_of(page, "Lediga", "Ordna filmkväll"), "Dra tillbaka")
     click(dialog, "Dra tillbaka")
     expect(page.get_by_text("Ingen syssla är ledig")).to_be_visible()
@@ -78,11 +78,11 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
     mentor, mentee = (Member(embedded, unit, name=name) for name in ("Mona Van", "Nils Ny"))
     page.goto("/roles/tasks")
     choose_list(page, "Mentorer")
-    choose(page, "Ny mentor", mentor)
+    click_and_choose_member(page, "Ny mentor", mentor)
     expect(row_of(page, "Mentorer", mentor.name)).to_contain_text("Ledig")
-    choose(page, "Ge adept", mentee)
+    click_and_choose_member(page, "Ge adept", mentee)
     expect(row_of(page, "Mentorer", mentor.name)).to_contain_text("1 adept")
-    choose(page, "Ge adept", mentee)
+    click_and_choose_member(page, "Ge adept", mentee)
     expect(page.locator(".notice")).to_contain_text("Medlemmen har redan en mentor")
 
     choose_list(page, "Adepter")
@@ -100,23 +100,23 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
     page.goto("/roles")
     open_tab(page, "Valberedning")
     choose_list(page, "Går ut inom ett år")
-    choose(page, "Registrera val", member)
+    click_and_choose_member(page, "Registrera val", member)
     dialog.get_by_role("textbox", name="Uppdrag").fill("Revisor")
     dialog.get_by_label("Utanför styrelsen").check()
     dialog.get_by_label("Mandatet går ut").fill(str(today() + timedelta(days=90)))
-    check(page)
+    check_accessibility(page)
     click(dialog, "Spara")
     expect(row_of(page, "Går ut inom ett år", member.name)).to_contain_text("Revisor")
 
     choose_list(page, "Kandidater")
     for each in (chair, member):
-        choose(page, "Ny kandidat", each)
+        click_and_choose_member(page, "Ny kandidat", each)
         expect(dialog.get_by_label("Kandidera")).to_be_checked()
         click(dialog, "Spara")
         expect(row_of(page, "Kandidater", each.name)).to_be_visible()
     page.get_by_role("link", name="Ekonomi (1)").click()
     expect(page.get_by_role("rowheader")).to_have_text([member.name])
-    check(page)
+    check_accessibility(page)
     open_tab(page, "Styrelsen")
     expect(row_of(page, "Utanför styrelsen", member.name)).to_contain_text("Revisor")
     open_tab(page, "Valberedning")
@@ -131,10 +131,10 @@ def test_chair_ticks_a_commitment_from_the_board(page: Page, embedded: System) -
     sign_in(page, embedded, "chair", "1438")
     page.goto("/roles")
     wait_until_loaded(page)
-    check(page)
+    check_accessibility(page)
     page.get_by_role("link", name="Se åtagandena").click()
     page.get_by_role("button", name="Gjort:").first.click()
     expect(page.get_by_role("button", name="Inte gjort:")).to_have_count(1)
-    check(page)
+    check_accessibility(page)
     choose_list(page, str(today().year - 1))
     expect(page.get_by_text("0 av era egna")).to_be_visible()

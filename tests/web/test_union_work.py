@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
-from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.conftest import check_accessibility, expect_on_board, new_page, sign_in
 from tests.web.controls import press, submit_form
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.steps.goal_board import conversations_on_board
@@ -41,7 +41,7 @@ def report_and_correct(page: Page) -> None:
     page.get_by_label("Antal samtal").fill("41")
     page.get_by_text("Välj ämnen").click()
     page.get_by_label("Skola", exact=True).check()
-    check(page)
+    check_accessibility(page)
     submit_form(page)
     page.get_by_role("button", name="Rätta: 41 samtal").click()
     page.get_by_label("Antal samtal").fill("14")
@@ -91,4 +91,4 @@ def test_registrar_lists_the_union_officials(page: Page, embedded: System) -> No
 
     expect(page.get_by_role("row", name="Olga Ombud")).to_contain_text("Kommunal")
     expect(page.get_by_text("Mats Medlem")).to_have_count(0)
-    check(page)
+    check_accessibility(page)

@@ -4,7 +4,7 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.menus import choose_more
 
 
@@ -20,12 +20,12 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
     sign_in(page, embedded, unit="jamtland")
     page.goto("/units?list=support")
     expect(page.get_by_role("row", name="Åre")).to_contain_text("2 vakanta uppdrag")
-    check(page)
+    check_accessibility(page)
     page.get_by_role("link", name="Åre").click()
     holder = page.get_by_role("listitem").filter(has_text="Robin <b>Ås</b>")
     expect(holder.get_by_role("link")).to_have_attribute("href", "tel:+46701740612")
     expect(page.get_by_role("listitem").filter(has_text="Facklig ledare")).to_contain_text("Vakant")
-    check(page)
+    check_accessibility(page)
 
     def agree(text: str) -> None:
         page.get_by_role("textbox", name="Vad kom ni överens om?").fill(text)
@@ -64,7 +64,7 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     name_it("Östra")
     expect(page.get_by_role("link", name="Östra")).to_be_visible()
     expect(row).not_to_contain_text("Inte igång")
-    check(page)
+    check_accessibility(page)
     create.click()
     name_it("östra")
     expect(page.get_by_role("alert")).to_contain_text("Namnet används redan")

@@ -18,9 +18,9 @@ from infra import clock
 from tests.access.client import ok
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
-from tests.support.browser import OPTIONS, installed
+from tests.support.browser import OPTIONS, browser_path
 from tests.support.process import eventually
-from tests.web.conftest import check, join_canvass, new_page
+from tests.web.conftest import check_accessibility, join_canvass, new_page
 from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
 
 NewLink = Callable[..., dict[str, Any]]
@@ -35,7 +35,7 @@ HAS_ASKED = """async () => {
 FAULTS: dict[str, Callable[[Proxy], None]] = {
     "cut": Proxy.cut,
     "delayed": lambda proxy: proxy.delay(2),
-    "silent": Proxy.swallow,
+    "silent": Proxy.black_hole,
     "unanswered": Proxy.drop_answers,
 }
 
@@ -76,7 +76,7 @@ def browser_until_killed(playwright: Playwright, profile: Path) -> Iterator[Brow
     port_file = profile / "DevToolsActivePort"
     port_file.unlink(missing_ok=True)
     options = ["--headless=new", "--no-sandbox", "--remote-debugging-port=0", "--no-first-run"]
-    command = [str(installed()), *options, *OPTIONS, f"--user-data-dir={profile}", "about:blank"]
+    command = [str(browser_path()), *options, *OPTIONS, f"--user-data-dir={profile}", "about:blank"]
     with subprocess.Popen(command, stderr=subprocess.DEVNULL, process_group=0) as process:
         try:
             port = eventually(lambda: port_file.exists() and port_file.read_text(), "it listens")
@@ -236,7 +236,7 @@ def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
 def check_at_end(page: Page) -> None:
     """Elsewhere, the buttons that stay in their place may cover half of another one."""
     page.evaluate("scrollTo(0, document.body.scrollHeight)")
-    check(page)
+    check_accessibility(page)
 
 
 def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
@@ -311,7 +311,7 @@ def test_next_door_code_and_hints_stay_in_view(phone: Phone) -> None:
     page.get_by_label("Ämne").select_option("bostad")
     page.get_by_role("button", name="Vill veta mer").click()
     expect(page.get_by_role("dialog").get_by_role("img")).to_be_visible()
-    check(page)
+    check_accessibility(page)
     page.go_back()
     expect(page.get_by_role("dialog")).to_have_count(0)
     page.get_by_role("button", name="Vill veta mer").click()
@@ -472,7 +472,7 @@ def test_phone_without_session_or_coverage_says_so(page: Page) -> None:
     page.route("**/access/token", lambda route: route.abort())
     page.goto("/ute")
     expect(page.get_by_role("alert")).to_have_text("Sidan får ingen kontakt med servern.")
-    check(page)
+    check_accessibility(page)
     page.unroute("**/access/token")
     page.get_by_role("button", name="Försök igen").click()
     expect(page.get_by_label("E-postadress")).to_be_visible()

@@ -8,7 +8,7 @@ from tests.access.webhooks.sample_site import Site, site
 from tests.samtal.backup.installation import Installation
 from tests.samtal.integrations.conversations import received, report
 from tests.support.process import eventually
-from tests.web.conftest import check, new_page, sign_in
+from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click
 
 __all__ = ["site"]
@@ -37,7 +37,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         dialog.get_by_label("Samtal, möten och kampanjer").check()
         click(dialog, "Spara")
         expect(dialog).to_contain_text("måste driften tillåta först")
-        check(page)
+        check_accessibility(page)
         dialog.get_by_label("Skickas till").fill(site.url)
         dialog.get_by_label("Hemlig header").fill("X-Api-Key")
         dialog.get_by_label("Headerns värde").fill("sesame")
@@ -49,7 +49,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         page.reload()
         card = page.locator(".card", has=page.get_by_role("heading", name="atlas"))
         expect(card).to_contain_text("Systemet svarade med felkod 410.")
-        check(page)
+        check_accessibility(page)
         click(card, "Ny signeringsnyckel: atlas")
         click(dialog, "Ny signeringsnyckel")
         site.secret, site.status = read_secret(dialog), 204
@@ -66,7 +66,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         click(card, "Skicka testhändelse: atlas")
         expect(dialog).to_contain_text("svarade med status 204")
         assert site.key == "sesame"
-        check(page)
+        check_accessibility(page)
         page.keyboard.press("Escape")
         click(card, "Ta bort webhook: atlas")
         click(dialog, "Ta bort webhook")

@@ -16,11 +16,11 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import check, expect_on_board
+from tests.web.conftest import check_accessibility, expect_on_board
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.steps.days import on_day, sign_in_again
-from tests.web.steps.members import choose
+from tests.web.steps.members import choose_search_result
 
 OLD_YEAR = clock.today().year
 NEW_YEAR = OLD_YEAR + 1
@@ -86,10 +86,10 @@ def begin_year(page: Page, branch: Branch) -> None:
     # The branch has never finished its checklist.
     expect(page.locator(".week")).to_contain_text("Första dagen, steg 2")
     expect(page.locator(".week")).to_contain_text("Årsskiftet, steg 3 av 5")
-    check(page)
+    check_accessibility(page)
     page.locator("a[href*=year_turn]").click()
     expect(page.locator(".all-steps")).to_contain_text("2 av 5 steg klara")
-    check(page)
+    check_accessibility(page)
 
     expect(page.get_by_role("button", name="Markera som klart")).to_be_visible()
     page.get_by_role("link", name=f"Skriv ut rapporten för {OLD_YEAR}").click()
@@ -127,7 +127,7 @@ def enter_new_board(page: Page, branch: Branch) -> None:
     page.get_by_role("link", name="Ny styrelse").click()
     page.get_by_role("group", name="Beslut om sekreterare").get_by_label("Byt ut").check()
     click(page, "Välj en medlem")
-    choose(page, successor.name, successor.name)
+    choose_search_result(page, successor.name, successor.name)
     click(page, "Spara den nya styrelsen")
     expect(row_of(page, "Styrelsen", successor.name)).to_contain_text("Sekreterare")
     expect(row_of(page, "Styrelsen", branch.chair.name)).to_contain_text("Mandattid till")

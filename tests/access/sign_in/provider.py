@@ -116,7 +116,7 @@ def _as_json(body: object) -> Response:
 class ProviderSystem(System):
     """A running Samtal that uses the test provider for sign-in."""
 
-    def __init__(self, provider: Provider, running: process.Running) -> None:
+    def __init__(self, provider: Provider, running: process.ServiceProcess) -> None:
         super().__init__(dict.fromkeys(SERVICES, running), "embedded")
         self.provider = provider
         self.process = running

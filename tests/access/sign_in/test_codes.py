@@ -9,7 +9,7 @@ from infra.clock import today
 from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, other_than, texts_sent_to
+from tests.support.secret_mail import code_other_than, code_sent_to, texts_sent_to
 
 
 def test_code_opens_own_pages_but_no_role(embedded: System) -> None:
@@ -46,7 +46,7 @@ def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
     member = Member(system)
     code = member.new_code()
     with ThreadPoolExecutor(5) as pool:
-        responses = list(pool.map(lambda _: member.verify_code(other_than(code)), range(5)))
+        responses = list(pool.map(lambda _: member.verify_code(code_other_than(code)), range(5)))
     assert [each.status_code for each in responses] == [422] * 5
     assert member.verify_code(code).status_code == 422
 
@@ -81,7 +81,7 @@ def test_strangers_guesses_reveal_and_spoil_no_code(embedded: System, device: De
     member = Member(embedded)
     code = member.new_code()
     tries = [member.email] * 8 + [f"{uuid4().hex}@example.se"]
-    assert len({device.verify_code(other_than(code), email=each).text for each in tries}) == 1
+    assert len({device.verify_code(code_other_than(code), email=each).text for each in tries}) == 1
     assert member.verify_code(code).ok
 
 

@@ -12,7 +12,7 @@ from infra.security.caller import Person
 from services.access.webhooks.models import Webhook
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
-from tests.contract.given.access import person_of
+from tests.contract.seeded_data.access import person_of
 from tests.support.process import PROJECT
 
 HOOK = {"url": "https://atlas.invalid/hooks", "events": ["training"]}

@@ -20,7 +20,7 @@ from tests.campaign.factories.activities import NOW, attend, make_activity, past
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_names
 from tests.campaign.members.member_events import LEFT, deliver
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
@@ -53,7 +53,7 @@ def attend_action(activity_id: UUID, *members: UUID) -> Callable[[Session], None
 def test_race_for_last_seat_puts_loser_on_waiting_list(postgresql: Database) -> None:
     activity_id = create_planned_activity(postgresql, capacity=1)
 
-    second = during(postgresql, sign_up_action(activity_id), sign_up_action(activity_id))
+    second = run_overlapping(postgresql, sign_up_action(activity_id), sign_up_action(activity_id))
 
     assert second.result() == "waiting"
 
@@ -81,7 +81,7 @@ def test_concurrent_public_signups_get_distinct_numbers(postgresql: Database) ->
         sign_up_prospect(session, activity_id, uuid4(), uuid4())
         session.flush()
 
-    during(postgresql, sign_up_publicly, sign_up_publicly).result()
+    run_overlapping(postgresql, sign_up_publicly, sign_up_publicly).result()
 
     with postgresql.read_only() as session:
         assert sorted(session.scalars(select(Signup.number))) == [1, 2]
@@ -91,7 +91,7 @@ def test_concurrent_requests_with_same_id_create_one_signup(postgresql: Database
     activity_id = create_planned_activity(postgresql)
     same = sign_up_action(activity_id, id=uuid4(), member_id=ANNA)
 
-    during(postgresql, same, same).result()
+    run_overlapping(postgresql, same, same).result()
 
     with postgresql.read_only() as session:
         assert len(session.scalars(select(Signup)).all()) == 1
@@ -106,7 +106,7 @@ def test_concurrent_signup_cannot_jump_the_waiting_list(postgresql: Database) ->
     def give_up(session: Session) -> None:
         cancel_signup(session, get_activity(session, activity_id, lock=True), holder)
 
-    assert during(postgresql, give_up, sign_up_action(activity_id)).result() == "waiting"
+    assert run_overlapping(postgresql, give_up, sign_up_action(activity_id)).result() == "waiting"
     with postgresql.read_only() as session:
         assert session.get_one(Signup, waiting).status == "signed_up"
 
@@ -115,7 +115,7 @@ def test_concurrent_attendance_lists_are_both_counted(postgresql: Database) -> N
     activity_id = create_planned_activity(postgresql, **past_times())
     first, second = attend_action(activity_id, ANNA, BO), attend_action(activity_id, BO, uuid4())
 
-    during(postgresql, first, second).result()
+    run_overlapping(postgresql, first, second).result()
 
     with postgresql.read_only() as session:
         activity = session.get_one(Activity, activity_id)
@@ -131,7 +131,7 @@ def test_erasure_removes_concurrently_recorded_attendance(
     def erase(session: Session) -> None:
         erase_members(session, {ANNA})
 
-    during(postgresql, attend_action(activity_id, ANNA, BO), erase).result()
+    run_overlapping(postgresql, attend_action(activity_id, ANNA, BO), erase).result()
 
     with postgresql.read_only() as session:
         assert session.get_one(Activity, activity_id).members == 2
@@ -150,7 +150,7 @@ def test_member_merged_while_attendance_is_recorded_is_counted_once(
         merge_members(session, ANNA, BO)
 
     works = (attend_action(activity_id, ANNA), merge)
-    during(postgresql, *(works if list_first else works[::-1])).result()
+    run_overlapping(postgresql, *(works if list_first else works[::-1])).result()
 
     with postgresql.read_only() as session:
         assert session.get_one(Activity, activity_id).members == 1
@@ -163,7 +163,7 @@ def test_signup_id_cannot_be_used_for_two_activities(postgresql: Database) -> No
         sign_up_action(create_planned_activity(postgresql), id=one_id) for _ in range(2)
     )
     with pytest.raises(Conflict):
-        during(postgresql, first, second).result()
+        run_overlapping(postgresql, first, second).result()
 
 
 def test_signup_is_cancelled_when_member_leaves_concurrently(postgresql: Database) -> None:
@@ -172,7 +172,7 @@ def test_signup_is_cancelled_when_member_leaves_concurrently(postgresql: Databas
     def leave(session: Session) -> None:
         deliver(session, LEFT)
 
-    during(postgresql, sign_up_action(activity_id, member_id=ANNA), leave).result()
+    run_overlapping(postgresql, sign_up_action(activity_id, member_id=ANNA), leave).result()
 
     with postgresql.read_only() as session:
         assert session.scalars(select(Signup.status)).all() == ["cancelled"]

@@ -46,7 +46,7 @@ from tests.campaign.factories.annual_plan import (
     version_request,
     withdraw_entry,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 Work = Callable[[Session], Any]
 
@@ -60,7 +60,7 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
             session, get_row(session, Template, template_id, lock=True), version_request()
         )[0].version
 
-    assert during(postgresql, improve, improve).result() == 3
+    assert run_overlapping(postgresql, improve, improve).result() == 3
 
 
 def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> None:
@@ -86,7 +86,7 @@ def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> N
         ),
     ]
     for work in works:
-        assert during(postgresql, work, work).result() is False
+        assert run_overlapping(postgresql, work, work).result() is False
     with postgresql.read_only() as session:
         assert len(entries_of_annual_plan(session, later.id)) == 1
 
@@ -100,7 +100,7 @@ def test_publish_fails_if_last_entry_is_withdrawn_concurrently(postgresql: Datab
         get_row(session, AnnualPlan, plan_id, lock=True)
         withdraw_entry(session, plan_id, entry_id)
 
-    later = during(
+    later = run_overlapping(
         postgresql,
         withdraw,
         lambda session: publish_annual_plan(
@@ -125,7 +125,7 @@ def test_concurrent_adaptations_get_consecutive_versions(postgresql: Database) -
 
         return work
 
-    assert during(postgresql, adapt("Ett"), adapt("Två")).result() == 2
+    assert run_overlapping(postgresql, adapt("Ett"), adapt("Två")).result() == 2
 
 
 def test_read_queries_work_on_postgresql(postgresql: Database) -> None:

@@ -60,7 +60,7 @@ def run_concurrently(works: Sequence[Callable[[], Any]]) -> list[Any]:
         return list(pool.map(begin, works))
 
 
-def during(
+def run_overlapping(
     database: Database, first: Callable[[Any], Any], second: Callable[[], Any]
 ) -> Future[Any]:
     """Run two functions so that the second one blocks on a lock held by the first.
@@ -175,7 +175,9 @@ def test_overlap_check_waits_for_uncommitted_area(postgresql: Database) -> None:
     def draw_first(session: Any) -> None:
         create_area(session, units.load_tree(session), first)
 
-    later = during(postgresql, draw_first, lambda: submit_area(postgresql, polygon=square(0.5)))
+    later = run_overlapping(
+        postgresql, draw_first, lambda: submit_area(postgresql, polygon=square(0.5))
+    )
 
     assert isinstance(later.exception(), Invalid)
 
@@ -187,7 +189,7 @@ def test_area_can_be_assigned_while_expiry_job_runs(
     first, _ = assign(postgresql, area_id, **three_hour_assignment())
     monkeypatch.setattr(clock, "now", lambda: first.until)
 
-    later = during(
+    later = run_overlapping(
         postgresql,
         lambda session: expire_assignments(session, first.until, 100),
         lambda: assign(postgresql, area_id, until=first.until + DAY),
@@ -240,7 +242,7 @@ def test_assignment_made_during_round_change_belongs_to_new_round(postgresql: Da
     def begin(session: Any) -> None:
         begin_round(session, get_row(session, Area, area_id, lock=True), 2)
 
-    assignment, _ = during(
+    assignment, _ = run_overlapping(
         postgresql, begin, lambda: assign(postgresql, area_id, **three_hour_assignment())
     ).result()
 
@@ -256,7 +258,9 @@ def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
         area = get_row(session, Area, area_id, lock=True)
         release_area(session, area, request)
 
-    _, new = during(postgresql, release_first, lambda: release(postgresql, area_id)).result()
+    _, new = run_overlapping(
+        postgresql, release_first, lambda: release(postgresql, area_id)
+    ).result()
 
     assert not new
     assert len(published_events(postgresql, "area_released")) == 1

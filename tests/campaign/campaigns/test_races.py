@@ -39,7 +39,7 @@ from tests.campaign.factories.campaigns import (
     make_workplace,
     todays_report,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 LAST = date(2026, 11, 11)
 
@@ -92,7 +92,7 @@ def test_concurrent_reports_from_one_volunteer_are_both_counted(postgresql: Data
         key = make_campaign(session)
     fields: dict[str, Any] = {"campaign_id": key, "logged_by": "a"}
 
-    future = during(
+    future = run_overlapping(
         postgresql,
         lambda one: log_todays_report(one, **fields, count=2),
         lambda other: log_todays_report(other, **fields, count=3),
@@ -111,7 +111,7 @@ def test_report_voided_twice_concurrently_is_subtracted_once(postgresql: Databas
     def void(session: Session) -> bool:
         return void_conversation(session, mistake, "mistake")[1]
 
-    assert during(postgresql, void, void).result() is False
+    assert run_overlapping(postgresql, void, void).result() is False
     assert progress(postgresql, key).conversations == 3
 
 
@@ -135,7 +135,7 @@ def test_concurrent_batches_in_opposite_order_do_not_deadlock(
 
 
 def test_adding_same_workplace_concurrently_raises_conflict(postgresql: Database) -> None:
-    future = during(
+    future = run_overlapping(
         postgresql,
         lambda one: make_workplace(one, "Hamnen"),
         lambda other: make_workplace(other, "Hamnen", "0180"),
@@ -152,5 +152,5 @@ def test_concurrent_replay_of_report_is_counted_once(postgresql: Database) -> No
     def send(session: Session) -> bool:
         return log_conversation(session, load_tree(session), sent)[1]
 
-    assert during(postgresql, send, send).result() is False
+    assert run_overlapping(postgresql, send, send).result() is False
     assert progress(postgresql, key).conversations == 7

@@ -28,7 +28,7 @@ from tests.campaign.factories.consultations import (
     next_member,
 )
 from tests.campaign.factories.outbox import published_names
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
@@ -60,14 +60,14 @@ def test_second_concurrent_answer_from_same_member_conflicts(postgresql: Databas
         answer_action(consultation_id, member_id=member_id, option=option) for option in (0, 1)
     )
 
-    assert isinstance(during(postgresql, one, other).exception(), Conflict)
+    assert isinstance(run_overlapping(postgresql, one, other).exception(), Conflict)
     assert sums(postgresql) == [1, 0, 0]
 
 
 def test_concurrent_answers_in_one_unit_all_count(postgresql: Database) -> None:
     answer = answer_action(commit_consultation(postgresql))
     for total in (2, 4):
-        during(postgresql, answer, answer).result()
+        run_overlapping(postgresql, answer, answer).result()
         assert sums(postgresql) == [total, 0, 0]
 
 
@@ -100,7 +100,7 @@ def test_answer_is_refused_if_consultation_closes_concurrently(
         monkeypatch.setattr(clock, "now", lambda: NOW)
 
     assert isinstance(
-        during(postgresql, close, answer_action(consultation_id)).exception(), Conflict
+        run_overlapping(postgresql, close, answer_action(consultation_id)).exception(), Conflict
     )
     assert published_names(postgresql) == ["consultation_opened", "consultation_closed"]
 
@@ -112,7 +112,7 @@ def test_second_concurrent_conference_in_same_year_conflicts(postgresql: Databas
         request = activity_request(unit="SE", kind="conference", **times)
         return lambda session: plan_activity(session, units.load_tree(session), request)
 
-    assert isinstance(during(postgresql, plan(5), plan(9)).exception(), Conflict)
+    assert isinstance(run_overlapping(postgresql, plan(5), plan(9)).exception(), Conflict)
     assert published_names(postgresql) == ["activity_planned"]
 
 
@@ -128,6 +128,6 @@ def test_answer_during_merge_counts_once(postgresql: Database) -> None:
     def merge(session: Session) -> None:
         merge_members(session, member_id, into_id)
 
-    second = during(postgresql, merge, answer_action(consultation_id, member_id=member_id))
+    second = run_overlapping(postgresql, merge, answer_action(consultation_id, member_id=member_id))
     assert isinstance(second.exception(), Conflict)
     assert sums(postgresql) == [1, 0, 0]

@@ -16,7 +16,7 @@ from tests.campaign.factories.organisation import add_members
 from tests.servers import PostgresServer, free_ports, rabbitmq
 from tests.support import fork_server, process
 from tests.support.answer_links import database_of
-from tests.support.databases import copied_for_all
+from tests.support.databases import clone_all_databases
 
 pytestmark = pytest.mark.servers("rabbitmq")
 
@@ -27,7 +27,7 @@ VOTERS = [UUID(int=number) for number in range(1, 101)]
 def replicas(databases: PostgresServer, tmp_path: Path) -> Iterator[list[Client]]:
     """Two processes of campaign that know the voters. The first also runs membership."""
     with rabbitmq() as broker, ExitStack() as stack:
-        env = {"SAMTAL_AMQP_URI": broker.uri} | copied_for_all(databases, "ballots")
+        env = {"SAMTAL_AMQP_URI": broker.uri} | clone_all_databases(databases, "ballots")
         first = fork_server.start(["membership", "campaign"], tmp_path / "first", env)
         stack.callback(first.close)
         ports = {**first.ports, "campaign": free_ports(1)[0]}

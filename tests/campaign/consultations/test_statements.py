@@ -46,7 +46,7 @@ from tests.campaign.factories.consultations import (
     make_statements,
     next_member,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 from tests.support.process import DATA_KEY
 
 pytestmark = [
@@ -224,9 +224,11 @@ def test_concurrent_ballots_all_count_but_a_concurrent_retry_does_not(postgresql
 
     # The first two race to create the box, and the next two to change it.
     for _ in range(2):
-        during(postgresql, vote, vote).result()
+        run_overlapping(postgresql, vote, vote).result()
     member_id = next_member()
-    retry = during(postgresql, lambda one: vote(one, member_id), lambda two: vote(two, member_id))
+    retry = run_overlapping(
+        postgresql, lambda one: vote(one, member_id), lambda two: vote(two, member_id)
+    )
 
     assert isinstance(retry.exception(), Conflict)
     with postgresql.read_only() as session:

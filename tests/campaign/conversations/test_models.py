@@ -218,7 +218,7 @@ class Telephones(RuleBasedStateMachine):
         return totals
 
 
-@pytest.mark.tried
+@pytest.mark.property_test
 def test_random_operation_sequences_match_reference_model(
     database: Database,
 ) -> None:

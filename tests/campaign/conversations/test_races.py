@@ -26,7 +26,7 @@ from tests.campaign.factories.conversations import conversation_request, make_co
 from tests.campaign.factories.outbox import (
     published_events,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 
 @pytest.fixture
@@ -61,7 +61,7 @@ def test_concurrent_voids_publish_one_event(postgresql: Database) -> None:
         wanted = make_conversation(session).id
     first, again = void_action(wanted, "mistake"), void_action(wanted, "mistake")
 
-    assert during(postgresql, first, again).result() is False
+    assert run_overlapping(postgresql, first, again).result() is False
     assert events_of(postgresql, wanted) == ["conversation_logged", "conversation_voided"]
     with pytest.raises(Conflict), postgresql.transaction() as session:
         void_action(wanted, "duplicate")(session)
@@ -78,7 +78,7 @@ def test_concurrent_identical_corrections_are_applied_once(
         get_row(session, Conversation, wrong)
         return correct_conversation(session, tree, wrong, right)[1]
 
-    assert during(postgresql, correcting, correcting).result() is False
+    assert run_overlapping(postgresql, correcting, correcting).result() is False
     assert events_of(postgresql, wrong, right.id) == [
         "conversation_logged",
         "conversation_voided",
@@ -98,7 +98,7 @@ def test_second_concurrent_correction_raises_conflict(postgresql: Database, tree
         )
 
     with pytest.raises(Conflict):
-        during(postgresql, correcting(0), correcting(1)).result()
+        run_overlapping(postgresql, correcting(0), correcting(1)).result()
     assert len(events_of(postgresql, wrong, *ids)) == 3
 
 
@@ -108,7 +108,7 @@ def test_correction_is_rolled_back_if_its_id_is_taken(postgresql: Database, tree
     right = conversation_request(count=7)
 
     with pytest.raises(Conflict):
-        during(
+        run_overlapping(
             postgresql,
             lambda session: log_conversation(session, tree, right),
             lambda session: correct_conversation(session, tree, wrong, right),
@@ -124,7 +124,7 @@ def test_report_logged_during_erasure_is_stored_anonymously(
     erased = uuid4()
     wanted = conversation_request(held_on=clock.today(), logged_by=str(erased))
 
-    conversation, new = during(
+    conversation, new = run_overlapping(
         postgresql,
         lambda session: store_erased(session, [erased]),
         lambda session: log_conversation(session, tree, wanted),

@@ -90,12 +90,13 @@ def test_reports_dated_after_campaign_end_are_rejected(
     visited = make_assigned_area(database, campaign_id=campaign_id)
     counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
 
-    late = log_batch(
+    invalid_fields, is_stored = log_batch(
         database,
         visit_request(visited, "a", "conversation", 20),
         visit_request(visited, "b", "declined"),
     )
 
-    assert late == [{"visited_at"}, True]
+    assert invalid_fields == {"visited_at"}, "the visit after the last day is rejected"
+    assert is_stored is True, "the visit on the last day is stored"
     assert invalid_tally_fields(database, counted, on=date(2026, 3, 3)) == {"on"}
     assert published_conversations(database) == []

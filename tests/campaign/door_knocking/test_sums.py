@@ -109,7 +109,7 @@ class Canvass:
         return [each for each in totals if each[1]]
 
 
-@pytest.mark.tried
+@pytest.mark.property_test
 @given(actions=ACTIONS)
 @settings(max_examples=examples(60), suppress_health_check=[HealthCheck.too_slow], deadline=None)
 def test_conversation_totals_stay_consistent_after_replays_and_voids(

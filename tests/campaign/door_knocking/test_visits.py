@@ -217,7 +217,7 @@ STORIES = st.lists(
 )
 
 
-@pytest.mark.tried
+@pytest.mark.property_test
 @given(stories=STORIES, data=st.data())
 @settings(
     max_examples=examples(25),

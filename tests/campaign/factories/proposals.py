@@ -35,18 +35,20 @@ def propose(session: Session, text: str = "Mindre klasser.", author: UUID = ANNA
     ].id
 
 
-def hear(session: Session, text: str = "Senare bussar.", unit: str = "1280") -> UUID:
+def propose_at_door(session: Session, text: str = "Senare bussar.", unit: str = "1280") -> UUID:
     """Store a proposal from the doors, and return its id."""
     request = DoorProposalRequest(unit=unit, topic="skola", text=text)
     return submissions.receive_from_doors(session, load_tree(session), request)[0].id
 
 
-def listed(session: Session, unit: str = "1280", view: str = "waiting") -> list[ProposalResponse]:
+def listed_proposals(
+    session: Session, unit: str = "1280", view: str = "waiting"
+) -> list[ProposalResponse]:
     query = ProposalsQuery(unit=unit, view=view)
     return [*queries.list_proposals(session, load_tree(session), query).items]
 
 
-def own(
+def own_proposals(
     session: Session, member_id: UUID = ANNA, cipher: Cipher = CIPHER
 ) -> list[ProposalResponse]:
     return [*queries.list_own(session, load_tree(session), cipher, member_id, Paging()).items]

@@ -8,17 +8,17 @@ from services.campaign.activities.models import Activity
 from services.campaign.conversations.use_cases import erase_volunteers, reassign_conversations
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.conversations import make_conversation
-from tests.support.changed_records import announces
+from tests.support.changed_records import assert_announces
 
 
 def test_report_is_announced_when_its_reporter_is_merged_or_erased(database: Database) -> None:
     duplicate, member = uuid4(), uuid4()
-    with announces(database) as session:
+    with assert_announces(database) as session:
         report = make_conversation(session, logged_by=str(duplicate))
         make_conversation(session)
-    with announces(database, report.id) as session:
+    with assert_announces(database, report.id) as session:
         reassign_conversations(session, duplicate, member)
-    with announces(database, report.id) as session:
+    with assert_announces(database, report.id) as session:
         erase_volunteers(session, [member])
 
 
@@ -28,7 +28,7 @@ def test_change_of_leader_is_announced_except_for_board_meeting(database: Databa
         activity, meeting = (session.get_one(Activity, make_activity(session).id) for _ in range(2))
         activity.leader_id = meeting.leader_id = duplicate
         meeting.board_only = True
-    with announces(database, activity.id) as session:
+    with assert_announces(database, activity.id) as session:
         reassign_leader(session, duplicate, member)
-    with announces(database, activity.id) as session:
+    with assert_announces(database, activity.id) as session:
         release_leaders(session, [member])

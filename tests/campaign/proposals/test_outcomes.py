@@ -20,8 +20,15 @@ from services.campaign.proposals import outcomes, queries, schemas, submissions
 from services.campaign.proposals.authors import erase_authors
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.outbox import published_data
-from tests.campaign.factories.proposals import CIPHER, hear, listed, officer, own, propose
-from tests.support.concurrency import during
+from tests.campaign.factories.proposals import (
+    CIPHER,
+    listed_proposals,
+    officer,
+    own_proposals,
+    propose,
+    propose_at_door,
+)
+from tests.support.concurrency import run_overlapping
 
 
 def answer(session: Session, *ids: UUID, by: str = "1280", is_declined: bool = False) -> int:
@@ -67,12 +74,12 @@ def alerted(session: Session) -> list[list[str]]:
 def test_answer_is_final_and_announced_once(
     session: Session, is_declined: bool, status: str
 ) -> None:
-    written, heard = propose(session), hear(session)
+    written, heard = propose(session), propose_at_door(session)
 
     assert [answer(session, written, heard, is_declined=is_declined) for _ in range(2)] == [2, 2]
 
-    assert [(each.status, each.answer) for each in own(session)] == [(status, "Därför.")]
-    assert (listed(session), len(listed(session, view="handled"))) == ([], 2)
+    assert [(each.status, each.answer) for each in own_proposals(session)] == [(status, "Därför.")]
+    assert (listed_proposals(session), len(listed_proposals(session, view="handled"))) == ([], 2)
     assert alerted(session) == [[str(written)]]
     assert len(published_data(session, "proposal_answered")) == 2
     with pytest.raises(Conflict):
@@ -82,12 +89,12 @@ def test_answer_is_final_and_announced_once(
 
 
 def test_one_bad_id_refuses_the_whole_request(session: Session) -> None:
-    ours, theirs = hear(session), hear(session, unit="1281")
+    ours, theirs = propose_at_door(session), propose_at_door(session, unit="1281")
     with pytest.raises(Forbidden):
         answer(session, ours, theirs)
     with pytest.raises(Invalid):
         answer(session, ours, uuid4())
-    assert len(listed(session)) == 1
+    assert len(listed_proposals(session)) == 1
 
 
 def test_unit_above_gives_the_outcome_of_a_passed_proposal(session: Session) -> None:
@@ -99,51 +106,62 @@ def test_unit_above_gives_the_outcome_of_a_passed_proposal(session: Session) -> 
     for _ in range(2):
         pass_up(session, proposal_id, to="skane")
 
-    assert (listed(session), len(listed(session, "skane")), len(alerted(session))) == ([], 1, 1)
+    assert (
+        listed_proposals(session),
+        len(listed_proposals(session, "skane")),
+        len(alerted(session)),
+    ) == ([], 1, 1)
     assert published_data(session, "proposal_answered") == []
     with pytest.raises(Forbidden):
         answer(session, proposal_id)
     with pytest.raises(Forbidden):
         pass_up(session, proposal_id, to="SE")
     answer(session, proposal_id, by="skane")
-    assert [each.status for each in listed(session, view="handled")] == ["answered"]
+    assert [each.status for each in listed_proposals(session, view="handled")] == ["answered"]
 
 
 def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) -> None:
-    first, second, third = hear(session), propose(session), hear(session)
+    first, second, third = propose_at_door(session), propose(session), propose_at_door(session)
     join(session, third, to=second)
     join(session, second, to=first)
 
-    [original] = listed(session)
+    [original] = listed_proposals(session)
     assert {each.id for each in original.duplicates} == {second, third}
     assert queries.summarise_inboxes(session, ["1280", "SE"])["1280"].count == 1
     join(session, third, to=None)
     assert answer(session, first) == 2
-    assert ([each.id for each in listed(session)], own(session)[0].status) == ([third], "answered")
+    assert ([each.id for each in listed_proposals(session)], own_proposals(session)[0].status) == (
+        [third],
+        "answered",
+    )
 
 
 def test_duplicate_returns_when_its_original_is_deleted(session: Session, tree: Tree) -> None:
-    original, duplicate = hear(session), propose(session)
+    original, duplicate = propose_at_door(session), propose(session)
     join(session, duplicate, to=original)
     outcomes.delete_proposals(session, tree, officer(), [original])
-    assert [each.id for each in listed(session)] == [duplicate]
+    assert [each.id for each in listed_proposals(session)] == [duplicate]
 
 
 def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Session) -> None:
-    ours, theirs = hear(session), hear(session, "Deras.", "1281")
+    ours, theirs = propose_at_door(session), propose_at_door(session, "Deras.", "1281")
     with pytest.raises(Invalid):
         join(session, theirs, to=ours, by="skane")
     pass_up(session, ours, theirs, to="skane", by="skane")
     join(session, theirs, to=ours, by="skane")
     include(session, new_draft(session, "skane"), ours, text="Utkast.")
 
-    [seen] = listed(session, view="handled")
+    [seen] = listed_proposals(session, view="handled")
     assert (seen.status, seen.duplicates, seen.wording) == ("included", [], None)
-    assert {each.wording for each in listed(session, "skane")} == {"Utkast."}
+    assert {each.wording for each in listed_proposals(session, "skane")} == {"Utkast."}
 
 
 def test_included_proposals_become_statements_with_their_origin(session: Session) -> None:
-    heard, written, duplicate = hear(session), propose(session), hear(session, "Samma sak.")
+    heard, written, duplicate = (
+        propose_at_door(session),
+        propose(session),
+        propose_at_door(session, "Samma sak."),
+    )
     join(session, duplicate, to=heard)
     with pytest.raises(Invalid):
         include(session, new_draft(session, "skane"), heard)
@@ -156,7 +174,7 @@ def test_included_proposals_become_statements_with_their_origin(session: Session
         ("Senare bussar.", "doors", "1280"),
         ("Mindre klasser.", "member", None),
     ]
-    assert {each.status for each in listed(session)} == {"included"}
+    assert {each.status for each in listed_proposals(session)} == {"included"}
     with pytest.raises(Conflict):
         submissions.delete_own(session, CIPHER, ANNA, written)
 
@@ -165,11 +183,11 @@ def test_author_sees_both_wordings_and_is_mailed_when_it_opens(session: Session)
     proposal_id, draft = propose(session), new_draft(session)
     include(session, draft, proposal_id, text="Högst 24 elever.")
     outcomes.announce_opened(session)
-    assert (own(session)[0].wording, alerted(session)) == (None, [])
+    assert (own_proposals(session)[0].wording, alerted(session)) == (None, [])
 
     open_and_announce(session, draft)
 
-    [seen] = own(session)
+    [seen] = own_proposals(session)
     assert (seen.text, seen.wording) == ("Mindre klasser.", "Högst 24 elever.")
     assert (seen.consultation_id, alerted(session)) == (draft.id, [[str(proposal_id)]])
 
@@ -178,20 +196,20 @@ def test_proposal_waits_again_when_its_statement_is_removed(session: Session) ->
     proposal_id, draft = propose(session), new_draft(session)
     include(session, draft, proposal_id)
     drafts.remove_statement(draft, draft.statements[0].id)
-    assert [each.status for each in listed(session)] == ["waiting"]
+    assert [each.status for each in listed_proposals(session)] == ["waiting"]
 
 
 def test_equal_proposals_share_a_statement_and_are_owed_until_it_opens(session: Session) -> None:
     draft = new_draft(session)
-    include(session, draft, hear(session), hear(session))
-    assert (len(draft.statements), listed(session, view="handled")) == (1, [])
+    include(session, draft, propose_at_door(session), propose_at_door(session))
+    assert (len(draft.statements), listed_proposals(session, view="handled")) == (1, [])
     assert queries.summarise_inboxes(session, ["1280"])["1280"].count == 2
 
     open_and_announce(session, draft)
 
     assert queries.summarise_inboxes(session, ["1280"]) == {}
     with pytest.raises(Conflict):
-        include(session, draft, hear(session))
+        include(session, draft, propose_at_door(session))
 
 
 def test_untouched_draft_is_deleted_and_returns_its_proposals(
@@ -199,7 +217,7 @@ def test_untouched_draft_is_deleted_and_returns_its_proposals(
 ) -> None:
     start, draft, _ = clock.now(), new_draft(session), new_draft(session)
     opened = new_draft(session)
-    include(session, opened, hear(session))
+    include(session, opened, propose_at_door(session))
     open_and_announce(session, opened)
 
     def count_deleted(days: int) -> int:
@@ -209,7 +227,7 @@ def test_untouched_draft_is_deleted_and_returns_its_proposals(
     assert count_deleted(179) == 0
     include(session, draft, propose(session))
     assert [count_deleted(days) for days in (181, 359, 360)] == [1, 0, 1]
-    assert [each.status for each in listed(session)] == ["waiting"]
+    assert [each.status for each in listed_proposals(session)] == ["waiting"]
 
 
 def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) -> None:
@@ -218,35 +236,41 @@ def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) 
     open_and_announce(session, draft)
 
     outcomes.release_proposals(session, draft)
-    assert [(each.status, each.handled_on) for each in own(session)] == [("waiting", None)]
+    assert [(each.status, each.handled_on) for each in own_proposals(session)] == [
+        ("waiting", None)
+    ]
     answer(session, proposal_id)
 
     assert (len(alerted(session)), len(published_data(session, "proposal_answered"))) == (2, 1)
 
 
 def test_merged_unit_hands_over_its_proposals_also_from_drafts(session: Session) -> None:
-    hear(session, unit="1281")
-    include(session, new_draft(session, "1281"), hear(session, unit="1281"))
+    propose_at_door(session, unit="1281")
+    include(session, new_draft(session, "1281"), propose_at_door(session, unit="1281"))
     hand_over(session, UnitMergeData(code="1281", into="1280", merged_on=clock.today()))
-    assert [each.unit for each in listed(session)] == ["1280"] * 2
+    assert [each.unit for each in listed_proposals(session)] == ["1280"] * 2
 
 
 def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: Tree) -> None:
-    ours, waiting, drafted = hear(session), hear(session, unit="1281"), hear(session, unit="1281")
+    ours, waiting, drafted = (
+        propose_at_door(session),
+        propose_at_door(session, unit="1281"),
+        propose_at_door(session, unit="1281"),
+    )
     include(session, new_draft(session, "1281"), drafted)
 
     without_1281 = Tree(replace(node, open=node.code != "1281") for node in tree)
     outcomes.pass_up_from_closed_units(session, without_1281)
 
-    assert {each.id for each in listed(session, "skane")} == {waiting, drafted}
-    assert [each.id for each in listed(session)] == [ours]
+    assert {each.id for each in listed_proposals(session, "skane")} == {waiting, drafted}
+    assert [each.id for each in listed_proposals(session)] == [ours]
 
 
 def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         proposal_id, draft_id = propose(session), new_draft(session).id
 
-    late = during(
+    late = run_overlapping(
         postgresql,
         lambda one: pass_up(one, proposal_id, to="skane"),
         lambda two: include(two, two.get_one(Consultation, draft_id), proposal_id),
@@ -255,10 +279,12 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
     assert isinstance(late.exception(), Forbidden)
     with postgresql.transaction() as session:
         assert session.get_one(Consultation, draft_id).statements == []
-        assert [(each.status, each.to_unit) for each in own(session)] == [("waiting", "skane")]
+        assert [(each.status, each.to_unit) for each in own_proposals(session)] == [
+            ("waiting", "skane")
+        ]
         erase_authors(session, CIPHER, [ANNA])
         outcomes.pass_up_from_closed_units(session, load_tree(session))
-        assert (own(session), len(listed(session, "skane"))) == ([], 1)
+        assert (own_proposals(session), len(listed_proposals(session, "skane"))) == ([], 1)
 
 
 def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -> None:
@@ -274,4 +300,4 @@ def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -
 
     _, is_new = submissions.receive_from_doors(session, tree, heard)
     assert not is_new
-    assert [each.topic for each in listed(session)] == ["skola"]
+    assert [each.topic for each in listed_proposals(session)] == ["skola"]

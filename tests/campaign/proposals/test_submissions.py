@@ -37,7 +37,13 @@ from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.consultations import make_statements
 from tests.campaign.factories.organisation import ANNA, BO, CONFIRMED_AT
 from tests.campaign.factories.outbox import published_data
-from tests.campaign.factories.proposals import CIPHER, hear, listed, own, propose
+from tests.campaign.factories.proposals import (
+    CIPHER,
+    listed_proposals,
+    own_proposals,
+    propose,
+    propose_at_door,
+)
 from tests.support.process import DATA_KEY
 
 REQUEST = ProposalRequest(retry_id=new_id(), topic="skola", text="Mindre klasser.")
@@ -51,7 +57,7 @@ def submit(session: Session, tree: Tree, member_id: UUID, request: ProposalReque
 def test_proposal_shows_only_branch_and_week(session: Session) -> None:
     propose(session)
 
-    [proposal] = listed(session)
+    [proposal] = listed_proposals(session)
     assert (proposal.unit, proposal.source, proposal.week.weekday()) == ("1280", "member", 0)
     assert 0 <= (clock.today() - proposal.week).days < 7
     assert published_data(session, "proposal_received") == [{"unit": "1280", "source": "member"}]
@@ -86,11 +92,11 @@ def test_member_finds_proposals_from_earlier_weeks(
     monkeypatch.setattr(clock, "now", lambda: later)
 
     ids = {first, third, propose(session)}
-    assert {each.id for each in own(session)} == ids
+    assert {each.id for each in own_proposals(session)} == ids
 
 
 def test_inbox_can_be_limited_to_a_topic(session: Session, tree: Tree) -> None:
-    hear(session)
+    propose_at_door(session)
     asked = (ProposalsQuery(unit="1280", topic=topic) for topic in ("skola", "vård"))
     assert [len(list_proposals(session, tree, query).items) for query in asked] == [1, 0]
 
@@ -119,8 +125,8 @@ def test_weekly_limit_is_each_members_own(session: Session, tree: Tree) -> None:
         propose(session)
 
     propose(session, author=BO)
-    hear(session)
-    assert len(listed(session)) == 12
+    propose_at_door(session)
+    assert len(listed_proposals(session)) == 12
 
 
 def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree) -> None:
@@ -133,7 +139,7 @@ def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree)
     submissions.receive_from_meeting(session, tree, meeting, REQUEST)
     meeting.board_only = True
     submissions.receive_from_meeting(session, tree, meeting, replace(REQUEST, retry_id=uuid4()))
-    assert {each.meeting_on for each in listed(session)} == {meeting.held_on, None}
+    assert {each.meeting_on for each in listed_proposals(session)} == {meeting.held_on, None}
 
     meeting.leader_id, meeting.leader_answer = ANNA, "asked"
     with pytest.raises(NotFound):
@@ -142,12 +148,12 @@ def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree)
 
 def test_only_the_author_reads_and_deletes_a_proposal_as_their_own(session: Session) -> None:
     proposal_id = propose(session)
-    assert (len(own(session)), own(session, BO)) == (1, [])
+    assert (len(own_proposals(session)), own_proposals(session, BO)) == (1, [])
     with pytest.raises(NotFound):
         submissions.delete_own(session, CIPHER, BO, proposal_id)
 
     submissions.delete_own(session, CIPHER, ANNA, proposal_id)
-    assert listed(session) == []
+    assert listed_proposals(session) == []
 
 
 @pytest.mark.parametrize("steps", [("erase", "merge"), ("merge", "erase")])
@@ -156,7 +162,7 @@ def test_erasure_removes_only_the_author(
 ) -> None:
     service.settings.secrets.data_keys = [DATA_KEY]
     ids = [propose(session), propose(session, author=BO)]
-    before = listed(session)
+    before = listed_proposals(session)
 
     for step in steps:
         if step == "erase":
@@ -169,40 +175,43 @@ def test_erasure_removes_only_the_author(
     assert {read_author(CIPHER, each) for each in session.scalars(select(Proposal.author))} == {
         NOBODY
     }
-    assert (own(session), own(session, BO)) == ([], [])
-    assert (listed(session), find_authors(session, CIPHER, ids)) == (before, {})
+    assert (own_proposals(session), own_proposals(session, BO)) == ([], [])
+    assert (listed_proposals(session), find_authors(session, CIPHER, ids)) == (before, {})
 
 
 def test_merge_hands_over_proposals_only_when_it_is_final(session: Session) -> None:
     ids = [propose(session)]
     merge_members(session, ANNA, BO)
-    assert (own(session, BO), find_authors(session, CIPHER, ids)) == ([], {})
+    assert (own_proposals(session, BO), find_authors(session, CIPHER, ids)) == ([], {})
 
     merged_on = clock.today() - RETENTION.merged_duplicates - timedelta(days=1)
     session.execute(update(FormerMember).values(merged_on=merged_on))
-    assert (len(own(session, BO)), find_authors(session, CIPHER, ids)) == (1, {str(ids[0]): BO})
+    assert (len(own_proposals(session, BO)), find_authors(session, CIPHER, ids)) == (
+        1,
+        {str(ids[0]): BO},
+    )
 
 
 def test_authors_survive_a_key_rotation(session: Session) -> None:
-    ids, key = [propose(session), hear(session)], Fernet.generate_key().decode()
+    ids, key = [propose(session), propose_at_door(session)], Fernet.generate_key().decode()
     new, both = Cipher([key]), Cipher([key, DATA_KEY])
-    assert len(own(session, cipher=both)) == 1
+    assert len(own_proposals(session, cipher=both)) == 1
     with pytest.raises(Unavailable):
         rotate_authors(session, new)
 
     assert [rotate_authors(session, both) for _ in range(2)] == [1, 0]
-    assert (len(own(session, cipher=new)), own(session)) == (1, [])
+    assert (len(own_proposals(session, cipher=new)), own_proposals(session)) == (1, [])
     assert find_authors(session, new, ids) == {str(ids[0]): ANNA}
 
 
 def test_proposals_expire(session: Session) -> None:
-    old, kept = propose(session), hear(session)
+    old, kept = propose(session), propose_at_door(session)
     session.get_one(Proposal, old).week = clock.today() - RETENTION.proposals - timedelta(days=1)
     session.get_one(Proposal, kept).original_id = old
 
     submissions.delete_expired(session)
 
-    assert [each.id for each in listed(session)] == [kept]
+    assert [each.id for each in listed_proposals(session)] == [kept]
 
 
 def test_statement_expires_with_its_proposal(
@@ -224,4 +233,4 @@ def test_statement_is_taken_down_with_its_proposals(session: Session) -> None:
     propose(session, statements[0].text)
     propose(session, "Kvar.")
     take_down_statements(session, "1280", statements)
-    assert sorted(each.text for each in own(session)) == [REMOVED, REMOVED, "Kvar."]
+    assert sorted(each.text for each in own_proposals(session)) == [REMOVED, REMOVED, "Kvar."]

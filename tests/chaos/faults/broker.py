@@ -3,7 +3,7 @@
 import subprocess
 from random import Random
 
-from tests.chaos.faults.fault import Fault, last
+from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.stage import Stage
 from tests.servers import RabbitNode, ServerFailed
 from tests.support.process import eventually
@@ -32,7 +32,7 @@ def leader(stage: Stage, queue: str = "metrics.subscription") -> RabbitNode:
     return leader_node
 
 
-def is_whole(stage: Stage) -> bool:
+def is_cluster_connected(stage: Stage) -> bool:
     """Return True if all broker nodes see each other. Return False if the check fails."""
     try:
         return stage.broker.ctl("eval", WHOLE.format(count=len(stage.broker.nodes))) == "true\n"
@@ -46,7 +46,7 @@ def restart(stage: Stage, nodes: list[RabbitNode]) -> None:
         node.launch()
     for node in nodes:
         node.await_answer()
-    eventually(lambda: is_whole(stage), "the cluster is whole", 180)
+    eventually(lambda: is_cluster_connected(stage), "the cluster is whole", 180)
 
 
 def rejoin(stage: Stage, node: RabbitNode) -> None:
@@ -55,7 +55,7 @@ def rejoin(stage: Stage, node: RabbitNode) -> None:
     RabbitMQ 3.10 does not always recover from a brief network partition by itself.
     """
     try:
-        eventually(lambda: is_whole(stage), "the cluster is whole", HEALING)
+        eventually(lambda: is_cluster_connected(stage), "the cluster is whole", HEALING)
     except AssertionError:
         stage.nodes_restarted += 1
         node.kill()
@@ -66,7 +66,7 @@ def kill_leader(stage: Stage, chance: Random, pace: float) -> None:
     """Kill the leader node of the metrics queue with SIGKILL, then restart it."""
     node = leader(stage)
     node.kill()
-    last(chance, pace, 6.0, 12.0)
+    keep_active(chance, pace, 6.0, 12.0)
     restart(stage, [node])
 
 
@@ -74,14 +74,14 @@ def kill_node(stage: Stage, chance: Random, pace: float) -> None:
     """Kill a random broker node with SIGKILL, then restart it."""
     node = chance.choice(stage.broker.nodes)
     node.kill()
-    last(chance, pace, 1.0, 12.0)
+    keep_active(chance, pace, 1.0, 12.0)
     restart(stage, [node])
 
 
 def kill_all(stage: Stage, chance: Random, pace: float) -> None:
     """Kill all three broker nodes with SIGKILL, then restart them."""
     stage.broker.kill()
-    last(chance, pace, 1.0, 10.0)
+    keep_active(chance, pace, 1.0, 10.0)
     restart(stage, stage.broker.nodes)
 
 
@@ -89,7 +89,7 @@ def freeze(stage: Stage, node: RabbitNode, seconds: tuple[float, float], chance:
     """Pause a node with SIGSTOP for a while. Its connections stay open but unresponsive."""
     node.freeze()
     try:
-        last(chance, 1.0, *seconds)
+        keep_active(chance, 1.0, *seconds)
     finally:
         node.thaw()
     rejoin(stage, node)
@@ -105,7 +105,7 @@ def freeze_node(stage: Stage, chance: Random, pace: float) -> None:
     freeze(stage, chance.choice(stage.broker.nodes), (10.0 * pace, 30.0 * pace), chance)
 
 
-def part(stage: Stage, chance: Random, pace: float) -> None:
+def partition_node(stage: Stage, chance: Random, pace: float) -> None:
     """Partition one node from the other two. Clients can still reach all three."""
     alone = chance.choice(stage.broker.nodes)
     others = [node.node for node in stage.broker.nodes if node is not alone]
@@ -116,32 +116,32 @@ def part(stage: Stage, chance: Random, pace: float) -> None:
     accept = "".join(f"erlang:set_cookie('{o}', erlang:get_cookie())," for o in others)
     alone.ctl("eval", f"{refuse} ok.")
     try:
-        last(chance, pace, 5.0, 15.0)
+        keep_active(chance, pace, 5.0, 15.0)
     finally:
         alone.ctl("eval", f"{accept} ok.")
     rejoin(stage, alone)
 
 
-def run_out(
+def raise_alarm(
     what: str, too_little: str, usual: str, stage: Stage, chance: Random, pace: float
 ) -> None:
     """Raise a resource alarm on one node, which blocks publishing on all nodes."""
     node = chance.choice(stage.broker.nodes)
     node.ctl(what, *too_little.split())
     try:
-        last(chance, pace, 3.0, 12.0)
+        keep_active(chance, pace, 3.0, 12.0)
     finally:
         node.ctl(what, *usual.split())
 
 
 def out_of_memory(stage: Stage, chance: Random, pace: float) -> None:
     """Raise the memory alarm on a random node."""
-    run_out("set_vm_memory_high_watermark", "absolute 1MB", "0.4", stage, chance, pace)
+    raise_alarm("set_vm_memory_high_watermark", "absolute 1MB", "0.4", stage, chance, pace)
 
 
 def out_of_disk(stage: Stage, chance: Random, pace: float) -> None:
     """Raise the disk alarm on a random node."""
-    run_out("set_disk_free_limit", "1000000GB", "50MB", stage, chance, pace)
+    raise_alarm("set_disk_free_limit", "1000000GB", "50MB", stage, chance, pace)
 
 
 FAULTS = [
@@ -150,7 +150,7 @@ FAULTS = [
     Fault("kill-all-nodes", "broker", kill_all),
     Fault("freeze-leader", "broker", freeze_leader, limit=10.0),
     Fault("freeze-node", "broker", freeze_node, limit=10.0),
-    Fault("partition", "broker", part),
+    Fault("partition", "broker", partition_node),
     Fault("broker-memory", "broker", out_of_memory),
     Fault("broker-disk", "broker", out_of_disk),
 ]

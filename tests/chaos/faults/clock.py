@@ -7,7 +7,7 @@ from random import Random
 import requests
 
 from infra.config import SERVICES
-from tests.chaos.faults.fault import Fault, last
+from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.stage import Stage
 from tests.support.process import eventually
 
@@ -18,7 +18,7 @@ def set_back(stage: Stage, chance: Random, pace: float) -> None:
     """Set the clock of all services back by an hour, then restore it."""
     with stage.clock.moved(-1):
         await_clock(stage, -1)
-        last(chance, pace, 2.0, 10.0)
+        keep_active(chance, pace, 2.0, 10.0)
 
 
 def await_clock(stage: Stage, hours: int) -> None:

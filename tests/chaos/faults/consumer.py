@@ -4,7 +4,7 @@ import os
 import signal
 from random import Random
 
-from tests.chaos.faults.fault import Fault, last
+from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.stage import Stage
 
 
@@ -13,7 +13,7 @@ def sleep(stage: Stage, chance: Random, pace: float) -> None:
     pid = stage.running["metrics"].process.pid
     os.kill(pid, signal.SIGSTOP)
     try:
-        last(chance, pace, 3.0, 30.0)
+        keep_active(chance, pace, 3.0, 30.0)
     finally:
         os.kill(pid, signal.SIGCONT)
 

@@ -8,7 +8,7 @@ from random import Random
 import psycopg2
 from psycopg2.extensions import connection as Connection  # noqa: N812  it is a class
 
-from tests.chaos.faults.fault import Fault, last
+from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.stage import Stage
 from tests.support.process import eventually
 
@@ -18,14 +18,14 @@ SERVICES = "FROM pg_stat_activity WHERE application_name LIKE 'samtal-%'"
 def restart(stage: Stage, chance: Random, pace: float) -> None:
     """Stop PostgreSQL cleanly and start it again shortly afterwards."""
     stage.database.stop()
-    last(chance, pace, 0.0, 3.0)
+    keep_active(chance, pace, 0.0, 3.0)
     stage.database.start()
 
 
 def kill(stage: Stage, chance: Random, pace: float) -> None:
     """Kill PostgreSQL and its sessions with SIGKILL, then restart it with crash recovery."""
     stage.database.kill()
-    last(chance, pace, 0.0, 6.0)
+    keep_active(chance, pace, 0.0, 6.0)
     stage.database.start()
 
 
@@ -69,7 +69,7 @@ def fill(stage: Stage, chance: Random, pace: float) -> None:
         raise LookupError("the database is on no disk that can be filled")
     stage.disk.fill()
     try:
-        last(chance, pace, 5.0, 20.0)
+        keep_active(chance, pace, 5.0, 20.0)
     finally:
         stage.disk.clear()
     if not stage.database.running:

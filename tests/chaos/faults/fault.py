@@ -15,7 +15,7 @@ ALONE = "alone"
 class Fault:
     """A failure that the chaos suite can inject.
 
-    The `strike` function causes the failure and then repairs it. Its float argument scales the
+    The `inject` function causes the failure and then repairs it. Its float argument scales the
     duration. Faults with the same `family` value never overlap.
 
     The `limit` field is the longest allowed pause in event processing. The `after` field is the
@@ -24,12 +24,12 @@ class Fault:
 
     name: str
     family: str
-    strike: Callable[[Stage, Random, float], None]
+    inject: Callable[[Stage, Random, float], None]
     limit: float | None = None
     after: float | None = None
 
 
-def last(chance: Random, pace: float, low: float, high: float) -> None:
+def keep_active(chance: Random, pace: float, low: float, high: float) -> None:
     """Keep a fault active by sleeping for a random time.
 
     The time is between `low` and `high` seconds, multiplied by the `pace` factor.

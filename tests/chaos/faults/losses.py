@@ -6,7 +6,7 @@ from contextlib import ExitStack, contextmanager
 from random import Random
 
 from infra.config import SERVICES
-from tests.chaos.faults.fault import ALONE, Fault, last
+from tests.chaos.faults.fault import ALONE, Fault, keep_active
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Appointer, traffic
 from tests.chaos.truth import Truth
@@ -18,7 +18,7 @@ def purge(stage: Stage, chance: Random, pace: float) -> None:
     _await_letters(stage)
     name = chance.choice(SERVICES)
     stage.stop(stage.running[name])
-    last(chance, pace, 1.0, 4.0)
+    keep_active(chance, pace, 1.0, 4.0)
     stage.broker.ctl("purge_queue", f"{name}.subscription")
     stage.start(name)
 
@@ -37,7 +37,7 @@ def fail_over(stage: Stage, chance: Random, pace: float) -> None:
     undone, misled = chance.sample(("access", "metrics", "training"), 2)
     with ExitStack() as until_promotion, ExitStack() as until_lag:
         until_lag.enter_context(_frozen(stage, undone))
-        last(chance, pace, 0.5, 2.0)
+        keep_active(chance, pace, 0.5, 2.0)
         for reporter in stage.reporters:
             until_promotion.enter_context(reporter.turn)
         for name in (misled, "mail"):
@@ -47,7 +47,7 @@ def fail_over(stage: Stage, chance: Random, pace: float) -> None:
             lost, seed = Truth(), chance.getrandbits(64)
             appointer = Appointer(stage.urls, stage.token, lost, seed, "treasurer")
             with traffic(stage.urls, stage.token, lost, seed, appointer):
-                last(chance, pace, 1.0, 4.0)
+                keep_active(chance, pace, 1.0, 4.0)
             stage.lost_member_ids |= lost.member_ids
     stage.has_failed_over = True
 

@@ -7,8 +7,8 @@ from functools import partial
 from random import Random
 from subprocess import Popen
 
-from tests.chaos.faults.fault import ALONE, Fault, last
-from tests.chaos.faults.network import trouble
+from tests.chaos.faults.fault import ALONE, Fault, keep_active
+from tests.chaos.faults.network import apply_fault
 from tests.chaos.proxy import Proxy, Withheld, withheld
 from tests.chaos.stage import Stage
 from tests.servers.smtp import ACCEPTED
@@ -21,21 +21,21 @@ IN_DOUBT = "SELECT id FROM delivery WHERE state IN ('sending', 'unknown')"
 def kill_server(stage: Stage, chance: Random, pace: float) -> None:
     """Kill the mail server, and start it again shortly afterwards."""
     stage.smtp.stop()
-    last(chance, pace, 0.0, 6.0)
+    keep_active(chance, pace, 0.0, 6.0)
     stage.smtp.start()
 
 
 def freeze_server(stage: Stage, chance: Random, pace: float) -> None:
     """Freeze the mail server, which keeps its connections open."""
     with _frozen(stage.smtp.process):
-        last(chance, pace, 2.0, 10.0)
+        keep_active(chance, pace, 2.0, 10.0)
 
 
 def cut_unanswered(stage: Stage, chance: Random, pace: float) -> None:
     """Cut the connection when the server has a message, and the sender does not know it."""
     with withheld([stage.to_smtp], ACCEPTANCE):
         stage.to_smtp.cut()
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.to_smtp.heal()
 
 
@@ -43,7 +43,7 @@ def kill_unanswered(stage: Stage, chance: Random, pace: float) -> None:
     """Kill the mail service when the server has a message, and the service does not know it."""
     with withheld([stage.to_smtp], ACCEPTANCE):
         stage.kill(stage.running["mail"])
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start("mail")
 
 
@@ -52,8 +52,8 @@ def freeze_service(stage: Stage, chance: Random, pace: float) -> None:
     other = stage.replica("mail")
     with _sending_slowly(stage), _frozen(stage.running["mail"].process):
         stage.to_smtp.heal()
-        last(chance, pace, 4.0, 12.0)
-    last(chance, pace, 1.0, 4.0)
+        keep_active(chance, pace, 4.0, 12.0)
+    keep_active(chance, pace, 1.0, 4.0)
     stage.stop(other)
 
 
@@ -64,7 +64,7 @@ def stop_service(stage: Stage, chance: Random, pace: float) -> None:
         stage.stop(stage.running["mail"])
     if left := _in_doubt(stage) - before:
         stage.complaints.append(f"a graceful stop left {len(left)} messages in doubt")
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start("mail")
 
 
@@ -96,7 +96,7 @@ def _frozen(process: Popen[bytes]) -> Iterator[None]:
 FAULTS = [
     Fault("kill-smtp", "smtp", kill_server),
     Fault("freeze-smtp", "smtp", freeze_server),
-    Fault("cut-smtp", "smtp", partial(trouble, lambda s: [s.to_smtp], Proxy.cut, (0.1, 5.0))),
+    Fault("cut-smtp", "smtp", partial(apply_fault, lambda s: [s.to_smtp], Proxy.cut, (0.1, 5.0))),
     Fault("cut-smtp-unanswered", "services", cut_unanswered),
     Fault("kill-mail-unanswered", "services", kill_unanswered),
     Fault("freeze-mail", "services", freeze_service),

@@ -10,7 +10,7 @@ from uuid import UUID
 import amqp
 
 from tests.chaos.faults.clock import await_clock
-from tests.chaos.faults.fault import Fault, last
+from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.stage import Stage
 from tests.servers import RabbitNode
 from tests.support.process import eventually
@@ -96,7 +96,7 @@ def backwards(stage: Stage, chance: Random, pace: float) -> None:
 def first_backwards(stage: Stage, chance: Random, pace: float) -> None:
     """Reverse the metrics queue, so that unhandled events arrive out of order."""
     stage.stop(stage.running["metrics"])
-    last(chance, pace, 1.0, 4.0)
+    keep_active(chance, pace, 1.0, 4.0)
     eventually(lambda: any(map(_turned, stage.broker.nodes)), "the queue is turned round", 120)
     stage.start("metrics")
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from random import Random
 
-from tests.chaos.faults.fault import Fault, last
+from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.proxy import Proxy
 from tests.chaos.stage import Stage
 
@@ -24,7 +24,7 @@ def to_database(stage: Stage) -> list[Proxy]:
     return [stage.to_database]
 
 
-def trouble(
+def apply_fault(
     ways: Callable[[Stage], list[Proxy]],
     begin: Callable[[Proxy], None],
     seconds: tuple[float, float],
@@ -36,7 +36,7 @@ def trouble(
     try:
         for proxy in ways(stage):
             begin(proxy)
-        last(chance, pace, *seconds)
+        keep_active(chance, pace, *seconds)
     finally:
         for proxy in ways(stage):
             proxy.heal()
@@ -48,7 +48,7 @@ def slow(proxy: Proxy) -> None:
 
 
 def _fault(name: str, family: str, *what: object, **limits: float) -> Fault:
-    return Fault(name, family, partial(trouble, *what), **limits)  # type: ignore[arg-type]
+    return Fault(name, family, partial(apply_fault, *what), **limits)  # type: ignore[arg-type]
 
 
 FAULTS = [
@@ -57,7 +57,7 @@ FAULTS = [
     _fault("cut-database", "database", to_database, Proxy.cut, (0.1, 5.0), after=2.0),
     _fault("delay-broker", "broker", to_broker, slow, (2.0, 8.0)),
     _fault("delay-database", "database", to_database, slow, (2.0, 8.0)),
-    _fault("black-hole-broker", "broker", to_broker, Proxy.swallow, (4.0, 20.0)),
-    _fault("black-hole-node", "broker", to_node, Proxy.swallow, (10.0, 25.0), limit=10.0),
-    _fault("black-hole-database", "database", to_database, Proxy.swallow, (4.0, 20.0)),
+    _fault("black-hole-broker", "broker", to_broker, Proxy.black_hole, (4.0, 20.0)),
+    _fault("black-hole-node", "broker", to_node, Proxy.black_hole, (10.0, 25.0), limit=10.0),
+    _fault("black-hole-database", "database", to_database, Proxy.black_hole, (4.0, 20.0)),
 ]

@@ -8,7 +8,7 @@ from random import Random
 import psycopg2
 
 from infra.config import SERVICES
-from tests.chaos.faults.fault import ALONE, Fault, last
+from tests.chaos.faults.fault import ALONE, Fault, keep_active
 from tests.chaos.proxy import Withheld, withheld
 from tests.chaos.stage import Stage
 from tests.support.process import eventually
@@ -17,7 +17,7 @@ from tests.support.process import eventually
 def kill(service: str, stage: Stage, chance: Random, pace: float) -> None:
     """Kill the service with SIGKILL and restart it shortly afterwards, like a supervisor."""
     stage.kill(stage.running[service])
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start(service)
 
 
@@ -26,7 +26,7 @@ def rolling_restart(stage: Stage, chance: Random, pace: float) -> None:
     with ThreadPoolExecutor() as pool:
         starts = []
         for service in SERVICES:
-            last(chance, pace, 0.2, 1.0)
+            keep_active(chance, pace, 0.2, 1.0)
             stage.stop(stage.running[service])
             starts.append(pool.submit(stage.start, service))
         for start in starts:
@@ -37,7 +37,7 @@ def kill_unconfirmed(stage: Stage, chance: Random, pace: float) -> None:
     """Kill the campaign service while it waits for a publisher confirm."""
     with withheld(stage.to_broker, Withheld("broker", b"campaign.events")):
         stage.kill(stage.running["campaign"])
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start("campaign")
 
 
@@ -45,7 +45,7 @@ def kill_unacknowledged(stage: Stage, chance: Random, pace: float) -> None:
     """Kill the metrics service between committing a batch and acknowledging it."""
     with withheld(stage.to_broker, Withheld("client", b"metrics.subscription")):
         stage.kill(stage.running["metrics"])
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start("metrics")
 
 
@@ -56,7 +56,7 @@ def kill_uncommitted(stage: Stage, chance: Random, pace: float) -> None:
         cursor.execute("LOCK TABLE processed_events")
         eventually(lambda: is_held_up(cursor), "a transaction of metrics waits", 60)
         stage.kill(stage.running["metrics"])
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start("metrics")
 
 
@@ -70,18 +70,18 @@ def is_held_up(cursor: psycopg2.extensions.cursor) -> bool:
 def kill_three(stage: Stage, chance: Random, pace: float) -> None:
     """Kill three replicas of the metrics service at once, then restart one."""
     more = [stage.replica("metrics"), stage.replica("metrics")]
-    last(chance, pace, 0.5, 4.0)
+    keep_active(chance, pace, 0.5, 4.0)
     stage.kill(stage.running["metrics"], *more)
-    last(chance, pace, 0.0, 2.0)
+    keep_active(chance, pace, 0.0, 2.0)
     stage.start("metrics")
 
 
 def replicas(stage: Stage, chance: Random, pace: float) -> None:
     """Start two extra metrics replicas, then kill one and stop the other gracefully."""
     killed, stopped = stage.replica("metrics"), stage.replica("metrics")
-    last(chance, pace, 1.0, 4.0)
+    keep_active(chance, pace, 1.0, 4.0)
     stage.kill(killed)
-    last(chance, pace, 1.0, 4.0)
+    keep_active(chance, pace, 1.0, 4.0)
     stage.stop(stopped)
 
 

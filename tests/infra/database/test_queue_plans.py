@@ -23,7 +23,7 @@ from services.membership.importing.models import Import
 from services.membership.privacy.audit import check_readings
 from services.membership.register.lapses.endings import advance_endings
 from tests.servers import PostgresServer
-from tests.support.databases import copied
+from tests.support.databases import clone_database
 from tests.support.query_cost import rows_processed, rows_read
 
 pytestmark = pytest.mark.slow
@@ -60,7 +60,9 @@ def filled(databases: PostgresServer) -> Iterator[Filled]:
     opened: list[Database] = []
 
     def fill(service: str, earlier: list[str], later: list[str]) -> Database:
-        opened.append(Database(copied(databases, f"queue_plans_{len(opened)}", service), service))
+        opened.append(
+            Database(clone_database(databases, f"queue_plans_{len(opened)}", service), service)
+        )
         with opened[-1].transaction() as session:
             # The rows' parents are irrelevant here, so foreign keys are not checked.
             session.execute(text("SET LOCAL session_replication_role = replica"))

@@ -20,7 +20,14 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from infra.validation.query_strings import Paging
-from tests.infra.takes import TYPE, Takes, bodies, letters, process, schedule_retry
+from tests.infra.fake_subscriber import (
+    TYPE,
+    FakeSubscriber,
+    handle_messages,
+    publish_bodies,
+    schedule_retry,
+    stored_dead_letters,
+)
 from tests.support.typed_requests import request_of
 
 pytestmark = pytest.mark.slow
@@ -29,21 +36,25 @@ EVERYTHING = {"type": None, "exhausted": None, "cursor": None, "limit": 100}
 UNREADABLE = b"\x00\xff no event"
 
 
-def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
+def create_dead_letters(
+    database: Database, fake_subscriber: FakeSubscriber, *numbers: int
+) -> list[bytes]:
     """Create dead letters by making the events fail once, and return their bodies."""
-    takes.poison = set(numbers)
-    found = bodies(database, *numbers)
-    process(takes.subscription, found)
+    fake_subscriber.poison = set(numbers)
+    found = publish_bodies(database, *numbers)
+    handle_messages(fake_subscriber.subscription, found)
     return found
 
 
-def exhaust_retries(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
+def exhaust_retries(
+    database: Database, fake_subscriber: FakeSubscriber, *numbers: int
+) -> list[bytes]:
     """Make the events fail until their retries run out, and return their bodies."""
-    found = kept(database, takes, *numbers)
+    found = create_dead_letters(database, fake_subscriber, *numbers)
     for _ in RETRY_DELAYS:
         schedule_retry(database)
-        takes.subscription.retry()
-    assert {letter.exhausted for letter in letters(database)} == {True}
+        fake_subscriber.subscription.retry()
+    assert {letter.exhausted for letter in stored_dead_letters(database)} == {True}
     return found
 
 
@@ -71,25 +82,27 @@ def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLe
             paging = Paging(limit=limit, cursor=page.next)
 
 
-def test_repeated_retry_requests_handle_event_once(database: Database, takes: Takes) -> None:
-    exhaust_retries(database, takes, 1)
-    takes.poison = set()
+def test_repeated_retry_requests_handle_event_once(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    exhaust_retries(database, fake_subscriber, 1)
+    fake_subscriber.poison = set()
     for expected in (1, *[0] * 9):
         assert due(database, Selection()) == expected
-        takes.subscription.retry()
-    assert takes.taken == [1]
-    assert letters(database) == []
+        fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == [1]
+    assert stored_dead_letters(database) == []
 
 
 def test_failed_manual_retry_does_not_restart_automatic_retries(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    exhaust_retries(database, takes, 1)
-    (before,) = letters(database)
-    takes.subscription.add(_handler(takes, _another_error))
+    exhaust_retries(database, fake_subscriber, 1)
+    (before,) = stored_dead_letters(database)
+    fake_subscriber.subscription.add(_handler(fake_subscriber, _another_error))
     due(database, Selection(ids=[before.id]))
-    assert takes.subscription.retry() == 1
-    (after,) = letters(database)
+    assert fake_subscriber.subscription.retry() == 1
+    (after,) = stored_dead_letters(database)
     assert after.exhausted
     assert after.error.startswith(f"KeyError in {__name__}._another_error:")
     assert after.attempts == before.attempts + 1
@@ -97,18 +110,20 @@ def test_failed_manual_retry_does_not_restart_automatic_retries(
 
 
 def test_failed_manual_retry_advances_the_backoff_schedule(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    kept(database, takes, 1)
+    create_dead_letters(database, fake_subscriber, 1)
     due(database, Selection())
-    takes.subscription.retry()
-    (letter,) = letters(database)
+    fake_subscriber.subscription.retry()
+    (letter,) = stored_dead_letters(database)
     assert letter.attempts == 2
     assert letter.retry_at is not None
     assert letter.retry_at - letter.failed_at == RETRY_DELAYS[1]
 
 
-def test_retry_that_fails_at_commit_is_recorded(database: Database, takes: Takes) -> None:
+def test_retry_that_fails_at_commit_is_recorded(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
     def refuse(session: Session) -> None:
         if not session.in_nested_transaction():
             raise KeyError
@@ -116,32 +131,32 @@ def test_retry_that_fails_at_commit_is_recorded(database: Database, takes: Takes
     def fail_at_commit(session: Session, _: object) -> None:
         event.listen(session, "before_commit", refuse)
 
-    kept(database, takes, 1)
-    takes.subscription.add(_handler(takes, fail_at_commit))
+    create_dead_letters(database, fake_subscriber, 1)
+    fake_subscriber.subscription.add(_handler(fake_subscriber, fail_at_commit))
     schedule_retry(database)
-    takes.subscription.retry()
-    (letter,) = letters(database)
+    fake_subscriber.subscription.retry()
+    (letter,) = stored_dead_letters(database)
     assert (letter.attempts, letter.error.split()[0]) == (2, "KeyError")
 
 
 def test_dead_letter_can_be_retried_once_its_handler_exists(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    (body,) = bodies(database, 1)
+    (body,) = publish_bodies(database, 1)
     blind = Subscription("sub", database)
-    process(blind, [body, UNREADABLE])
+    handle_messages(blind, [body, UNREADABLE])
     assert due(database, Selection()) == 2
-    takes.subscription.retry()
-    assert takes.taken == [1]
-    (letter,) = letters(database)
+    fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == [1]
+    (letter,) = stored_dead_letters(database)
     assert (letter.body, letter.type, letter.attempts) == (UNREADABLE, None, 2)
     assert letter.exhausted
 
 
 def test_malformed_event_type_is_not_stored_in_dead_letter(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    (body,) = bodies(database, 1)
+    (body,) = publish_bodies(database, 1)
     said = {
         body.replace(b'"number":1', b'"number":"many"'): TYPE,
         body.replace(b".v1", b".v9"): TYPE.replace(".v1", ".v9"),
@@ -150,73 +165,83 @@ def test_malformed_event_type_is_not_stored_in_dead_letter(
         body.replace(TYPE.encode(), rb"a.b.v1\u0000"): None,
         body.replace(TYPE.encode(), rb"a.b.v1\n"): None,
     }
-    process(takes.subscription, list(said))
-    assert {letter.body: letter.type for letter in letters(database)} == said
-    assert all(letter.exhausted for letter in letters(database))
+    handle_messages(fake_subscriber.subscription, list(said))
+    assert {letter.body: letter.type for letter in stored_dead_letters(database)} == said
+    assert all(letter.exhausted for letter in stored_dead_letters(database))
 
 
-def test_unstorable_characters_in_error_are_replaced(database: Database, takes: Takes) -> None:
+def test_unstorable_characters_in_error_are_replaced(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
     def fail(_session: object, _events: object) -> None:
         raise DecodeError("at \x00 and \ud800")
 
-    takes.subscription.add(_handler(takes, fail))
-    process(takes.subscription, bodies(database, 1))
-    (letter,) = letters(database)
+    fake_subscriber.subscription.add(_handler(fake_subscriber, fail))
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
+    (letter,) = stored_dead_letters(database)
     assert letter.error == "DecodeError: at \ufffd and \ufffd"
 
 
-def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes) -> None:
+def test_failed_retry_rolls_back_handler_writes(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
     def write_and_fail(session: Any, _events: object) -> None:
         dead_letters.store(session, "sub", b"written by the handler", RuntimeError(), None)
         raise RuntimeError("after it wrote")
 
-    takes.subscription.add(_handler(takes, write_and_fail))
-    process(takes.subscription, bodies(database, 1))
+    fake_subscriber.subscription.add(_handler(fake_subscriber, write_and_fail))
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
     schedule_retry(database)
-    takes.subscription.retry()
-    (letter,) = letters(database)
+    fake_subscriber.subscription.retry()
+    (letter,) = stored_dead_letters(database)
     assert letter.attempts == 2
     assert letter.error.startswith(f"RuntimeError in {__name__}.write_and_fail:")
     assert "after it wrote" not in letter.error
 
 
-def test_database_outage_does_not_count_as_an_attempt(database: Database, takes: Takes) -> None:
-    kept(database, takes, 1)
+def test_database_outage_does_not_count_as_an_attempt(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    create_dead_letters(database, fake_subscriber, 1)
     schedule_retry(database)
-    takes.away = True
+    fake_subscriber.is_database_down = True
     with pytest.raises(OperationalError):
-        takes.subscription.retry()
-    (letter,) = letters(database)
+        fake_subscriber.subscription.retry()
+    (letter,) = stored_dead_letters(database)
     assert letter.attempts == 1
 
 
 @pytest.mark.parametrize("poisoned", [False, True])
 def test_concurrent_retries_take_effect_only_once(
-    database: Database, takes: Takes, poisoned: bool
+    database: Database, fake_subscriber: FakeSubscriber, poisoned: bool
 ) -> None:
-    kept(database, takes, 1)
+    create_dead_letters(database, fake_subscriber, 1)
     if not poisoned:
-        takes.poison = set()
+        fake_subscriber.poison = set()
     schedule_retry(database)
-    ids = [letter.id for letter in letters(database)]
+    ids = [letter.id for letter in stored_dead_letters(database)]
     together = threading.Barrier(4)
 
     def replica() -> None:
         together.wait()
-        takes.subscription.retry(ids)
+        fake_subscriber.subscription.retry(ids)
 
     threads = [threading.Thread(target=replica) for _ in range(4)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    assert takes.taken == ([] if poisoned else [1])
-    assert [letter.attempts for letter in letters(database)] == ([2] if poisoned else [])
+    assert fake_subscriber.handled == ([] if poisoned else [1])
+    assert [letter.attempts for letter in stored_dead_letters(database)] == (
+        [2] if poisoned else []
+    )
 
 
-def test_dead_letters_can_be_selected_by_id_or_type(database: Database, takes: Takes) -> None:
-    exhaust_retries(database, takes, 1, 2, 3)
-    process(takes.subscription, [UNREADABLE])
+def test_dead_letters_can_be_selected_by_id_or_type(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    exhaust_retries(database, fake_subscriber, 1, 2, 3)
+    handle_messages(fake_subscriber.subscription, [UNREADABLE])
     first, second, *_ = (letter.id for letter in listed(database, event_type=TYPE))
     assert due(database, Selection(ids=[first, uuid4()])) == 1
     assert due(database, Selection(type=TYPE)) == 3
@@ -225,13 +250,15 @@ def test_dead_letters_can_be_selected_by_id_or_type(database: Database, takes: T
     assert discarded(database, Selection(ids=[first, second])) == 2
     assert discarded(database, Selection(ids=[first, second])) == 0
     assert discarded(database, Selection(type=TYPE)) == 1
-    assert [letter.body for letter in letters(database)] == [UNREADABLE]
+    assert [letter.body for letter in stored_dead_letters(database)] == [UNREADABLE]
     assert discarded(database, Selection()) == 1
 
 
-def test_dead_letters_are_isolated_per_subscription(database: Database, takes: Takes) -> None:
-    kept(database, takes, 1)
-    (letter,) = letters(database)
+def test_dead_letters_are_isolated_per_subscription(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    create_dead_letters(database, fake_subscriber, 1)
+    (letter,) = stored_dead_letters(database)
     for selection in (Selection(), Selection(ids=[letter.id]), Selection(type=TYPE)):
         assert due(database, selection, "other") == 0
         assert discarded(database, selection, "other") == 0
@@ -244,34 +271,43 @@ def test_dead_letters_are_isolated_per_subscription(database: Database, takes: T
             dead_letters.get(session, "other", letter.id)
 
 
-def test_discarded_dead_letter_is_not_retried(database: Database, takes: Takes) -> None:
-    kept(database, takes, 1)
-    ids = [letter.id for letter in letters(database)]
+def test_discarded_dead_letter_is_not_retried(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    create_dead_letters(database, fake_subscriber, 1)
+    ids = [letter.id for letter in stored_dead_letters(database)]
     assert discarded(database, Selection()) == 1
-    takes.poison = set()
-    takes.subscription.retry(ids)
-    assert takes.taken == []
-    assert letters(database) == []
+    fake_subscriber.poison = set()
+    fake_subscriber.subscription.retry(ids)
+    assert fake_subscriber.handled == []
+    assert stored_dead_letters(database) == []
 
 
-def test_discarded_dead_letter_counts_as_handled(database: Database, takes: Takes) -> None:
+def test_discarded_dead_letter_counts_as_handled(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
     feeds = {"sample": LocalFeed(database)}
-    freshness, pump = LagReport(takes.subscription, feeds), FeedReader(takes.subscription, feeds)
-    exhaust_retries(database, takes, 1)
+    freshness, pump = (
+        LagReport(fake_subscriber.subscription, feeds),
+        FeedReader(fake_subscriber.subscription, feeds),
+    )
+    exhaust_retries(database, fake_subscriber, 1)
     report = freshness.report()
     assert (report.current, report.sources[0].behind_events) == (False, 0)
-    process(takes.subscription, [UNREADABLE])
+    handle_messages(fake_subscriber.subscription, [UNREADABLE])
     assert discarded(database, Selection()) == 2
     assert freshness.report().current
-    takes.poison = set()
+    fake_subscriber.poison = set()
     pump.fall_behind()
     pump.run("sample", lambda: True)
-    assert takes.taken == []
+    assert fake_subscriber.handled == []
 
 
-def test_dead_letters_are_listed_newest_first(database: Database, takes: Takes) -> None:
-    kept(database, takes, *range(1, 8))
-    process(takes.subscription, [UNREADABLE])
+def test_dead_letters_are_listed_newest_first(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    create_dead_letters(database, fake_subscriber, *range(1, 8))
+    handle_messages(fake_subscriber.subscription, [UNREADABLE])
     found = listed(database)
     assert len(found) == 8
     assert found[0].type is None
@@ -285,9 +321,11 @@ def test_dead_letters_are_listed_newest_first(database: Database, takes: Takes) 
         assert dead_letters.count(session, "sub") == (8, 1)
 
 
-def test_get_returns_dead_letter_with_original_bytes(database: Database, takes: Takes) -> None:
-    process(takes.subscription, [UNREADABLE])
-    (letter,) = letters(database)
+def test_get_returns_dead_letter_with_original_bytes(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    handle_messages(fake_subscriber.subscription, [UNREADABLE])
+    (letter,) = stored_dead_letters(database)
     with database.read_only() as session:
         assert dead_letters.get(session, "sub", letter.id).body == UNREADABLE
         with pytest.raises(NotFound):
@@ -298,24 +336,24 @@ def _another_error(_session: object, _events: object) -> None:
     raise KeyError("another")
 
 
-def _handler(takes: Takes, handle: Any) -> Handler:
-    given = takes.subscription.handlers[TYPE]
+def _handler(fake_subscriber: FakeSubscriber, handle: Any) -> Handler:
+    given = fake_subscriber.subscription.handlers[TYPE]
     return Handler(given.type, given.data_class, handle)
 
 
 @pytest.mark.parametrize("correlation_id", ["request", None])
 def test_dead_letter_is_traced_unless_anonymous(
-    database: Database, takes: Takes, correlation_id: str | None
+    database: Database, fake_subscriber: FakeSubscriber, correlation_id: str | None
 ) -> None:
-    sent = orjson.loads(bodies(database, 1)[0]) | {"correlationid": correlation_id}
-    takes.poison = {1}
+    sent = orjson.loads(publish_bodies(database, 1)[0]) | {"correlationid": correlation_id}
+    fake_subscriber.poison = {1}
     with capture_logs() as lines:
-        process(takes.subscription, [orjson.dumps(sent)])
-        [letter] = letters(database)
+        handle_messages(fake_subscriber.subscription, [orjson.dumps(sent)])
+        [letter] = stored_dead_letters(database)
         for _ in range(2):
             schedule_retry(database)
-            takes.subscription.retry()
-            takes.poison = set()
+            fake_subscriber.subscription.retry()
+            fake_subscriber.poison = set()
     expected = [["request"], sent["id"], str(letter.id)] if correlation_id else [None] * 3
     for name in ("event_dead_lettered", "event_retry_failed", "event_recovered"):
         [line] = [line for line in lines if line["event"] == name]

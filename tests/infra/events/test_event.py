@@ -13,7 +13,7 @@ from infra.domain.organisation.held_roles import EndedData, StartedData
 from infra.errors import DecodeError
 from infra.events.event import Event, data_class_of, decode
 from tests.infra.values import VALUES
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -54,7 +54,7 @@ def test_wrong_attribute_is_named_without_its_value(name: str, value: object) ->
     assert "Ada" not in str(refusal.value)
 
 
-@tried(100)
+@max_examples(100)
 @given(st.dictionaries(st.sampled_from([*ENVELOPE, "causationid"]), JSON, max_size=2))
 def test_altered_envelope_raises_nothing_but_decode_error(changed: dict[str, Any]) -> None:
     with suppress(DecodeError):

@@ -11,8 +11,8 @@ from infra.events.feed import END_OF_FEED, LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import EmptyEpoch, Entry, FeedHead
 from tests.infra.events.feeds import in_threads, sequence
+from tests.infra.fake_subscriber import FakeSubscriber
 from tests.infra.samples import published
-from tests.infra.takes import Takes
 from tests.servers import PostgresServer, postgres
 
 pytestmark = pytest.mark.servers("postgresql")
@@ -59,16 +59,16 @@ def test_replicas_begin_one_epoch_after_a_failover_and_none_after_a_restart(
 def test_cursor_does_not_pass_events_whose_handling_a_failover_has_undone(
     server: PostgresServer, database: Database
 ) -> None:
-    takes = Takes(database)
-    reader = FeedReader(takes.subscription, {"sample": LocalFeed(database)})
+    fake_subscriber = FakeSubscriber(database)
+    reader = FeedReader(fake_subscriber.subscription, {"sample": LocalFeed(database)})
     published(database, 7)
 
     def handle_in_vain(source: str, entries: Sequence[Entry]) -> None:
         with server.failover():
-            takes.subscription.process_feed(source, entries)
+            fake_subscriber.subscription.process_feed(source, entries)
         database.close()
-        takes.taken.clear()
+        fake_subscriber.handled.clear()
 
     reader.advance("sample", lambda: True, handle_in_vain, END_OF_FEED)
     reader.run("sample", lambda: True)
-    assert 7 in takes.taken
+    assert 7 in fake_subscriber.handled

@@ -30,7 +30,7 @@ from infra.validation.schema import schema_of
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
 from tests.infra.values import UUIDS, VALUES
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -122,7 +122,7 @@ def outcome(load: Any, data: Any) -> Any:
 
 
 @pytest.mark.parametrize("cls", SCHEMAS, ids=lambda each: f"{each.__module__}.{each.__name__}")
-@tried(100)
+@max_examples(100)
 @given(source=st.data())
 def test_fast_schema_behaves_like_plain_marshmallow_schema(
     cls: type[Any], source: st.DataObject

@@ -8,8 +8,8 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from samtal.feeds.begin_epoch import begin_epoch as begin_in_session
+from tests.infra.fake_subscriber import TYPE, FakeSubscriber, ThingData, handle_messages
 from tests.infra.samples import published
-from tests.infra.takes import TYPE, Takes, ThingData, process
 
 
 def begin_epoch(database: Database) -> str:
@@ -59,32 +59,34 @@ def test_reader_position_is_translated_to_the_new_epoch(database: Database) -> N
 def test_only_new_events_are_handled_after_a_restore(
     database: Database,
 ) -> None:
-    takes = Takes(database)
+    fake_subscriber = FakeSubscriber(database)
     subscription = Subscription("sub", database)
-    subscription.add(Handler(TYPE, ThingData, takes.handle))
+    subscription.add(Handler(TYPE, ThingData, fake_subscriber.handle))
     feeds = {"sample": LocalFeed(database)}
     pump, freshness = FeedReader(subscription, feeds), LagReport(subscription, feeds)
     kept = [event.body for event in published(database, 1, 2)]
     lost = kept[1].replace(b'"position":2', b'"position":3')
-    process(subscription, [lost])
-    takes.taken.clear()
+    handle_messages(subscription, [lost])
+    fake_subscriber.handled.clear()
     pump.run("sample", lambda: True)
-    assert takes.taken == [1, 2]
+    assert fake_subscriber.handled == [1, 2]
     assert freshness.report().current
     begin_epoch(database)
     assert freshness.report().current
     published(database, 3)
     assert freshness.report().sources[0].behind_events == 1
     pump.run("sample", lambda: True)
-    assert takes.taken == [1, 2, 3], "the third is not the lost one of the same position"
+    assert fake_subscriber.handled == [1, 2, 3], (
+        "the third is not the lost one of the same position"
+    )
     assert freshness.report().current
     with database.read_only() as session:
         assert len(inbox.last_positions(session, "sub")) == 2
 
 
 def test_subscriber_catches_up_from_feeds_after_database_restore(database: Database) -> None:
-    takes = Takes(database)
-    pump = FeedReader(takes.subscription, {"sample": LocalFeed(database)})
+    fake_subscriber = FakeSubscriber(database)
+    pump = FeedReader(fake_subscriber.subscription, {"sample": LocalFeed(database)})
     published(database, 1)
     pump.run("sample", lambda: True)
     assert pump.behind() == []
@@ -105,20 +107,20 @@ def test_reader_resumes_from_an_epoch_whose_events_were_all_lost(database: Datab
 
 
 def test_lost_events_are_reported_until_acknowledged_even_if_they_arrive_late(
-    takes: Takes, database: Database
+    fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
     feeds = {"sample": LocalFeed(database)}
-    finder = losses.LossFinder(takes.subscription, feeds)
+    finder = losses.LossFinder(fake_subscriber.subscription, feeds)
     [kept] = published(database, 1)
     begin_epoch(database)
     published(database, 2)
-    FeedReader(takes.subscription, feeds).run("sample", lambda: True)
+    FeedReader(fake_subscriber.subscription, feeds).run("sample", lambda: True)
 
     def deliver(*positions: int) -> list[losses.Loss]:
         lost = [kept.body.replace(b'"position":1', b'"position":%d' % at) for at in positions]
-        process(takes.subscription, lost)
+        handle_messages(fake_subscriber.subscription, lost)
         finder.find()
-        return LagReport(takes.subscription, feeds).report().lost
+        return LagReport(fake_subscriber.subscription, feeds).report().lost
 
     assert deliver() == []
     [loss] = deliver(3, 2000)

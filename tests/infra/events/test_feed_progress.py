@@ -13,7 +13,7 @@ from infra.events.feed_progress import FeedProgress
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from tests.infra.events.feeds import append, sequence
-from tests.infra.takes import Takes, bodies, process
+from tests.infra.fake_subscriber import FakeSubscriber, handle_messages, publish_bodies
 from tests.support.process import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.slow
@@ -21,27 +21,27 @@ pytestmark = pytest.mark.slow
 SHORT_SECONDS = 0.1
 
 
-def progress_of(takes: Takes, feed: Feed) -> FeedProgress:
-    return FeedProgress(LagReport(takes.subscription, {"sample": feed}), "sample")
+def progress_of(fake_subscriber: FakeSubscriber, feed: Feed) -> FeedProgress:
+    return FeedProgress(LagReport(fake_subscriber.subscription, {"sample": feed}), "sample")
 
 
 @pytest.fixture
-def progress(takes: Takes, database: Database) -> FeedProgress:
+def progress(fake_subscriber: FakeSubscriber, database: Database) -> FeedProgress:
     """The progress of a subscription that has finished its first catch-up."""
     feed = LocalFeed(database)
-    FeedReader(takes.subscription, {"sample": feed}).run("sample", lambda: True)
-    return progress_of(takes, feed)
+    FeedReader(fake_subscriber.subscription, {"sample": feed}).run("sample", lambda: True)
+    return progress_of(fake_subscriber, feed)
 
 
 def test_subscription_is_behind_until_every_earlier_event_is_handled(
-    progress: FeedProgress, takes: Takes, database: Database
+    progress: FeedProgress, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
-    first, second = bodies(database, 1, 2)
+    first, second = publish_bodies(database, 1, 2)
     arrival = time.monotonic()
-    process(takes.subscription, [second])
+    handle_messages(fake_subscriber.subscription, [second])
     assert not progress.wait(arrival, SHORT_SECONDS)
 
-    process(takes.subscription, [first])
+    handle_messages(fake_subscriber.subscription, [first])
     assert progress.wait(arrival, TIMEOUT_SECONDS)
 
 
@@ -54,42 +54,44 @@ def test_only_a_recent_answer_of_the_feed_counts_as_read(progress: FeedProgress)
 
 
 def test_event_without_a_position_counts_as_behind(
-    progress: FeedProgress, takes: Takes, database: Database
+    progress: FeedProgress, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
     append(database, 1)
     arrival = time.monotonic()
     assert not progress.wait(arrival, SHORT_SECONDS)
 
     sequence(database)
-    process(takes.subscription, bodies(database))
+    handle_messages(fake_subscriber.subscription, publish_bodies(database))
     assert progress.wait(arrival, TIMEOUT_SECONDS)
 
 
 def test_events_after_the_arrival_are_not_awaited(
-    progress: FeedProgress, takes: Takes, database: Database
+    progress: FeedProgress, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
-    earlier = bodies(database, 1)
+    earlier = publish_bodies(database, 1)
     arrival = time.monotonic()
     assert not progress.wait(arrival, SHORT_SECONDS)
     assert progress._measured.wait(TIMEOUT_SECONDS)
 
-    bodies(database, 2)
-    process(takes.subscription, earlier)
+    publish_bodies(database, 2)
+    handle_messages(fake_subscriber.subscription, earlier)
 
     assert progress.wait(arrival, TIMEOUT_SECONDS)
     assert not progress.wait(time.monotonic(), SHORT_SECONDS)
 
 
 def test_dead_letter_does_not_count_as_behind(
-    progress: FeedProgress, takes: Takes, database: Database
+    progress: FeedProgress, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
-    takes.poison.add(1)
-    process(takes.subscription, bodies(database, 1))
+    fake_subscriber.poison.add(1)
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
 
     assert progress.wait(time.monotonic(), TIMEOUT_SECONDS)
 
 
-def test_silent_feed_counts_as_behind_and_does_not_extend_the_wait(takes: Takes) -> None:
+def test_silent_feed_counts_as_behind_and_does_not_extend_the_wait(
+    fake_subscriber: FakeSubscriber,
+) -> None:
     released = Signal()
 
     def hang(*_: object) -> None:
@@ -97,7 +99,7 @@ def test_silent_feed_counts_as_behind_and_does_not_extend_the_wait(takes: Takes)
         raise OSError
 
     feed = Mock(read=Mock(side_effect=hang))
-    progress, arrival = progress_of(takes, feed), time.monotonic()
+    progress, arrival = progress_of(fake_subscriber, feed), time.monotonic()
 
     assert [progress.wait(arrival, SHORT_SECONDS) for _ in range(2)] == [False, False]
     assert feed.read.call_count == 1

@@ -12,8 +12,8 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler
 from tests.infra.events.feeds import append, sequence
+from tests.infra.fake_subscriber import TYPE, FakeSubscriber, ThingData
 from tests.infra.samples import SampleEvent, published
-from tests.infra.takes import TYPE, Takes, ThingData
 
 
 @dataclass(frozen=True)
@@ -37,12 +37,12 @@ def others(database: Database, *numbers: int) -> None:
         outbox.sequence(session)
 
 
-def wants(takes: Takes, event_class: type[SampleEvent]) -> None:
-    takes.subscription.add(Handler(event_class.type(), ThingData, takes.handle))
+def wants(fake_subscriber: FakeSubscriber, event_class: type[SampleEvent]) -> None:
+    fake_subscriber.subscription.add(Handler(event_class.type(), ThingData, fake_subscriber.handle))
 
 
-def pump_of(takes: Takes, database: Database) -> FeedReader:
-    return FeedReader(takes.subscription, {"sample": LocalFeed(database)})
+def pump_of(fake_subscriber: FakeSubscriber, database: Database) -> FeedReader:
+    return FeedReader(fake_subscriber.subscription, {"sample": LocalFeed(database)})
 
 
 def catch_up(pump: FeedReader) -> None:
@@ -51,80 +51,84 @@ def catch_up(pump: FeedReader) -> None:
 
 
 def test_reader_yields_to_other_threads_between_batches(database: Database) -> None:
-    takes, steps = Takes(database), list[str]()
-    takes.subscription.add(Handler(TYPE, ThingData, lambda *_: steps.append("batch")))
+    fake_subscriber, steps = FakeSubscriber(database), list[str]()
+    fake_subscriber.subscription.add(Handler(TYPE, ThingData, lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
     with patch("infra.events.cursor.time", sleep=lambda _: steps.append("requests")):
-        catch_up(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
+        catch_up(
+            FeedReader(fake_subscriber.subscription, {"sample": LocalFeed(database)}, batch_size=2)
+        )
     assert steps == ["batch", "requests", "batch"]
 
 
 def test_reader_respects_subscription_batch_size(database: Database) -> None:
-    takes, sizes = Takes(database), list[int]()
-    takes.subscription.batch_size = 2
-    takes.subscription.add(Handler(TYPE, ThingData, lambda _, some: sizes.append(len(some))))
+    fake_subscriber, sizes = FakeSubscriber(database), list[int]()
+    fake_subscriber.subscription.batch_size = 2
+    fake_subscriber.subscription.add(
+        Handler(TYPE, ThingData, lambda _, some: sizes.append(len(some)))
+    )
     published(database, 1, 2, 3, 4, 5)
-    catch_up(pump_of(takes, database))
+    catch_up(pump_of(fake_subscriber, database))
     assert sizes == [2, 2, 1]
 
 
 def test_new_event_type_is_backfilled_without_duplicates(
     database: Database,
 ) -> None:
-    takes = Takes(database)
+    fake_subscriber = FakeSubscriber(database)
     published(database, 1)
     others(database, 2)
     published(database, 3)
-    catch_up(pump_of(takes, database))
-    assert takes.taken == [1, 3]
-    wants(takes, OtherHappened)
-    pump = pump_of(takes, database)
+    catch_up(pump_of(fake_subscriber, database))
+    assert fake_subscriber.handled == [1, 3]
+    wants(fake_subscriber, OtherHappened)
+    pump = pump_of(fake_subscriber, database)
     assert pump.behind() == ["sample"]
     catch_up(pump)
-    assert takes.taken == [1, 3, 2]
+    assert fake_subscriber.handled == [1, 3, 2]
 
 
 def test_unsubscribing_from_event_type_does_not_reread_feed(database: Database) -> None:
-    takes = Takes(database)
-    wants(takes, OtherHappened)
+    fake_subscriber = FakeSubscriber(database)
+    wants(fake_subscriber, OtherHappened)
     others(database, 1)
-    catch_up(pump_of(takes, database))
-    assert pump_of(Takes(database), database).behind() == []
+    catch_up(pump_of(fake_subscriber, database))
+    assert pump_of(FakeSubscriber(database), database).behind() == []
 
 
 def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) -> None:
-    takes = Takes(database)
+    fake_subscriber = FakeSubscriber(database)
     others(database, 1)
-    catch_up(pump_of(takes, database))
-    wants(takes, OtherHappened)
-    pump = pump_of(takes, database)
+    catch_up(pump_of(fake_subscriber, database))
+    wants(fake_subscriber, OtherHappened)
+    pump = pump_of(fake_subscriber, database)
     pump.fall_behind()
     catch_up(pump)
-    assert takes.taken == [1]
+    assert fake_subscriber.handled == [1]
 
 
 @pytest.mark.slow
 def test_lag_includes_old_events_of_newly_subscribed_type(
     database: Database,
 ) -> None:
-    takes = Takes(database)
+    fake_subscriber = FakeSubscriber(database)
     others(database, 1)
     append(database, *range(2100))
     sequence(database, limit=5000)
-    catch_up(pump_of(takes, database))
+    catch_up(pump_of(fake_subscriber, database))
     feeds = {"sample": LocalFeed(database)}
-    assert LagReport(takes.subscription, feeds).report().current
-    wants(takes, OtherHappened)
-    report = LagReport(takes.subscription, feeds).report()
+    assert LagReport(fake_subscriber.subscription, feeds).report().current
+    wants(fake_subscriber, OtherHappened)
+    report = LagReport(fake_subscriber.subscription, feeds).report()
     assert not report.current
     assert report.sources[0].behind_events > 0
-    catch_up(pump_of(takes, database))
-    assert LagReport(takes.subscription, feeds).report().current
-    assert takes.taken[-1] == 1
+    catch_up(pump_of(fake_subscriber, database))
+    assert LagReport(fake_subscriber.subscription, feeds).report().current
+    assert fake_subscriber.handled[-1] == 1
 
 
 def test_reader_finishes_even_if_feed_keeps_growing(database: Database) -> None:
-    pump, looks = pump_of(Takes(database), database), iter(range(10))
+    pump, looks = pump_of(FakeSubscriber(database), database), iter(range(10))
 
     def going_on() -> bool:
         published(database, 1)
@@ -151,11 +155,11 @@ def test_large_lag_is_estimated_from_all_remaining_events(
 ) -> None:
     monkeypatch.setattr(lag_report, "BATCH_SIZE", 2)
     monkeypatch.setattr(lag_report, "MAX_PAGES", 1)
-    takes = Takes(database)
-    catch_up(pump_of(takes, database))
+    fake_subscriber = FakeSubscriber(database)
+    catch_up(pump_of(fake_subscriber, database))
     published(database, *range(5))
     others(database, 6, 7)
-    report = LagReport(takes.subscription, {"sample": LocalFeed(database)}).report()
+    report = LagReport(fake_subscriber.subscription, {"sample": LocalFeed(database)}).report()
     assert report.sources[0].behind_events == 7
 
 

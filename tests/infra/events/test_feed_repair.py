@@ -14,11 +14,20 @@ from infra.events.feed_repair import SUSPECT_ATTEMPTS, FeedRepair
 from infra.events.lag_report import LagReport, SourceLag
 from infra.events.subscription import Handler
 from tests.infra.events.feeds import append, sequence
-from tests.infra.takes import TYPE, Takes, ThingData, bodies, letters, process
+from tests.infra.fake_subscriber import (
+    TYPE,
+    FakeSubscriber,
+    ThingData,
+    handle_messages,
+    publish_bodies,
+    stored_dead_letters,
+)
 
 
-def start(takes: Takes) -> FeedRepair:
-    repair = FeedRepair(takes.subscription, {"sample": LocalFeed(takes.subscription.database)})
+def start(fake_subscriber: FakeSubscriber) -> FeedRepair:
+    repair = FeedRepair(
+        fake_subscriber.subscription, {"sample": LocalFeed(fake_subscriber.subscription.database)}
+    )
     assert repair.catch_up()
     return repair
 
@@ -28,98 +37,112 @@ def find_and_repair(repair: FeedRepair) -> None:
     repair.check()
 
 
-def lag_of(takes: Takes) -> SourceLag:
-    feeds = {"sample": LocalFeed(takes.subscription.database)}
-    return LagReport(takes.subscription, feeds).report().sources[0]
+def lag_of(fake_subscriber: FakeSubscriber) -> SourceLag:
+    feeds = {"sample": LocalFeed(fake_subscriber.subscription.database)}
+    return LagReport(fake_subscriber.subscription, feeds).report().sources[0]
 
 
 @pytest.fixture
-def repair(takes: Takes, monkeypatch: pytest.MonkeyPatch) -> FeedRepair:
+def repair(fake_subscriber: FakeSubscriber, monkeypatch: pytest.MonkeyPatch) -> FeedRepair:
     """The repair loop of a subscription, which repairs a gap the second time that it sees it."""
     monkeypatch.setattr(feed_repair, "GRACE_SECONDS", 0)
-    return start(takes)
+    return start(fake_subscriber)
 
 
 @pytest.mark.slow
 def test_old_gaps_stay_in_the_lag_until_they_are_repaired(
-    repair: FeedRepair, takes: Takes, database: Database
+    repair: FeedRepair, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
     last = 4 * inbox.BLOCK_POSITIONS
     missed = [inbox.BLOCK_POSITIONS + 1, last - 7]
     append(database, *range(1, last + 1))
     sequence(database, last)
-    process(takes.subscription, [b for n, b in enumerate(bodies(database), 1) if n not in missed])
-    takes.taken.clear()
+    handle_messages(
+        fake_subscriber.subscription,
+        [b for n, b in enumerate(publish_bodies(database), 1) if n not in missed],
+    )
+    fake_subscriber.handled.clear()
 
     repair.check()
-    assert (lag_of(takes).position, lag_of(takes).behind_events) == (missed[0] - 1, 2)
+    assert (lag_of(fake_subscriber).position, lag_of(fake_subscriber).behind_events) == (
+        missed[0] - 1,
+        2,
+    )
     with capture_logs() as lines:
         repair.check()
 
-    assert takes.taken == missed
-    assert lag_of(takes) == SourceLag("sample", last, last, 0, 0.0)
+    assert fake_subscriber.handled == missed
+    assert lag_of(fake_subscriber) == SourceLag("sample", last, last, 0, 0.0)
     repairs = [line for line in lines if line["event"] == "events_repaired"]
     assert [(line["type"], len(line["correlation_ids"])) for line in repairs] == [(TYPE, 1)] * 2
 
 
-def test_recent_event_is_left_to_the_queue(takes: Takes, database: Database) -> None:
-    repair = start(takes)
-    bodies(database, 1)
+def test_recent_event_is_left_to_the_queue(
+    fake_subscriber: FakeSubscriber, database: Database
+) -> None:
+    repair = start(fake_subscriber)
+    publish_bodies(database, 1)
     find_and_repair(repair)
-    assert takes.taken == []
+    assert fake_subscriber.handled == []
 
 
 def test_backlog_is_left_to_the_queue_while_it_moves(
-    repair: FeedRepair, takes: Takes, database: Database
+    repair: FeedRepair, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
-    first, *_ = bodies(database, 1, 2, 3)
+    first, *_ = publish_bodies(database, 1, 2, 3)
     repair.check()
-    process(takes.subscription, [first])
+    handle_messages(fake_subscriber.subscription, [first])
     repair.check()
-    assert takes.taken == [1]
+    assert fake_subscriber.handled == [1]
 
-    bodies(database, 4)
+    publish_bodies(database, 4)
     repair.check()
-    assert takes.taken == [1, 2, 3]
+    assert fake_subscriber.handled == [1, 2, 3]
 
 
 def test_discarded_dead_letter_is_not_revived(
-    repair: FeedRepair, takes: Takes, database: Database
+    repair: FeedRepair, fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
-    takes.poison.add(2)
-    process(takes.subscription, bodies(database, 1, 2, 3)[1:2])
+    fake_subscriber.poison.add(2)
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1, 2, 3)[1:2])
     with database.transaction() as session:
         dead_letters.discard(session, "sub", dead_letters.Selection())
-    takes.poison.clear()
+    fake_subscriber.poison.clear()
     find_and_repair(repair)
-    assert (takes.taken, letters(database)) == ([1, 3], [])
+    assert (fake_subscriber.handled, stored_dead_letters(database)) == ([1, 3], [])
 
 
-def test_source_that_is_down_does_not_hold_up_the_others(takes: Takes, database: Database) -> None:
-    takes.subscription.add(Handler("absent.thing_happened.v1", ThingData, takes.handle))
-    bodies(database, 1)
+def test_source_that_is_down_does_not_hold_up_the_others(
+    fake_subscriber: FakeSubscriber, database: Database
+) -> None:
+    fake_subscriber.subscription.add(
+        Handler("absent.thing_happened.v1", ThingData, fake_subscriber.handle)
+    )
+    publish_bodies(database, 1)
     feeds = {"absent": Mock(read=Mock(side_effect=OSError)), "sample": LocalFeed(database)}
-    repair = FeedRepair(takes.subscription, feeds)
+    repair = FeedRepair(fake_subscriber.subscription, feeds)
 
     assert not repair.catch_up()
-    assert (takes.taken, repair.reader.behind()) == ([1], ["absent"])
+    assert (fake_subscriber.handled, repair.reader.behind()) == ([1], ["absent"])
 
 
 @pytest.mark.usefixtures("repair")
 def test_event_that_crashes_the_process_becomes_a_dead_letter(
-    takes: Takes, database: Database
+    fake_subscriber: FakeSubscriber, database: Database
 ) -> None:
     def crash_on_two(_session: object, events: Sequence[Event[ThingData]]) -> None:
         if 2 in (numbers := [event.data.number for event in events]):
             raise SystemExit
-        takes.taken += numbers
+        fake_subscriber.handled += numbers
 
-    takes.subscription.add(Handler(TYPE, ThingData, crash_on_two))
-    _, culprit, _ = bodies(database, 1, 2, 3)
+    fake_subscriber.subscription.add(Handler(TYPE, ThingData, crash_on_two))
+    _, culprit, _ = publish_bodies(database, 1, 2, 3)
     for _ in range(SUSPECT_ATTEMPTS + 1):
         with pytest.raises(SystemExit):
-            find_and_repair(start(takes))
-    find_and_repair(start(takes))
+            find_and_repair(start(fake_subscriber))
+    find_and_repair(start(fake_subscriber))
 
-    assert takes.taken == [1, 3]
-    assert [(each.body, each.exhausted) for each in letters(database)] == [(culprit, True)]
+    assert fake_subscriber.handled == [1, 3]
+    assert [(each.body, each.exhausted) for each in stored_dead_letters(database)] == [
+        (culprit, True)
+    ]

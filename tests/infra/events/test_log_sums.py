@@ -20,8 +20,13 @@ from infra.events import outbox
 from infra.events.feed_table import Entry
 from infra.rabbitmq.connections import connect
 from infra.rabbitmq.publisher import ConfirmChannel, Publisher
+from tests.infra.fake_subscriber import (
+    FakeSubscriber,
+    handle_messages,
+    publish_bodies,
+    schedule_retry,
+)
 from tests.infra.samples import ThingHappened, ThingUntold, published
-from tests.infra.takes import Takes, bodies, process, schedule_retry
 from tests.servers import RabbitServer
 
 pytestmark = pytest.mark.parametrize("database", ["sqlite"], indirect=True)
@@ -54,7 +59,7 @@ def sums(lines: list[Any]) -> dict[str, int]:
 
 
 def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
-    database: Database, publisher: Publisher, channel: amqp.Channel, takes: Takes
+    database: Database, publisher: Publisher, channel: amqp.Channel, fake_subscriber: FakeSubscriber
 ) -> None:
     arguments = {"x-max-length": 0, "x-overflow": "reject-publish"}
     full = channel.queue_declare("", exclusive=True, arguments=arguments).queue
@@ -65,19 +70,19 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
             for number in range(250):
                 with use_context(Context(f"request-{number // 2}")):
                     outbox.append(session, ThingHappened(number))
-        messages = bodies(database)
+        messages = publish_bodies(database)
         with pytest.raises(PublishRejected):
             publisher.deliver()
         assert sums(lines) == {"events_committed": 250}
 
         channel.queue_delete(full)
         publisher.deliver()
-        takes.poison = {0}
+        fake_subscriber.poison = {0}
         for _ in range(2):
-            process(takes.subscription, messages)
-        takes.poison = set()
+            handle_messages(fake_subscriber.subscription, messages)
+        fake_subscriber.poison = set()
         schedule_retry(database)
-        takes.subscription.retry()
+        fake_subscriber.subscription.retry()
 
     assert sums(lines) == {
         "events_committed": 250,

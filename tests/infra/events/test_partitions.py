@@ -21,8 +21,8 @@ from tests.infra.events.feeds import (
     sequence,
     tables,
 )
+from tests.infra.fake_subscriber import FakeSubscriber
 from tests.infra.samples import published
-from tests.infra.takes import Takes
 
 pytestmark = pytest.mark.slow
 
@@ -131,13 +131,13 @@ def test_creating_partition_does_not_block_readers_or_writers(
 
 @on_postgresql
 def test_only_needed_partitions_are_scanned_when_reading_feed(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
     append(database, *range(1, 16 * SIZE - SIZE // 2))
     sequence(database)
     assert len(tables(database)) == 16
     feed = LocalFeed(database)
-    subscription = takes.subscription
+    subscription = fake_subscriber.subscription
     with plans(database) as first_page:
         feed.read(0, 10)
     with plans(database) as last_page:

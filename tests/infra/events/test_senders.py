@@ -12,7 +12,14 @@ from infra.events.dead_letters import Selection
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Entry
-from tests.infra.takes import TYPE, Takes, bodies, letters, process, schedule_retry
+from tests.infra.fake_subscriber import (
+    TYPE,
+    FakeSubscriber,
+    handle_messages,
+    publish_bodies,
+    schedule_retry,
+    stored_dead_letters,
+)
 
 FORGED_TYPES = [
     "training.thing_happened.v1",
@@ -30,8 +37,8 @@ def changed(body: bytes, **fields: Any) -> bytes:
     return json.dumps({**json.loads(body), **fields}).encode()
 
 
-def receive(takes: Takes, body: bytes, sent_as: str) -> None:
-    takes.subscription.handle([takes.subscription.read(body, sent_as)])
+def receive(fake_subscriber: FakeSubscriber, body: bytes, sent_as: str) -> None:
+    fake_subscriber.subscription.handle([fake_subscriber.subscription.read(body, sent_as)])
 
 
 def discard_all(database: Database) -> None:
@@ -47,50 +54,60 @@ def make_all_due(database: Database) -> None:
 @pytest.mark.parametrize("sent_as", FORGED_TYPES)
 @pytest.mark.parametrize("data", [{"number": 99}, {"number": "wrong"}])
 def test_forged_event_does_not_block_genuine_event(
-    database: Database, takes: Takes, sent_as: str, data: dict[str, Any]
+    database: Database, fake_subscriber: FakeSubscriber, sent_as: str, data: dict[str, Any]
 ) -> None:
-    (body,) = bodies(database, 1)
-    receive(takes, changed(body, data=data), sent_as)
-    (letter,) = letters(database)
+    (body,) = publish_bodies(database, 1)
+    receive(fake_subscriber, changed(body, data=data), sent_as)
+    (letter,) = stored_dead_letters(database)
     assert (letter.type, letter.exhausted) == (None, True)
     make_all_due(database)
-    takes.subscription.retry()
-    assert takes.taken == []
-    assert len(letters(database)) == 1
+    fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == []
+    assert len(stored_dead_letters(database)) == 1
     discard_all(database)
-    receive(takes, body, TYPE)
-    assert takes.taken == [1]
+    receive(fake_subscriber, body, TYPE)
+    assert fake_subscriber.handled == [1]
 
 
-def test_event_is_rejected_if_source_contradicts_type(database: Database, takes: Takes) -> None:
-    (body,) = bodies(database, 1)
-    receive(takes, changed(body, source="/training"), TYPE)
-    receive(takes, changed(body, source="/training", data={}), TYPE)
-    process(takes.subscription, [changed(body, source="/training", position=2)])
+def test_event_is_rejected_if_source_contradicts_type(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    (body,) = publish_bodies(database, 1)
+    receive(fake_subscriber, changed(body, source="/training"), TYPE)
+    receive(fake_subscriber, changed(body, source="/training", data={}), TYPE)
+    handle_messages(fake_subscriber.subscription, [changed(body, source="/training", position=2)])
     make_all_due(database)
-    takes.subscription.retry()
-    assert takes.taken == []
-    assert len(letters(database)) == 3
+    fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == []
+    assert len(stored_dead_letters(database)) == 3
     discard_all(database)
     with database.read_only() as session:
         assert inbox.last_positions(session, "sub") == {}
 
 
-def test_forged_copy_does_not_replace_real_dead_letter(database: Database, takes: Takes) -> None:
-    (body,) = bodies(database, 1)
-    receive(takes, body, "training.thing_happened.v1")
-    takes.poison = {1}
-    receive(takes, body, TYPE)
-    assert {letter.type for letter in letters(database)} == {None, TYPE}
-    takes.poison = set()
+def test_forged_copy_does_not_replace_real_dead_letter(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    (body,) = publish_bodies(database, 1)
+    receive(fake_subscriber, body, "training.thing_happened.v1")
+    fake_subscriber.poison = {1}
+    receive(fake_subscriber, body, TYPE)
+    assert {letter.type for letter in stored_dead_letters(database)} == {None, TYPE}
+    fake_subscriber.poison = set()
     schedule_retry(database)
-    takes.subscription.retry()
-    assert takes.taken == [1]
+    fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == [1]
 
 
-def test_event_read_from_wrong_feed_is_rejected(database: Database, takes: Takes) -> None:
-    (body,) = bodies(database, 1)
-    takes.subscription.process_feed("training", [Entry(1, uuid4(), "thing_happened", body, "e")])
-    assert takes.taken == []
-    FeedReader(takes.subscription, {"sample": LocalFeed(database)}).run("sample", lambda: True)
-    assert takes.taken == [1]
+def test_event_read_from_wrong_feed_is_rejected(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    (body,) = publish_bodies(database, 1)
+    fake_subscriber.subscription.process_feed(
+        "training", [Entry(1, uuid4(), "thing_happened", body, "e")]
+    )
+    assert fake_subscriber.handled == []
+    FeedReader(fake_subscriber.subscription, {"sample": LocalFeed(database)}).run(
+        "sample", lambda: True
+    )
+    assert fake_subscriber.handled == [1]

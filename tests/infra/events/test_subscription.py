@@ -7,25 +7,37 @@ from structlog.testing import capture_logs
 from infra.database import Database
 from infra.events import dead_letters, outbox
 from infra.events.subscription import Handler
+from tests.infra.fake_subscriber import (
+    TYPE,
+    FakeSubscriber,
+    ThingData,
+    handle_messages,
+    publish_bodies,
+    schedule_retry,
+    stored_dead_letters,
+)
 from tests.infra.samples import ThingUntold
-from tests.infra.takes import TYPE, Takes, ThingData, bodies, letters, process, schedule_retry
 
 
-def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> None:
-    batch = bodies(database, 1, 2, 3)
-    process(takes.subscription, batch)
-    process(takes.subscription, batch)
-    assert takes.taken == [1, 2, 3]
+def test_redelivered_batch_is_handled_once(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    batch = publish_bodies(database, 1, 2, 3)
+    handle_messages(fake_subscriber.subscription, batch)
+    handle_messages(fake_subscriber.subscription, batch)
+    assert fake_subscriber.handled == [1, 2, 3]
 
 
-def test_batch_is_logged_by_type_unless_anonymous(database: Database, takes: Takes) -> None:
-    takes.subscription.add(Handler(ThingUntold.type(), ThingData, takes.handle))
+def test_batch_is_logged_by_type_unless_anonymous(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    fake_subscriber.subscription.add(Handler(ThingUntold.type(), ThingData, fake_subscriber.handle))
     with database.transaction() as session:
         outbox.append(session, ThingUntold(0))
-    batch = bodies(database, *range(1, 103))
-    process(takes.subscription, batch[-1:])
+    batch = publish_bodies(database, *range(1, 103))
+    handle_messages(fake_subscriber.subscription, batch[-1:])
     with capture_logs() as lines:
-        process(takes.subscription, batch)
+        handle_messages(fake_subscriber.subscription, batch)
     duplicates, *handled = lines
     assert (duplicates["event"], duplicates["count"]) == ("duplicates_skipped", 1)
     logged = [(line["type"], line["count"], len(line["correlation_ids"])) for line in handled]
@@ -33,70 +45,76 @@ def test_batch_is_logged_by_type_unless_anonymous(database: Database, takes: Tak
 
 
 def test_poison_event_does_not_block_the_rest_of_its_batch(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    takes.poison = {13}
-    process(takes.subscription, bodies(database, *range(1, 21)))
-    assert sorted(takes.taken) == [n for n in range(1, 21) if n != 13]
-    (letter,) = letters(database)
-    assert letter.error.startswith("RuntimeError in tests.infra.takes.")
+    fake_subscriber.poison = {13}
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, *range(1, 21)))
+    assert sorted(fake_subscriber.handled) == [n for n in range(1, 21) if n != 13]
+    (letter,) = stored_dead_letters(database)
+    assert letter.error.startswith("RuntimeError in tests.infra.fake_subscriber.")
     assert "cannot take" not in letter.error
     assert b'"number":13' in letter.body
     assert letter.retry_at is not None
 
 
-def test_dead_letter_is_deleted_after_successful_retry(database: Database, takes: Takes) -> None:
-    takes.poison = {1}
-    process(takes.subscription, bodies(database, 1))
-    assert takes.subscription.retry() == 0
+def test_dead_letter_is_deleted_after_successful_retry(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    fake_subscriber.poison = {1}
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
+    assert fake_subscriber.subscription.retry() == 0
     schedule_retry(database)
-    takes.poison = set()
-    assert takes.subscription.retry() == 1
-    assert takes.taken == [1]
-    assert letters(database) == []
+    fake_subscriber.poison = set()
+    assert fake_subscriber.subscription.retry() == 1
+    assert fake_subscriber.handled == [1]
+    assert stored_dead_letters(database) == []
 
 
 def test_failing_event_is_retried_with_backoff_until_exhausted(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    takes.poison = {1}
-    process(takes.subscription, bodies(database, 1))
+    fake_subscriber.poison = {1}
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
     delays = []
     for _ in dead_letters.RETRY_DELAYS:
-        (letter,) = letters(database)
+        (letter,) = stored_dead_letters(database)
         assert letter.retry_at is not None
         delays.append(letter.retry_at - letter.failed_at)
         schedule_retry(database)
-        takes.subscription.retry()
+        fake_subscriber.subscription.retry()
     assert delays == list(dead_letters.RETRY_DELAYS)
-    (letter,) = letters(database)
+    (letter,) = stored_dead_letters(database)
     assert letter.retry_at is None
     assert letter.attempts == len(dead_letters.RETRY_DELAYS) + 1
 
 
-def test_retry_of_already_handled_event_has_no_effect(database: Database, takes: Takes) -> None:
-    batch = bodies(database, 1)
-    takes.poison = {1}
-    process(takes.subscription, batch)
-    takes.poison = set()
-    process(takes.subscription, batch)
+def test_retry_of_already_handled_event_has_no_effect(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    batch = publish_bodies(database, 1)
+    fake_subscriber.poison = {1}
+    handle_messages(fake_subscriber.subscription, batch)
+    fake_subscriber.poison = set()
+    handle_messages(fake_subscriber.subscription, batch)
     schedule_retry(database)
-    takes.subscription.retry()
-    assert takes.taken == [1]
-    assert letters(database) == []
+    fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == [1]
+    assert stored_dead_letters(database) == []
 
 
-def test_commit_counter_is_incremented_only_by_retries(database: Database, takes: Takes) -> None:
-    first, second = bodies(database, 1, 2)
-    takes.poison = {1}
-    process(takes.subscription, [first])
+def test_commit_counter_is_incremented_only_by_retries(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    first, second = publish_bodies(database, 1, 2)
+    fake_subscriber.poison = {1}
+    handle_messages(fake_subscriber.subscription, [first])
     schedule_retry(database)
     before = database.commits
-    process(takes.subscription, [second])
+    handle_messages(fake_subscriber.subscription, [second])
     assert database.commits == before
-    takes.poison = set()
-    takes.subscription.retry([letter.id for letter in letters(database)])
-    assert takes.taken == [2, 1]
+    fake_subscriber.poison = set()
+    fake_subscriber.subscription.retry([letter.id for letter in stored_dead_letters(database)])
+    assert fake_subscriber.handled == [2, 1]
     assert database.commits == before + 1
 
 
@@ -110,36 +128,36 @@ def test_commit_counter_is_incremented_only_by_retries(database: Database, takes
     ],
 )
 def test_undecodable_message_is_dead_lettered_without_retry(
-    database: Database, takes: Takes, body: bytes, reason: str
+    database: Database, fake_subscriber: FakeSubscriber, body: bytes, reason: str
 ) -> None:
-    process(takes.subscription, [body, *bodies(database, 1)])
-    (letter,) = letters(database)
+    handle_messages(fake_subscriber.subscription, [body, *publish_bodies(database, 1)])
+    (letter,) = stored_dead_letters(database)
     assert letter.body == body
     assert reason in letter.error
     assert letter.retry_at is None
-    assert takes.taken == [1]
+    assert fake_subscriber.handled == [1]
 
 
 def test_event_with_unknown_version_or_invalid_data_is_not_retried(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    (body,) = bodies(database, 1)
+    (body,) = publish_bodies(database, 1)
     unknown = body.replace(b".v1", b".v9")
     wrong = body.replace(b'"number":1', b'"number":"many"')
-    process(takes.subscription, [unknown, wrong])
-    assert {letter.retry_at for letter in letters(database)} == {None}
-    assert len(letters(database)) == 2
-    assert takes.taken == []
+    handle_messages(fake_subscriber.subscription, [unknown, wrong])
+    assert {letter.retry_at for letter in stored_dead_letters(database)} == {None}
+    assert len(stored_dead_letters(database)) == 2
+    assert fake_subscriber.handled == []
 
 
 def test_database_outage_raises_without_creating_dead_letters(
-    database: Database, takes: Takes
+    database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
-    batch = bodies(database, 1, 2)
-    takes.away = True
+    batch = publish_bodies(database, 1, 2)
+    fake_subscriber.is_database_down = True
     with pytest.raises(OperationalError):
-        process(takes.subscription, batch)
-    assert letters(database) == []
-    takes.away = False
-    process(takes.subscription, batch)
-    assert takes.taken == [1, 2]
+        handle_messages(fake_subscriber.subscription, batch)
+    assert stored_dead_letters(database) == []
+    fake_subscriber.is_database_down = False
+    handle_messages(fake_subscriber.subscription, batch)
+    assert fake_subscriber.handled == [1, 2]

@@ -4,12 +4,12 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.conftest import System
-from tests.support.browser import launched
+from tests.support.browser import headless_browser
 
 
 @pytest.mark.browser("chromium")
 def test_docs_page_shows_routes_without_console_errors(embedded: System) -> None:
-    with launched() as browser:
+    with headless_browser() as browser:
         page = browser.new_page()
         errors: list[str] = []
         page.on("console", lambda message: errors.append(message.text))

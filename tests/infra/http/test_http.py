@@ -18,7 +18,7 @@ from infra.api.declaration import SMALL_BODY
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.support.process import TOKEN_KEY, eventually
-from tests.support.slow_clients import connect, crowd
+from tests.support.slow_clients import connect, stalled_connections
 
 PROBLEM = "application/problem+json"
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
@@ -115,7 +115,7 @@ def test_upload_returns_503_when_memory_budget_is_exhausted(embedded: System) ->
         "POST /conversations/batch HTTP/1.1\r\nHost: slow\r\nContent-Type: application/json\r\n"
         f"Authorization: Bearer {embedded.token()}\r\nContent-Length: {size}\r\n\r\n"
     )
-    with crowd(
+    with stalled_connections(
         embedded.url("campaign"), MAX_BODY_MEMORY // size + 5, beginning.encode()
     ) as clients:
         answered, _, _ = select(clients, [], [], 90)

@@ -19,8 +19,8 @@ from infra.config import SERVICES
 from tests.conftest import System
 from tests.servers import PostgresServer
 from tests.support import fork_server
-from tests.support.process import Running, eventually
-from tests.support.slow_clients import connect, crowd, drip
+from tests.support.process import ServiceProcess, eventually
+from tests.support.slow_clients import connect, send_one_byte, stalled_connections
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
@@ -28,14 +28,14 @@ EXCESS = 100
 
 
 @pytest.fixture(scope="module")
-def alone(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def alone(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProcess]:
     """An embedded instance used only by this module's tests."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("overload"))
     yield running
     running.close()
 
 
-def raw_report(running: Running, unit: str = "1280") -> bytes:
+def raw_report(running: ServiceProcess, unit: str = "1280") -> bytes:
     """Return the raw bytes of an HTTP request that logs a conversation."""
     conversation = {"id": str(uuid4()), "unit": unit, "arena": "door", "held_on": "2026-05-04"}
     body = json.dumps(conversation).encode()
@@ -47,7 +47,7 @@ def raw_report(running: Running, unit: str = "1280") -> bytes:
 
 
 @contextmanager
-def paused(others: Sequence[Running]) -> Iterator[None]:
+def paused(others: Sequence[ServiceProcess]) -> Iterator[None]:
     """Suspend the given services during the block.
 
     Otherwise their event feed polling would count towards the request limit under test.
@@ -81,7 +81,9 @@ def test_requests_above_limit_are_rejected_immediately_with_503(
         closing(psycopg2.connect(databases.url("campaign"))) as holding,
     ):
         holding.cursor().execute("LOCK TABLE conversation")
-        with crowd(url, admission.MAX_REQUESTS + EXCESS, raw_report(campaign)) as clients:
+        with stalled_connections(
+            url, admission.MAX_REQUESTS + EXCESS, raw_report(campaign)
+        ) as clients:
             refused = eventually(lambda: answered(clients), "requests are refused")
             assert requests.get(f"{url}/health/live", timeout=90).ok
             holding.rollback()
@@ -98,11 +100,11 @@ def test_requests_above_limit_are_rejected_immediately_with_503(
 
 
 @pytest.mark.parametrize("sent", [0, 1, 40, -5])
-def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) -> None:
-    with crowd(alone.url("campaign"), 1000, raw_report(alone)[:sent]) as clients:
+def test_thousand_slow_clients_do_not_delay_others(alone: ServiceProcess, sent: int) -> None:
+    with stalled_connections(alone.url("campaign"), 1000, raw_report(alone)[:sent]) as clients:
         times = []
         for _ in range(20):
-            assert drip(clients[:50], b"") == 0
+            assert send_one_byte(clients[:50], b"") == 0
             answer = alone.call("GET", "campaign", "/conversations?limit=1")
             assert answer.status_code == 200
             times.append(answer.elapsed.total_seconds())
@@ -110,7 +112,7 @@ def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) ->
 
 
 @pytest.mark.parametrize("is_json", [False, True])
-def test_truncated_body_returns_400(alone: Running, is_json: bool) -> None:
+def test_truncated_body_returns_400(alone: ServiceProcess, is_json: bool) -> None:
     whole = raw_report(alone)
     with connect(alone.url("campaign")) as client:
         client.sendall(whole.replace(b"Length: ", b"Length: 1") if is_json else whole[:-5])

@@ -8,7 +8,7 @@ import pytest
 from infra.config import SERVICES
 from tests.servers import free_ports
 from tests.support import fork_server, process
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +20,7 @@ def test_requests_succeed_while_log_is_unwritable(tmp_path: Path) -> None:
     env = process.environment(tmp_path, ports, {})
     with Path("/dev/full").open("wb") as full:
         forked = fork_server.fork(["run", "membership"], env, full.fileno(), full.fileno())
-    with closing(Running(forked, ["membership"], ports, env, Path("/dev/null"))) as running:
+    with closing(ServiceProcess(forked, ["membership"], ports, env, Path("/dev/null"))) as running:
         running.wait_ready()
         assert running.call("POST", "membership", "/members", JOIN).status_code == 201
         metrics = running.call("GET", "membership", "/prometheus").text

@@ -15,7 +15,7 @@ from infra.rabbitmq.consumer_connection import ConsumerConnection
 from infra.rabbitmq.deliveries import Deliveries
 from tests.chaos.proxy import Network, Proxy
 from tests.servers import RabbitServer
-from tests.support.poison import RawHeader, nested
+from tests.support.poison import RawHeader, nested_header
 from tests.support.process import TIMEOUT_SECONDS, eventually
 
 EXCHANGE = "delivered.events"
@@ -84,7 +84,7 @@ def test_only_taken_messages_are_acknowledged(
 
 
 @pytest.mark.parametrize(
-    "header", [b"T" + struct.pack(">Q", 2**40), nested(5000)], ids=["milliseconds", "nested"]
+    "header", [b"T" + struct.pack(">Q", 2**40), nested_header(5000)], ids=["milliseconds", "nested"]
 )
 def test_message_with_an_unreadable_header_is_delivered(
     connection: ConsumerConnection, deliveries: Deliveries, header: bytes
@@ -110,7 +110,7 @@ def test_fault_in_decoding_is_not_raised_as_an_outage(
 def test_silent_broker_is_noticed_sooner_than_pika_would(
     connection: ConsumerConnection, proxy: Proxy
 ) -> None:
-    proxy.swallow()
+    proxy.black_hole()
     started = time.monotonic()
     with pytest.raises(OSError, match="the broker does not answer"):
         connection.ask(Channel.basic_qos)

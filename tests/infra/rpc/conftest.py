@@ -16,7 +16,7 @@ from tests.chaos.proxy import Network, Proxy
 from tests.conftest import migrate, own_databases
 from tests.servers import PostgresServer, RabbitServer
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 from tests.support.rpc import PlainCaller
 
 VHOST = "calls"
@@ -32,7 +32,7 @@ class Callee:
     broker: RabbitServer
     network: Network
     proxy: Proxy
-    membership: Running = None  # type: ignore[assignment]
+    membership: ServiceProcess = None  # type: ignore[assignment]
 
     def uri(self, user: str, proxy: Proxy | None = None) -> str:
         port = (proxy or self.broker.nodes[0]).port
@@ -78,6 +78,6 @@ def token(callee: Callee) -> str:
 
 
 @pytest.fixture
-def plain(callee: Callee) -> Iterator[PlainCaller]:
+def plain_caller(callee: Callee) -> Iterator[PlainCaller]:
     with closing(PlainCaller(callee.uri("ombud"), "ombud", EXCHANGE)) as caller:
         yield caller

@@ -20,7 +20,7 @@ from tests.infra.rpc.conftest import VHOST, Callee
 from tests.infra.rpc.sample_requests import joining
 from tests.servers import free_ports
 from tests.support import fork_server, process
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -30,12 +30,12 @@ UNAVAILABLE = {"error": "Unavailable", "code": "unavailable", "fields": {}}
 
 
 @contextmanager
-def started(home: Path, services: list[str], env: Mapping[str, str]) -> Iterator[Running]:
+def started(home: Path, services: list[str], env: Mapping[str, str]) -> Iterator[ServiceProcess]:
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     full, log = process.environment(home, ports, env), home / "calling.log"
     with log.open("ab") as output:
         forked = fork_server.fork([str(SCRIPT)], full, output.fileno(), output.fileno())
-    running = Running(forked, services, ports, full, log)  # type: ignore[arg-type]
+    running = ServiceProcess(forked, services, ports, full, log)  # type: ignore[arg-type]
     try:
         running.wait_ready()
         yield running
@@ -50,25 +50,25 @@ def proxy(callee: Callee) -> Proxy:
 
 
 @pytest.fixture(scope="module")
-def by_broker(callee: Callee, proxy: Proxy) -> Iterator[Running]:
+def by_broker(callee: Callee, proxy: Proxy) -> Iterator[ServiceProcess]:
     env = {**callee.env, "SAMTAL_AMQP_URI": callee.uri("access", proxy)}
     with started(callee.home, ["access"], env) as running:
         yield running
 
 
 @pytest.fixture(scope="module")
-def directly(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def directly(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProcess]:
     with started(tmp_path_factory.mktemp("directly"), ["access", "membership"], {}) as running:
         yield running
 
 
 @pytest.fixture(params=["directly", pytest.param("by_broker", id="real")])
-def access(request: pytest.FixtureRequest) -> Running:
-    running: Running = request.getfixturevalue(request.param)
+def access(request: pytest.FixtureRequest) -> ServiceProcess:
+    running: ServiceProcess = request.getfixturevalue(request.param)
     return running
 
 
-def call(access: Running, address: str, token: str = "", **arguments: Any) -> dict[str, Any]:
+def call(access: ServiceProcess, address: str, token: str = "", **arguments: Any) -> dict[str, Any]:
     service, method = address.split(".")
     body = {"service": service, "method": method, "arguments": json.dumps(arguments)}
     response = requests.post(
@@ -82,23 +82,23 @@ def call(access: Running, address: str, token: str = "", **arguments: Any) -> di
     return found
 
 
-def get_unit(access: Running) -> dict[str, Any]:
+def get_unit(access: ServiceProcess) -> dict[str, Any]:
     return call(access, "membership.get_unit", code="1280")
 
 
-def fails_in_time(access: Running) -> bool:
+def fails_in_time(access: ServiceProcess) -> bool:
     began = time.monotonic()
     return get_unit(access) == UNAVAILABLE and time.monotonic() - began < TIMEOUT_SECONDS + 2
 
 
-def test_result_is_returned_and_correlation_id_passed_on(access: Running) -> None:
+def test_result_is_returned_and_correlation_id_passed_on(access: ServiceProcess) -> None:
     assert get_unit(access)["result"]["name"] == "Malmö"
     logs = "".join(log.read_text(encoding="utf-8") for log in access.log.parent.glob("*.log"))
     calls = [json.loads(line) for line in logs.splitlines() if "asked-for-get_unit" in line]
     assert ("call_answered", "membership") in [(each["event"], each["service"]) for each in calls]
 
 
-def test_problems_keep_their_type_and_fields(access: Running) -> None:
+def test_problems_keep_their_type_and_fields(access: ServiceProcess) -> None:
     invalid = call(access, "membership.join", body=joining(email="none"))
     assert (invalid["error"], list(invalid["fields"])) == ("Invalid", ["email"])
     first, second = (joining(personal_number="19121212-1212") for _ in range(2))
@@ -113,11 +113,13 @@ def test_problems_keep_their_type_and_fields(access: Running) -> None:
     assert call(access, "membership.nothing")["error"] == "MethodNotFound"
 
 
-def test_service_that_never_ran_is_unavailable(access: Running) -> None:
+def test_service_that_never_ran_is_unavailable(access: ServiceProcess) -> None:
     assert call(access, "training.list_courses") == UNAVAILABLE
 
 
-def test_call_to_absent_service_fails_and_never_runs(callee: Callee, by_broker: Running) -> None:
+def test_call_to_absent_service_fails_and_never_runs(
+    callee: Callee, by_broker: ServiceProcess
+) -> None:
     callee.proxy.cut()
     try:
         eventually(lambda: "rpc-membership\t0" in queues(callee, "consumers"), "membership is away")
@@ -129,9 +131,9 @@ def test_call_to_absent_service_fails_and_never_runs(callee: Callee, by_broker: 
     eventually(lambda: "result" in get_unit(by_broker), "membership is back")
 
 
-@pytest.mark.parametrize("fault", [Proxy.swallow, Proxy.cut])
+@pytest.mark.parametrize("fault", [Proxy.black_hole, Proxy.cut])
 def test_call_fails_in_time_until_the_broker_returns(
-    by_broker: Running, proxy: Proxy, fault: Any
+    by_broker: ServiceProcess, proxy: Proxy, fault: Any
 ) -> None:
     assert "result" in get_unit(by_broker)
     fault(proxy)
@@ -142,7 +144,7 @@ def test_call_fails_in_time_until_the_broker_returns(
     assert "result" in get_unit(by_broker)
 
 
-def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Proxy) -> None:
+def test_connections_lost_while_idle_fail_no_call(by_broker: ServiceProcess, proxy: Proxy) -> None:
     assert "result" in get_unit(by_broker)
     proxy.cut()
     proxy.heal()
@@ -150,7 +152,7 @@ def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Pro
 
 
 def test_calls_share_a_queue_that_ends_with_the_connection(
-    callee: Callee, by_broker: Running, proxy: Proxy
+    callee: Callee, by_broker: ServiceProcess, proxy: Proxy
 ) -> None:
     assert "result" in get_unit(by_broker)
     first = reply_keys(callee)
@@ -162,7 +164,9 @@ def test_calls_share_a_queue_that_ends_with_the_connection(
     eventually(lambda: not reply_keys(callee), "the queues are gone")
 
 
-def test_second_reply_to_an_earlier_call_is_ignored(callee: Callee, by_broker: Running) -> None:
+def test_second_reply_to_an_earlier_call_is_ignored(
+    callee: Callee, by_broker: ServiceProcess
+) -> None:
     assert "result" in get_unit(by_broker)
     stale = Message(b'{"error":null,"result":{"name":"Lund"}}', correlation_id="earlier")
     with closing(ChannelPool(callee.uri("membership"))) as pool, pool.borrow() as channel:

@@ -13,7 +13,7 @@ import pytest
 from tests.infra.rpc.conftest import EXCHANGE, Callee
 from tests.infra.rpc.sample_requests import NAME, joining
 from tests.servers import PostgresServer
-from tests.support.poison import RawHeader, nested
+from tests.support.poison import RawHeader, nested_header
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload
 
@@ -21,8 +21,8 @@ GET_UNIT, MALMO = "membership.get_unit", payload(code="1280")
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'member'::regclass AND NOT granted"
 
 
-def is_answered(plain: PlainCaller, token: str) -> bool:
-    return bool(plain.call(GET_UNIT, token, {"code": "1280"})["result"]["code"] == "1280")
+def is_answered(plain_caller: PlainCaller, token: str) -> bool:
+    return bool(plain_caller.call(GET_UNIT, token, {"code": "1280"})["result"]["code"] == "1280")
 
 
 @pytest.mark.parametrize(
@@ -40,40 +40,44 @@ def is_answered(plain: PlainCaller, token: str) -> bool:
     ids=range(8),
 )
 def test_bad_body_gets_an_error_and_a_log_line(
-    callee: Callee, plain: PlainCaller, token: str, body: bytes, kind: str
+    callee: Callee, plain_caller: PlainCaller, token: str, body: bytes, kind: str
 ) -> None:
-    plain.send("membership.join_batch", body, headers={"nameko.auth_token": token})
-    error = plain.reply()["error"]
+    plain_caller.send("membership.join_batch", body, headers={"nameko.auth_token": token})
+    error = plain_caller.reply()["error"]
     assert error["exc_type"] == callee.logged("call_answered")[-1]["error"] == kind
     assert NAME not in str(error) + callee.membership.log.read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("value", [5, None, b"\xff", "\n" * 300, [5, [""]], {"a": 1}], ids=repr)
-def test_odd_context_data_is_ignored_or_refused(plain: PlainCaller, token: str, value: Any) -> None:
+def test_odd_context_data_is_ignored_or_refused(
+    plain_caller: PlainCaller, token: str, value: Any
+) -> None:
     names = ("call_id_stack", "correlation_id", "traceparent", "caller", "auth_token")
     headers = {f"nameko.{name}": value for name in names}
-    plain.send(GET_UNIT, MALMO, headers=headers)
-    assert plain.reply()["error"]["exc_type"] == "Unauthorized"
-    plain.send(GET_UNIT, MALMO, headers={**headers, "nameko.auth_token": token})
-    assert plain.reply()["result"]["code"] == "1280"
+    plain_caller.send(GET_UNIT, MALMO, headers=headers)
+    assert plain_caller.reply()["error"]["exc_type"] == "Unauthorized"
+    plain_caller.send(GET_UNIT, MALMO, headers={**headers, "nameko.auth_token": token})
+    assert plain_caller.reply()["result"]["code"] == "1280"
 
 
 @pytest.mark.parametrize("content_type", [None, "application/x-python-serialize"])
 def test_call_in_another_format_is_told_to_use_json(
-    plain: PlainCaller, token: str, content_type: str | None
+    plain_caller: PlainCaller, token: str, content_type: str | None
 ) -> None:
-    plain.send(GET_UNIT, b"\x80", content_type=content_type, headers={"nameko.auth_token": token})
-    assert "not JSON" in plain.reply()["error"]["value"]
+    plain_caller.send(
+        GET_UNIT, b"\x80", content_type=content_type, headers={"nameko.auth_token": token}
+    )
+    assert "not JSON" in plain_caller.reply()["error"]["value"]
 
 
 @pytest.mark.slow
 def test_unreadable_calls_are_dropped_and_others_answered(
-    callee: Callee, plain: PlainCaller, token: str
+    callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
     times = [b"T" + struct.pack(">Q", seconds) for seconds in (2**40, 2**62, 2**64 - 1)]
-    for value in (*times, nested(5000)):
-        plain.channel.basic_publish(EXCHANGE, GET_UNIT, MALMO, RawHeader(value))
-        assert is_answered(plain, token)
+    for value in (*times, nested_header(5000)):
+        plain_caller.channel.basic_publish(EXCHANGE, GET_UNIT, MALMO, RawHeader(value))
+        assert is_answered(plain_caller, token)
     for properties in (
         {"reply_to": b"\xff"},
         {"reply_to": None},
@@ -81,36 +85,38 @@ def test_unreadable_calls_are_dropped_and_others_answered(
         {"reply_to": "nobody", "content_type": b"\xff"},
         {"reply_to": "nobody", "headers": {b"\xff": 1}},
     ):
-        plain.send(GET_UNIT, MALMO, **properties)
-        assert is_answered(plain, token)
-    plain.send(b"membership.\xff", MALMO, reply_to="nobody")
-    assert is_answered(plain, token)
+        plain_caller.send(GET_UNIT, MALMO, **properties)
+        assert is_answered(plain_caller, token)
+    plain_caller.send(b"membership.\xff", MALMO, reply_to="nobody")
+    assert is_answered(plain_caller, token)
     assert callee.logged("call_dropped")
     assert_nothing_is_left(callee)
 
 
 @pytest.mark.slow
 def test_reply_that_the_broker_refuses_is_given_up(
-    callee: Callee, plain: PlainCaller, token: str
+    callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
     key, full = str(uuid4()), {"x-max-length": 0, "x-overflow": "reject-publish"}
-    plain.channel.queue_declare(f"rpc.reply-ombud-{key}", exclusive=True, arguments=full)
-    plain.channel.queue_bind(f"rpc.reply-ombud-{key}", EXCHANGE, key)
-    plain.send(GET_UNIT, MALMO, reply_to=key)
-    assert is_answered(plain, token)
+    plain_caller.channel.queue_declare(f"rpc.reply-ombud-{key}", exclusive=True, arguments=full)
+    plain_caller.channel.queue_bind(f"rpc.reply-ombud-{key}", EXCHANGE, key)
+    plain_caller.send(GET_UNIT, MALMO, reply_to=key)
+    assert is_answered(plain_caller, token)
     assert_nothing_is_left(callee)
 
 
 @pytest.mark.slow
 def test_call_through_another_exchange_is_dropped(
-    callee: Callee, plain: PlainCaller, token: str
+    callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
     dropped = len(callee.logged("call_dropped"))
-    plain.channel.exchange_declare("ombud.detour", "fanout", auto_delete=True)
-    plain.channel.exchange_bind(EXCHANGE, "ombud.detour")
-    plain.channel.basic_publish("ombud.detour", GET_UNIT, MALMO, pika.BasicProperties(reply_to="x"))
+    plain_caller.channel.exchange_declare("ombud.detour", "fanout", auto_delete=True)
+    plain_caller.channel.exchange_bind(EXCHANGE, "ombud.detour")
+    plain_caller.channel.basic_publish(
+        "ombud.detour", GET_UNIT, MALMO, pika.BasicProperties(reply_to="x")
+    )
     eventually(lambda: len(callee.logged("call_dropped")) > dropped, "the call is dropped")
-    assert is_answered(plain, token)
+    assert is_answered(plain_caller, token)
     assert_nothing_is_left(callee)
 
 
@@ -125,9 +131,9 @@ def assert_nothing_is_left(callee: Callee) -> None:
 
 @pytest.mark.slow
 def test_calls_are_answered_again_after_an_outage(
-    callee: Callee, plain: PlainCaller, token: str
+    callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
-    assert is_answered(plain, token)
+    assert is_answered(plain_caller, token)
 
     def broker_outages() -> int:
         return sum(line["down"] == "broker" for line in callee.logged("outage_started"))
@@ -135,15 +141,15 @@ def test_calls_are_answered_again_after_an_outage(
     before = broker_outages()
     callee.proxy.cut()
     eventually(lambda: broker_outages() > before, "membership notices")
-    plain.send(GET_UNIT, MALMO, headers={"nameko.auth_token": token})
+    plain_caller.send(GET_UNIT, MALMO, headers={"nameko.auth_token": token})
     callee.proxy.heal()
-    assert plain.reply()["result"]["code"] == "1280"
+    assert plain_caller.reply()["result"]["code"] == "1280"
     assert broker_outages() == before + 1
 
 
 @pytest.mark.slow
 def test_spare_queue_takes_calls_only_while_main_queue_is_unusable(
-    callee: Callee, plain: PlainCaller, token: str
+    callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
     main, spare = "rpc-membership", "rpc-membership.spare"
     login = pika.URLParameters(callee.uri("membership"))
@@ -159,16 +165,16 @@ def test_spare_queue_takes_calls_only_while_main_queue_is_unusable(
         channel.queue_declare(main, exclusive=True)
         callee.proxy.heal()
         eventually(lambda: len(callee.logged("rpc_queue_lost")) > lost, "membership notices")
-        assert is_answered(plain, token)
+        assert is_answered(plain_caller, token)
         channel.queue_delete(main)
         eventually(lambda: status(spare).consumer_count == 0, "membership leaves the spare queue")
-        assert is_answered(plain, token)
+        assert is_answered(plain_caller, token)
         assert status(spare).message_count == 0
 
 
 @pytest.mark.slow
 def test_stop_answers_the_calls_in_progress(
-    callee: Callee, plain: PlainCaller, token: str, databases: PostgresServer
+    callee: Callee, plain_caller: PlainCaller, token: str, databases: PostgresServer
 ) -> None:
     def queue() -> Any:
         with pika.BlockingConnection(pika.URLParameters(callee.uri("membership"))) as connection:
@@ -177,12 +183,14 @@ def test_stop_answers_the_calls_in_progress(
     body = joining()
     with closing(psycopg2.connect(databases.url("calls_membership"))) as holding:
         holding.cursor().execute("LOCK TABLE member")
-        plain.send("membership.join", payload(body=body), headers={"nameko.auth_token": token})
+        plain_caller.send(
+            "membership.join", payload(body=body), headers={"nameko.auth_token": token}
+        )
         eventually(lambda: databases.execute(WAITING, database="calls_membership") != "0", "waits")
         callee.membership.process.send_signal(signal.SIGTERM)
         eventually(lambda: queue().consumer_count == 0, "new calls go to other replicas")
     try:
-        assert plain.reply()["result"]["id"] == body["id"]
+        assert plain_caller.reply()["result"]["id"] == body["id"]
         assert callee.membership.process.wait(60) == 0
         assert queue().message_count == 0
     finally:

@@ -48,7 +48,7 @@ class PoisonedSystem:
         result: dict[str, Any] = self.call("GET", f"/{letter['id']}").json()
         return result
 
-    def kept(self) -> dict[str, Any]:
+    def only_dead_letter(self) -> dict[str, Any]:
         """Wait for exactly one dead letter and return it."""
         (letter,) = eventually(self.letters, "there is a letter")
         result: dict[str, Any] = letter
@@ -72,8 +72,8 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PoisonedSystem]:
     home = tmp_path_factory.mktemp("poisoned")
     running = fork_server.start(SERVICES, home, SHARED)
     system = System(dict.fromkeys(SERVICES, running), "embedded")
-    closed = partial(poison.closed_table_of_sqlite, home, UNIT)
-    yield PoisonedSystem(system, partial(poison.into_outbox, home), closed)
+    closed = partial(poison.failing_counters_on_sqlite, home, UNIT)
+    yield PoisonedSystem(system, partial(poison.insert_into_outbox, home), closed)
     system.running["metrics"].close()
 
 
@@ -87,9 +87,11 @@ def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Poi
 
     def offer(event: dict[str, Any]) -> None:
         body = json.dumps({**event, "position": 2**40, "epoch": "none"}).encode()
-        poison.onto_exchange(broker.uri, body)
+        poison.publish_to_exchange(broker.uri, body)
 
-    return PoisonedSystem(real, offer, partial(poison.closed_table_of_postgresql, databases, UNIT))
+    return PoisonedSystem(
+        real, offer, partial(poison.failing_counters_on_postgresql, databases, UNIT)
+    )
 
 
 @pytest.fixture(params=["own", pytest.param("shared", id="real")])
@@ -106,13 +108,13 @@ def test_failed_event_is_counted_once_after_successful_retry(
     before = poisoned.conversations()
     with poisoned.closed():
         poisoned.report()
-        letter = poisoned.kept()
+        letter = poisoned.only_dead_letter()
         assert letter["type"] == LOGGED
         assert letter["subscription"] == "metrics"
         assert "called from services.metrics." in letter["error"]
         assert poison.CLOSED not in letter["error"]
         assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
-        again = poisoned.kept()
+        again = poisoned.only_dead_letter()
         assert again["attempts"] > letter["attempts"]
         assert again["first_failed_at"] == letter["first_failed_at"] < again["failed_at"]
         assert "Traceback" not in str(poisoned.shown(letter))
@@ -128,7 +130,7 @@ def test_failed_event_is_counted_once_after_successful_retry(
 def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSystem) -> None:
     event = poison.event(**WRONG)
     poisoned.offer(event)
-    letter = poisoned.kept()
+    letter = poisoned.only_dead_letter()
     assert letter["exhausted"]
     assert letter["retry_at"] is None
     assert (letter["type"], letter["attempts"]) == (LOGGED, 1)
@@ -142,7 +144,10 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
     freshness = poisoned.system.call("GET", "metrics", "/freshness").json()
     assert (freshness["dead_letters"], freshness["exhausted"]) == (1, 1)
     assert poisoned.call("POST", "/retry", {"all": True}).json() == {"retried": 1}
-    assert (poisoned.kept()["attempts"], poisoned.kept()["exhausted"]) == (2, True)
+    assert (poisoned.only_dead_letter()["attempts"], poisoned.only_dead_letter()["exhausted"]) == (
+        2,
+        True,
+    )
     for expected in (1, 0):
         response = poisoned.call("POST", "/discard", {"ids": [letter["id"]]})
         assert response.json() == {"discarded": expected}
@@ -151,7 +156,7 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
 
 def test_discarding_is_logged_without_the_message_body(poisoned: PoisonedSystem) -> None:
     poisoned.offer(poison.event(**WRONG, note="nobody may read this"))
-    poisoned.kept()
+    poisoned.only_dead_letter()
     poisoned.call("POST", "/discard", {"type": LOGGED})
     log = poisoned.system.running["metrics"].log.read_text(encoding="utf-8")
     lines = [json.loads(line) for line in log.splitlines() if "dead_letters_discarded" in line]
@@ -188,7 +193,7 @@ def test_each_service_sees_only_its_own_dead_letters(
     poisoned: PoisonedSystem, service: str
 ) -> None:
     poisoned.offer(poison.event(**WRONG))
-    poisoned.kept()
+    poisoned.only_dead_letter()
     result = poisoned.call("GET", "", service=service).json()["items"]
     assert [letter["subscription"] for letter in result] == ["metrics"] * (service == "metrics")
     if service != "metrics":
@@ -199,14 +204,14 @@ def test_each_service_sees_only_its_own_dead_letters(
 @pytest.mark.parametrize("poisoned", [pytest.param("shared", id="real")], indirect=True)
 def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: RabbitServer) -> None:
     body = b"\x00\xff\xfe no event"
-    poison.onto_exchange(broker.uri, body)
-    letter = poisoned.kept()
+    poison.publish_to_exchange(broker.uri, body)
+    letter = poisoned.only_dead_letter()
     assert (letter["type"], letter["exhausted"]) == (None, True)
     shown = poisoned.shown(letter)
     assert shown["body_is_base64"]
     assert b64decode(shown["body"]) == body
     assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
-    assert poisoned.kept()["attempts"] == 2
+    assert poisoned.only_dead_letter()["attempts"] == 2
     assert poisoned.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
     # The membership service received the same message. Discard that dead letter too, or later tests
     # would see the service as lagging.
@@ -217,13 +222,13 @@ def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: Rabbit
 
 def test_dead_letters_survive_a_killed_service(own: PoisonedSystem) -> None:
     own.offer(poison.event(**WRONG))
-    letter = own.kept()
+    letter = own.only_dead_letter()
     running = own.system.running["metrics"]
     running.kill()
     home = Path(running.env["SAMTAL_HOME"])
     again = fork_server.start(SERVICES, home, ports=running.ports)
     own.system.running.update(dict.fromkeys(SERVICES, again))
     try:
-        assert own.kept() == letter
+        assert own.only_dead_letter() == letter
     finally:
         own.call("POST", "/discard", {"all": True})

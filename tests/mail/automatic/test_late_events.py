@@ -10,44 +10,44 @@ from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 from services.mail.service import MailService
 from tests.contract.history import History, party_history
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.support.handlers import subscription_of
 
 
-def repair(office: Office, history: History) -> None:
+def repair(mail_harness: MailHarness, history: History) -> None:
     """Handle the history's events from their feeds, the latest first."""
-    subscription = subscription_of(MailService(), office.database)
+    subscription = subscription_of(MailService(), mail_harness.database)
     for source, entry in reversed(history.entries):
         if entry.name in subscription.routing_keys(source):
             subscription.process_feed(source, [entry])
 
 
 def test_missed_mail_is_sent_once_except_to_erased_members(
-    office: Office, travel: Callable[..., None]
+    mail_harness: MailHarness, travel: Callable[..., None]
 ) -> None:
-    kept, erased = office.person().person_id, office.person().person_id
+    kept, erased = mail_harness.person().person_id, mail_harness.person().person_id
     history = History(clock.now())
     history.add("list_exported", chair_ids=[kept, erased])
     history.add("member_erased", member_id=erased)
     travel(days=6)
 
     for _ in range(2):
-        repair(office, history)
-        office.send()
+        repair(mail_harness, history)
+        mail_harness.send()
 
-    with office.database.read_only() as session:
+    with mail_harness.database.read_only() as session:
         assert session.execute(select(Delivery.person_id, Delivery.state)).all() == [(kept, "sent")]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("days", "kinds"), [(8, {"welcome"}), (31, set())])
 def test_no_handler_mails_about_an_old_event(
-    office: Office, travel: Callable[..., None], days: int, kinds: set[str]
+    mail_harness: MailHarness, travel: Callable[..., None], days: int, kinds: set[str]
 ) -> None:
     history = party_history(clock.now(), {})
     travel(days=days)
 
-    repair(office, history)
+    repair(mail_harness, history)
 
-    with office.database.read_only() as session:
+    with mail_harness.database.read_only() as session:
         assert set(session.scalars(select(Message.kind))) == kinds

@@ -11,14 +11,14 @@ from services.mail.messages.deliveries import count_deliveries
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.contents import Content, ContentReader
-from tests.mail.office import TREE, Office, activity
+from tests.mail.harness import TREE, MailHarness, activity
 
 
 class Series:
     """Three dates. The person waits for the first, and has a seat on the second."""
 
-    def __init__(self, office: Office) -> None:
-        self.office, self.person = office, office.person()
+    def __init__(self, mail_harness: MailHarness) -> None:
+        self.mail_harness, self.person = mail_harness, mail_harness.person()
         starts = [clock.now() + timedelta(weeks=week) for week in (1, 2, 3)]
         self.dates = [
             activity(uid=str(number), starts_at=start, ends_at=start + timedelta(hours=1))
@@ -30,8 +30,8 @@ class Series:
             each: Participants(seated=seated, waiting=waiting)
             for each, (seated, waiting) in zip(by_id, people, strict=True)
         }
-        office.others.occasion = lambda _, occasion_id: by_id[occasion_id]
-        office.others.participants = lambda _, occasion_id: lists[occasion_id]
+        mail_harness.lookups.occasion = lambda _, occasion_id: by_id[occasion_id]
+        mail_harness.lookups.participants = lambda _, occasion_id: lists[occasion_id]
 
     def message(self, kind: str, *numbers: int) -> Message:
         ids = [self.dates[number].id for number in numbers]
@@ -40,14 +40,18 @@ class Series:
 
     def read(self, kind: str, *numbers: int) -> Content | None:
         reader = ContentReader(
-            self.office.database, self.office.others, TREE, "https://party.example", "Partiet"
+            self.mail_harness.database,
+            self.mail_harness.lookups,
+            TREE,
+            "https://party.example",
+            "Partiet",
         )
         return reader.read(self.message(kind, *numbers), [self.person]).get(self.person.person_id)
 
 
 @pytest.fixture
-def series(office: Office) -> Series:
-    return Series(office)
+def series(mail_harness: MailHarness) -> Series:
+    return Series(mail_harness)
 
 
 @pytest.mark.parametrize("kind", ["confirmation", "moved"])
@@ -67,11 +71,11 @@ def test_release_skips_a_seat_that_the_person_has_again(series: Series) -> None:
 def test_later_move_supersedes_only_a_message_that_it_covers(
     series: Series, later: tuple[int, ...], state: str
 ) -> None:
-    database, messages = series.office.database, [series.message("moved", 0, 1)]
+    database, messages = series.mail_harness.database, [series.message("moved", 0, 1)]
     first_id = messages[0].id
     for message in (*messages, series.message("moved", *later)):
         with database.transaction() as session:
             session.add(message)
-        prepare_messages(database, series.office.others)
+        prepare_messages(database, series.mail_harness.lookups)
     with database.read_only() as session:
         assert [each for each, _ in count_deliveries(session, [first_id])[first_id]] == [state]

@@ -21,7 +21,7 @@ from services.mail.texts.phrases import PHRASES
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
-from tests.mail.office import PRIORITIES, Office
+from tests.mail.harness import PRIORITIES, MailHarness
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.secret_mail import CODE
@@ -36,20 +36,20 @@ INVITATION = {
 }
 
 
-def secrets(office: Office) -> list[bytes]:
-    with office.database.read_only() as session:
+def secrets(mail_harness: MailHarness) -> list[bytes]:
+    with mail_harness.database.read_only() as session:
         return [each for each in session.scalars(select(Delivery.secret)) if each]
 
 
-def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) -> None:
-    person, message_id = office.person(), uuid4()
-    office.others.bounced.add(person.person_id)
+def test_code_is_sent_once_and_then_deleted(mail_harness: MailHarness, smtp: SmtpServer) -> None:
+    person, message_id = mail_harness.person(), uuid4()
+    mail_harness.lookups.bounced.add(person.person_id)
     for _ in range(2):
-        queue_sign_in_mail(office, person, id=message_id)
-    [stored] = secrets(office)
+        queue_sign_in_mail(mail_harness, person, id=message_id)
+    [stored] = secrets(mail_harness)
     assert b"48151623" not in stored
     with capture_logs() as lines:
-        office.send()
+        mail_harness.send()
     assert lines == []
     [mail] = smtp.received(person.email)
     assert CODE.findall(mail.text) == ["48151623"]
@@ -58,85 +58,87 @@ def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) ->
     for unwanted in ("Åsa", "Malmö", "avregistrera"):
         assert unwanted not in mail.text
     assert mail.email["List-Unsubscribe"] is None
-    assert secrets(office) == []
+    assert secrets(mail_harness) == []
 
 
-def test_invitation_names_role_unit_and_link(office: Office, smtp: SmtpServer) -> None:
-    person = office.person()
-    queue_sign_in_mail(office, person, **INVITATION)
-    office.send()
+def test_invitation_names_role_unit_and_link(mail_harness: MailHarness, smtp: SmtpServer) -> None:
+    person = mail_harness.person()
+    queue_sign_in_mail(mail_harness, person, **INVITATION)
+    mail_harness.send()
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
     assert "https://samtal.party.example/start#i=TOKEN" in mail.text
     assert all(each.roles.keys() >= {*OFFICER_ROLES} for each in PHRASES.values())
 
 
-def test_secret_is_suppressed_after_address_change(office: Office, smtp: SmtpServer) -> None:
-    person = office.person()
-    queue_sign_in_mail(office, replace(person, address_id=uuid4()), **INVITATION)
-    office.send()
-    assert office.state_of(person) == ("suppressed", "outdated")
-    assert (smtp.received(person.email), secrets(office)) == ([], [])
+def test_secret_is_suppressed_after_address_change(
+    mail_harness: MailHarness, smtp: SmtpServer
+) -> None:
+    person = mail_harness.person()
+    queue_sign_in_mail(mail_harness, replace(person, address_id=uuid4()), **INVITATION)
+    mail_harness.send()
+    assert mail_harness.state_of(person) == ("suppressed", "outdated")
+    assert (smtp.received(person.email), secrets(mail_harness)) == ([], [])
 
 
 def test_expired_secret_is_deleted_and_never_sent(
-    office: Office, smtp: SmtpServer, travel: Callable[..., None]
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Callable[..., None]
 ) -> None:
-    person = office.person()
-    queue_sign_in_mail(office, person, **INVITATION)
-    assert not SendingEntrypoints.delete_expired_secrets(office)
+    person = mail_harness.person()
+    queue_sign_in_mail(mail_harness, person, **INVITATION)
+    assert not SendingEntrypoints.delete_expired_secrets(mail_harness)
     travel(minutes=10)
-    office.send()
-    assert SendingEntrypoints.delete_expired_secrets(office)
-    assert office.state_of(person) == ("failed", "expired")
-    assert (smtp.received(person.email), secrets(office)) == ([], [])
+    mail_harness.send()
+    assert SendingEntrypoints.delete_expired_secrets(mail_harness)
+    assert mail_harness.state_of(person) == ("failed", "expired")
+    assert (smtp.received(person.email), secrets(mail_harness)) == ([], [])
 
 
-def test_secret_under_lost_key_fails_its_delivery(office: Office) -> None:
-    person = office.person()
-    queue_sign_in_mail(office, person, Fernet.generate_key(), **INVITATION)
-    office.send()
-    assert (office.state_of(person), secrets(office)) == (("failed", "error"), [])
+def test_secret_under_lost_key_fails_its_delivery(mail_harness: MailHarness) -> None:
+    person = mail_harness.person()
+    queue_sign_in_mail(mail_harness, person, Fernet.generate_key(), **INVITATION)
+    mail_harness.send()
+    assert (mail_harness.state_of(person), secrets(mail_harness)) == (("failed", "error"), [])
 
 
-def test_erasure_deletes_waiting_secret(office: Office) -> None:
-    person = office.person()
-    queue_sign_in_mail(office, person, **INVITATION)
-    with office.database.transaction() as session:
+def test_erasure_deletes_waiting_secret(mail_harness: MailHarness) -> None:
+    person = mail_harness.person()
+    queue_sign_in_mail(mail_harness, person, **INVITATION)
+    with mail_harness.database.transaction() as session:
         erase_people(session, [person.person_id])
-    assert secrets(office) == []
+    assert secrets(mail_harness) == []
 
 
-def test_code_goes_before_older_urgent_mail(office: Office) -> None:
-    person, code_id = office.person(), uuid4()
-    office.write("moved")
-    queue_sign_in_mail(office, person, **INVITATION)
-    queue_sign_in_mail(office, person, id=code_id)
-    with office.database.transaction() as session:
+def test_code_goes_before_older_urgent_mail(mail_harness: MailHarness) -> None:
+    person, code_id = mail_harness.person(), uuid4()
+    mail_harness.write("moved")
+    queue_sign_in_mail(mail_harness, person, **INVITATION)
+    queue_sign_in_mail(mail_harness, person, id=code_id)
+    with mail_harness.database.transaction() as session:
         assert [*claim(session, PRIORITIES, 1)] == [code_id]
 
 
 @pytest.mark.parametrize("prefix", ["", "nobody", None])
-def test_code_shows_in_no_count_or_event(office: Office, prefix: str | None) -> None:
+def test_code_shows_in_no_count_or_event(mail_harness: MailHarness, prefix: str | None) -> None:
     before = generate_latest(SETTLED)
-    queue_sign_in_mail(office, None if prefix is None else office.person(prefix))
-    with office.database.read_only() as session:
+    queue_sign_in_mail(mail_harness, None if prefix is None else mail_harness.person(prefix))
+    with mail_harness.database.read_only() as session:
         assert measure_queue(session) == (0, 0)
-    office.send()
-    with office.database.read_only() as session:
+    mail_harness.send()
+    with mail_harness.database.read_only() as session:
         state = session.scalars(select(Delivery.state)).one()
     assert state == {"": "sent", "nobody": "waiting", None: "suppressed"}[prefix]
-    assert (generate_latest(SETTLED), office.published()) == (before, [])
-    assert office.others.read_ids == []
+    assert (generate_latest(SETTLED), mail_harness.published()) == (before, [])
+    assert mail_harness.lookups.read_ids == []
 
 
 def test_code_messages_are_deleted_after_one_day(
-    office: Office, travel: Callable[..., None]
+    mail_harness: MailHarness, travel: Callable[..., None]
 ) -> None:
-    queue_sign_in_mail(office, office.person())
-    queue_sign_in_mail(office, office.person(), **INVITATION)
+    queue_sign_in_mail(mail_harness, mail_harness.person())
+    queue_sign_in_mail(mail_harness, mail_harness.person(), **INVITATION)
     travel(days=1)
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         while delete_old_messages(session):
             pass
         assert session.scalars(select(Message.kind)).all() == ["role_invitation"]

@@ -24,7 +24,7 @@ from services.mail.texts.contents import Content, calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording
 from tests.mail.client import MailSystem
-from tests.mail.office import Office, activity
+from tests.mail.harness import MailHarness, activity
 from tests.servers.smtp import Received, SmtpServer
 
 PDF = b"%PDF-1.7\n\x00\xff"
@@ -45,16 +45,16 @@ def package(parts: dict[str, str]) -> bytes:
     return buffer.getvalue()
 
 
-def store(office: Office, **fields: Any) -> None:
+def store(mail_harness: MailHarness, **fields: Any) -> None:
     request = MailingRequest(unit="1280", subject="Kallelse", text="**Kom**", **fields)
-    with office.database.transaction() as session:
-        session.add(new_mailing(office.others, request))
+    with mail_harness.database.transaction() as session:
+        session.add(new_mailing(mail_harness.lookups, request))
 
 
-def send(office: Office) -> None:
-    while prepare_messages(office.database, office.others):
+def send(mail_harness: MailHarness) -> None:
+    while prepare_messages(mail_harness.database, mail_harness.lookups):
         pass
-    office.send()
+    mail_harness.send()
 
 
 def test_ordinary_documents_are_accepted() -> None:
@@ -117,11 +117,13 @@ def test_name_cannot_hide_another_name() -> None:
     assert [each.name for each in files] == [".._a_exe.pdf", "=_utf-8_q_a.exe_=.pdf"]
 
 
-def test_each_recipient_gets_files_and_formatting(office: Office, smtp: SmtpServer) -> None:
-    people = [office.person(), office.person(language="en")]
+def test_each_recipient_gets_files_and_formatting(
+    mail_harness: MailHarness, smtp: SmtpServer
+) -> None:
+    people = [mail_harness.person(), mail_harness.person(language="en")]
     contents = {"Årsmötets dagordning; " * 6 + ".pdf": PDF, "a.txt": "år\n.\n".encode()}
-    store(office, files=[file(*each) for each in contents.items()])
-    send(office)
+    store(mail_harness, files=[file(*each) for each in contents.items()])
+    send(mail_harness)
     for person in people:
         [received] = smtp.received(person.email)
         parts = [*received.email.iter_attachments()]
@@ -131,12 +133,12 @@ def test_each_recipient_gets_files_and_formatting(office: Office, smtp: SmtpServ
         assert "<strong>Kom</strong>" in received.email.get_body(("html",)).get_content()
 
 
-def test_files_follow_calendar_file_and_template_stays_plain(office: Office) -> None:
+def test_files_follow_calendar_file_and_template_stays_plain(mail_harness: MailHarness) -> None:
     files = encode_files([File("a.pdf", TYPES["pdf"], PDF)])
     template = Wording("{{ text }}", "*{{ title }}*\n\n{{ text }}")
     entry = calendar_entry(activity(), "", PHRASES["sv"])
     content = Content({"title": "A", "text": "*b*"}, (entry,))
-    composer = Composer(office.settings, "activity", template, files=files)
+    composer = Composer(mail_harness.settings, "activity", template, files=files)
     received = Received(*composer.compose(uuid4(), "asa@example.se", "token", content))
     types = [each.get_content_type() for each in received.email.iter_attachments()]
     assert types == ["text/calendar", "application/pdf"]
@@ -145,59 +147,63 @@ def test_files_follow_calendar_file_and_template_stays_plain(office: Office) -> 
 
 
 def test_scheduled_mailing_chooses_recipients_when_sent(
-    office: Office, smtp: SmtpServer, travel: Callable[..., None]
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Callable[..., None]
 ) -> None:
-    early = office.person()
-    store(office, send_at=clock.now() + timedelta(days=30))
-    send(office)
+    early = mail_harness.person()
+    store(mail_harness, send_at=clock.now() + timedelta(days=30))
+    send(mail_harness)
     assert not smtp.received(early.email)
-    late = office.person()
+    late = mail_harness.person()
     travel(days=30)
-    send(office)
+    send(mail_harness)
     assert [len(smtp.received(each.email)) for each in (early, late)] == [1, 1]
 
 
 @pytest.mark.parametrize(("member_list", "copies"), [("all", 1), ("board", 0)])
 def test_scheduled_mailing_follows_merge_unless_to_the_board(
-    office: Office, smtp: SmtpServer, travel: Callable[..., None], member_list: str, copies: int
+    mail_harness: MailHarness,
+    smtp: SmtpServer,
+    travel: Callable[..., None],
+    member_list: str,
+    copies: int,
 ) -> None:
-    store(office, send_at=clock.now() + timedelta(days=1), member_list=member_list)
-    moved = office.person(unit="1281")
-    with office.database.transaction() as session:
+    store(mail_harness, send_at=clock.now() + timedelta(days=1), member_list=member_list)
+    moved = mail_harness.person(unit="1281")
+    with mail_harness.database.transaction() as session:
         hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=clock.today()))
     travel(days=1)
-    send(office)
+    send(mail_harness)
     assert len(smtp.received(moved.email)) == copies
 
 
-def test_mailing_that_is_being_sent_follows_merge(office: Office) -> None:
-    moved = office.person(unit="1281")
-    office.write()
-    with office.database.transaction() as session:
+def test_mailing_that_is_being_sent_follows_merge(mail_harness: MailHarness) -> None:
+    moved = mail_harness.person(unit="1281")
+    mail_harness.write()
+    with mail_harness.database.transaction() as session:
         hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=clock.today()))
-    office.send()
-    assert office.state_of(moved) == ("sent", None)
+    mail_harness.send()
+    assert mail_harness.state_of(moved) == ("sent", None)
 
 
 def test_series_invitation_outlives_its_cancelled_first_date(
-    office: Office, smtp: SmtpServer
+    mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:
-    person, start = office.person(), clock.now() + timedelta(weeks=1)
+    person, start = mail_harness.person(), clock.now() + timedelta(weeks=1)
     second = SeriesDate(
         starts_at=start, ends_at=start + timedelta(hours=1), mode="physical", place="Biblioteket"
     )
-    office.others.details = activity(is_cancelled=True, later_dates=[second])
-    office.write("activity")
-    office.send()
+    mail_harness.lookups.details = activity(is_cancelled=True, later_dates=[second])
+    mail_harness.write("activity")
+    mail_harness.send()
     [received] = smtp.received(person.email)
     assert "Var: Biblioteket" in received.text
     assert "Folkets hus" not in received.text
 
 
 @pytest.mark.parametrize("days", [-1, 181])
-def test_time_in_past_or_far_future_is_refused(office: Office, days: int) -> None:
+def test_time_in_past_or_far_future_is_refused(mail_harness: MailHarness, days: int) -> None:
     with pytest.raises(Invalid, match="next 180 days"):
-        store(office, send_at=clock.now() + timedelta(days=days))
+        store(mail_harness, send_at=clock.now() + timedelta(days=days))
 
 
 @pytest.mark.slow

@@ -20,92 +20,95 @@ from services.mail.mailings.fee_reminders import (
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.templates import TemplateRequest, replace_template
 from tests.mail.client import MailSystem
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.membership.client import PURPOSE, Client
 from tests.servers import PostgresServer
 from tests.servers.smtp import SmtpServer
 from tests.support.branches import unused_branch
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 
 
-def order_reminder(office: Office) -> None:
-    preview = preview_reminder(office.database, office.others, "1280")
-    with office.database.transaction() as session:
+def order_reminder(mail_harness: MailHarness) -> None:
+    preview = preview_reminder(mail_harness.database, mail_harness.lookups, "1280")
+    with mail_harness.database.transaction() as session:
         session.add(new_reminder(FeeReminderRequest(unit="1280"), preview))
-    while prepare_messages(office.database, office.others):
+    while prepare_messages(mail_harness.database, mail_harness.lookups):
         pass
 
 
 @pytest.mark.slow
 def test_member_is_reminded_once_in_30_days(
-    office: Office, smtp: SmtpServer, travel: Callable[..., None]
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Callable[..., None]
 ) -> None:
-    members = [office.person() for _ in range(3)]
+    members = [mail_harness.person() for _ in range(3)]
     for days, total in ((0, 1), (29, 1), (1, 2)):
         travel(days=days)
-        order_reminder(office)
-        order_reminder(office)
-        office.send()
+        order_reminder(mail_harness)
+        order_reminder(mail_harness)
+        mail_harness.send()
         assert [len(smtp.received(each.email)) for each in members] == [total] * 3
 
 
 def test_simultaneous_senders_remind_once(
-    office: Office, smtp: SmtpServer, databases: PostgresServer
+    mail_harness: MailHarness, smtp: SmtpServer, databases: PostgresServer
 ) -> None:
-    members = [office.person() for _ in range(12)]
-    url = copied(databases, f"mail_{uuid4().hex[:12]}", "mail")
-    with closing(new_database(url, "mail")) as office.database, ThreadPoolExecutor(4) as replicas:
-        [*replicas.map(order_reminder, [office] * 4)]
-        [*replicas.map(Office.send, [office] * 4)]
+    members = [mail_harness.person() for _ in range(12)]
+    url = clone_database(databases, f"mail_{uuid4().hex[:12]}", "mail")
+    with (
+        closing(new_database(url, "mail")) as mail_harness.database,
+        ThreadPoolExecutor(4) as replicas,
+    ):
+        [*replicas.map(order_reminder, [mail_harness] * 4)]
+        [*replicas.map(MailHarness.send, [mail_harness] * 4)]
     assert [len(smtp.received(each.email)) for each in members] == [1] * 12
 
 
-def test_merge_stops_a_waiting_reminder_if_the_duplicate_got_one(office: Office) -> None:
-    duplicate = office.person()
-    order_reminder(office)
-    office.send()
-    survivor = office.person()
-    order_reminder(office)
-    with office.database.transaction() as session:
+def test_merge_stops_a_waiting_reminder_if_the_duplicate_got_one(mail_harness: MailHarness) -> None:
+    duplicate = mail_harness.person()
+    order_reminder(mail_harness)
+    mail_harness.send()
+    survivor = mail_harness.person()
+    order_reminder(mail_harness)
+    with mail_harness.database.transaction() as session:
         session.add(MergedPerson(member_id=duplicate.person_id, into_id=survivor.person_id))
-    office.send()
-    assert office.state_of(survivor) == ("suppressed", "reminded")
+    mail_harness.send()
+    assert mail_harness.state_of(survivor) == ("suppressed", "reminded")
 
 
 def test_waiting_reminder_is_dropped_after_a_payment(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+    mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    member = office.person()
-    order_reminder(office)
-    monkeypatch.setattr(office.others, "remaining", lambda *_: {})
-    office.send()
-    assert office.state_of(member) == ("suppressed", "outdated")
+    member = mail_harness.person()
+    order_reminder(mail_harness)
+    monkeypatch.setattr(mail_harness.lookups, "remaining", lambda *_: {})
+    mail_harness.send()
+    assert mail_harness.state_of(member) == ("suppressed", "outdated")
 
 
 def test_reminder_is_suggested_once_for_each_due_day(
-    office: Office, travel: Callable[..., None]
+    mail_harness: MailHarness, travel: Callable[..., None]
 ) -> None:
-    office.person()
-    order_reminder(office)
-    office.send()
+    mail_harness.person()
+    order_reminder(mail_harness)
+    mail_harness.send()
     travel(days=40)
-    assert not suggest_reminder(office.database, office.others, "1280")
-    office.others.reminder_due_on = clock.today()
-    assert suggest_reminder(office.database, office.others, "1280")[0].count == 1
+    assert not suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")
+    mail_harness.lookups.reminder_due_on = clock.today()
+    assert suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")[0].count == 1
 
 
-def test_suggestion_does_not_count_beyond_the_first_page(office: Office) -> None:
+def test_suggestion_does_not_count_beyond_the_first_page(mail_harness: MailHarness) -> None:
     for _ in range(3):
-        office.person()
-    assert suggest_reminder(office.database, office.others, "1280")[0].count == 0
+        mail_harness.person()
+    assert suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")[0].count == 0
 
 
-def test_own_template_cannot_lose_the_link(office: Office, smtp: SmtpServer) -> None:
-    member = office.person(fee=Fee(payment_link="https://pay.example/"))
-    with office.database.transaction() as session:
+def test_own_template_cannot_lose_the_link(mail_harness: MailHarness, smtp: SmtpServer) -> None:
+    member = mail_harness.person(fee=Fee(payment_link="https://pay.example/"))
+    with mail_harness.database.transaction() as session:
         replace_template(session, "fee_reminder", "sv", TemplateRequest(subject="Hej", text="Hej"))
-    order_reminder(office)
-    office.send()
+    order_reminder(mail_harness)
+    mail_harness.send()
     assert "https://pay.example/" in smtp.received(member.email)[0].text
 
 
@@ -136,8 +139,8 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
         assert mail.post("mail", f"/messages/{each}/resend", {})["recipients"] == 0
 
 
-def test_old_records_ask_for_payments_instead_of_a_reminder(office: Office) -> None:
+def test_old_records_ask_for_payments_instead_of_a_reminder(mail_harness: MailHarness) -> None:
     lookups = Mock()
     lookups.debtor_page.return_value = Mock(ids=[], reachable=[], to_end=[], next=None, stale=3)
-    [thing] = suggest_reminder(office.database, lookups, "1280")
+    [thing] = suggest_reminder(mail_harness.database, lookups, "1280")
     assert thing.kind == "record_fees"

@@ -11,7 +11,7 @@ from infra.domain.correspondence.recipients import AudienceRequest
 from services.mail.mailings.news import list_news
 from services.mail.mailings.use_cases import take_down_message
 from services.mail.messages.models import Message, new_message
-from tests.mail.office import TREE
+from tests.mail.harness import TREE
 
 
 def store(session: Session, filters: dict[str, Any], **changes: Any) -> None:

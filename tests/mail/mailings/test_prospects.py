@@ -18,7 +18,7 @@ from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.factories import published_data, stored_message, stored_token
-from tests.mail.office import TREE, FakeLookups, Office, activity
+from tests.mail.harness import TREE, FakeLookups, MailHarness, activity
 from tests.servers.smtp import SmtpServer
 
 pytestmark = pytest.mark.slow
@@ -26,68 +26,70 @@ pytestmark = pytest.mark.slow
 AUDIENCE = {"units": ["1280"], "member_list": "prospects"}
 
 
-def invite(office: Office) -> None:
-    about = {"source": "campaign", "about_id": office.others.details.id, "unit": "1280"}
+def invite(mail_harness: MailHarness) -> None:
+    about = {"source": "campaign", "about_id": mail_harness.lookups.details.id, "unit": "1280"}
     audience = AudienceRequest(units=["1280"], member_list="prospects")
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         session.add(new_message(audience, id=uuid4(), kind="activity", **about))
-    prepare_messages(office.database, office.others)
+    prepare_messages(mail_harness.database, mail_harness.lookups)
 
 
-def test_invitation_links_to_public_page_and_withdrawal(office: Office, smtp: SmtpServer) -> None:
-    prospect = office.person(first_name=None, invitation_token="0a1b")
-    invite(office)
-    office.send()
+def test_invitation_links_to_public_page_and_withdrawal(
+    mail_harness: MailHarness, smtp: SmtpServer
+) -> None:
+    prospect = mail_harness.person(first_name=None, invitation_token="0a1b")
+    invite(mail_harness)
+    mail_harness.send()
     (received,) = smtp.received(prospect.email)
-    link = f"https://samtal.party.example/mot-oss/1280/{office.others.details.id}#i=0a1b"
+    link = f"https://samtal.party.example/mot-oss/1280/{mail_harness.lookups.details.id}#i=0a1b"
     assert f"Anmäl dig här: {link}" in received.text
     assert "få dina uppgifter raderade" in received.text
 
 
 @pytest.mark.parametrize(("is_formal", "word"), [(False, "Inbjudan"), (True, "Kallelse")])
 def test_meeting_that_decides_gets_a_notice(
-    office: Office, smtp: SmtpServer, is_formal: bool, word: str
+    mail_harness: MailHarness, smtp: SmtpServer, is_formal: bool, word: str
 ) -> None:
-    office.others.details = activity(is_formal=is_formal)
-    office.others.contacts["1280"] = "malmo@party.example"
-    person = office.person(first_name=None)
-    invite(office)
-    office.send()
+    mail_harness.lookups.details = activity(is_formal=is_formal)
+    mail_harness.lookups.contacts["1280"] = "malmo@party.example"
+    person = mail_harness.person(first_name=None)
+    invite(mail_harness)
+    mail_harness.send()
     (received,) = smtp.received(person.email)
-    assert received.subject == f"{word}: {office.others.details.title}"
+    assert received.subject == f"{word}: {mail_harness.lookups.details.title}"
     assert ("Kan du inte komma? Svara" in received.text) == is_formal
 
 
 @pytest.mark.parametrize("has_left", [False, True])
 def test_invitation_names_a_leader_who_is_still_a_member(
-    office: Office, smtp: SmtpServer, has_left: bool
+    mail_harness: MailHarness, smtp: SmtpServer, has_left: bool
 ) -> None:
     leader_id = uuid4()
-    office.others.details = activity(leader_id=leader_id)
-    office.others.gone = {leader_id} if has_left else set()
-    person = office.person(first_name=None)
-    invite(office)
-    office.send()
+    mail_harness.lookups.details = activity(leader_id=leader_id)
+    mail_harness.lookups.gone = {leader_id} if has_left else set()
+    person = mail_harness.person(first_name=None)
+    invite(mail_harness)
+    mail_harness.send()
     (received,) = smtp.received(person.email)
     assert ("Ledare: Rut Provlind, Riksdagsledamot" in received.text) != has_left
 
 
 def test_prospect_who_left_the_list_gets_nothing(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+    mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    prospect = office.person(first_name=None)
-    invite(office)
-    monkeypatch.setattr(office.others, "remaining", lambda *_: {})
-    office.send()
-    assert office.state_of(prospect) == ("suppressed", "left_unit")
+    prospect = mail_harness.person(first_name=None)
+    invite(mail_harness)
+    monkeypatch.setattr(mail_harness.lookups, "remaining", lambda *_: {})
+    mail_harness.send()
+    assert mail_harness.state_of(prospect) == ("suppressed", "left_unit")
 
 
-def test_invitation_stops_when_the_activity_is_closed(office: Office) -> None:
-    prospect = office.person(first_name=None)
-    invite(office)
-    office.others.details = activity(open=False)
-    office.send()
-    assert office.state_of(prospect) == ("suppressed", "outdated")
+def test_invitation_stops_when_the_activity_is_closed(mail_harness: MailHarness) -> None:
+    prospect = mail_harness.person(first_name=None)
+    invite(mail_harness)
+    mail_harness.lookups.details = activity(open=False)
+    mail_harness.send()
+    assert mail_harness.state_of(prospect) == ("suppressed", "outdated")
 
 
 @pytest.mark.parametrize(("kind", "is_open"), [("activity", False), ("course", True)])
@@ -105,11 +107,11 @@ def test_prospects_have_no_roles() -> None:
         )
 
 
-def test_prospects_get_no_letters(office: Office) -> None:
-    with office.database.transaction() as session:
+def test_prospects_get_no_letters(mail_harness: MailHarness) -> None:
+    with mail_harness.database.transaction() as session:
         message = stored_message(session, unit="1280", audience=AUDIENCE)
     assert count_letters(message, {("suppressed", "bounced_before"): 1}) == 0
-    assert read_paper_copy(office.database, office.others, message.id) is None
+    assert read_paper_copy(mail_harness.database, mail_harness.lookups, message.id) is None
 
 
 @pytest.mark.parametrize("has_joined", [False, True])

@@ -20,7 +20,7 @@ from services.mail.messages.deliveries import SENDING
 from services.mail.messages.households import SharedCopy, claim_copy
 from services.mail.messages.retention import delete_old_messages
 from tests.mail.factories import stored_delivery, stored_message
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.servers.smtp import SmtpServer
 
 pytestmark = pytest.mark.slow
@@ -28,78 +28,80 @@ pytestmark = pytest.mark.slow
 Travel = Callable[..., None]
 
 
-def couple(office: Office, prefix: str = "") -> tuple[Recipient, Recipient]:
+def couple(mail_harness: MailHarness, prefix: str = "") -> tuple[Recipient, Recipient]:
     """Return two members at one address."""
     ids, email = (uuid4(), uuid4()), f"{prefix}{uuid4().hex}@example.se"
     first, second = (
-        office.person(person_id=own, email=email, housemate_ids=[other])
+        mail_harness.person(person_id=own, email=email, housemate_ids=[other])
         for own, other in (ids, ids[::-1])
     )
     return first, second
 
 
-def send(office: Office, travel: Travel, kind: str = "mailing", rounds: int = 2) -> None:
-    office.write(kind)
+def send(mail_harness: MailHarness, travel: Travel, kind: str = "mailing", rounds: int = 2) -> None:
+    mail_harness.write(kind)
     for _ in range(rounds):
-        office.send()
+        mail_harness.send()
         travel(minutes=5)
 
 
 @pytest.mark.parametrize(("kind", "copies"), [("mailing", 1), ("activity", 2)])
 @pytest.mark.parametrize("prefix", ["", "later"])
 def test_household_shares_only_mailings(
-    office: Office, smtp: SmtpServer, travel: Travel, kind: str, copies: int, prefix: str
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Travel, kind: str, copies: int, prefix: str
 ) -> None:
-    first, second = couple(office, prefix)
-    send(office, travel, kind, rounds=3)
+    first, second = couple(mail_harness, prefix)
+    send(mail_harness, travel, kind, rounds=3)
     assert len(smtp.received(first.email)) == copies
-    assert office.state_of(first) == office.state_of(second) == ("sent", None)
+    assert mail_harness.state_of(first) == mail_harness.state_of(second) == ("sent", None)
 
 
 @pytest.mark.parametrize("is_one_click", [True, False])
 def test_unsubscribe_link_covers_housemate_outside_the_list(
-    office: Office, smtp: SmtpServer, travel: Travel, is_one_click: bool
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Travel, is_one_click: bool
 ) -> None:
-    first, second = couple(office)
-    del office.others.people[second.person_id]
-    send(office, travel)
+    first, second = couple(mail_harness)
+    del mail_harness.lookups.people[second.person_id]
+    send(mail_harness, travel)
     (token,) = re.findall(
         r"token=([\w-]+)", smtp.received(first.email)[0].email["List-Unsubscribe"]
     )
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         if is_one_click:
             unsubscribe(session, token)
         else:
             update_choices(session, ChoicesRequest(token=token, mailings=False, invitations=False))
         assert not unsubscribed(session, "invitations", [second.person_id])
-    office.others.people[second.person_id] = second
-    send(office, travel)
+    mail_harness.lookups.people[second.person_id] = second
+    send(mail_harness, travel)
     assert len(smtp.received(first.email)) == 1
 
 
 def test_own_choice_does_not_stop_the_housemates_copy(
-    office: Office, smtp: SmtpServer, travel: Travel
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Travel
 ) -> None:
-    first, second = couple(office)
-    with office.database.transaction() as session:
+    first, second = couple(mail_harness)
+    with mail_harness.database.transaction() as session:
         save_choices(session, first.person_id, {"mailings": False})
-    send(office, travel)
+    send(mail_harness, travel)
     assert len(smtp.received(first.email)) == 1
-    assert office.state_of(second) == ("sent", None)
+    assert mail_harness.state_of(second) == ("sent", None)
 
 
 def test_copy_goes_to_housemate_when_first_has_moved(
-    office: Office, smtp: SmtpServer, travel: Travel
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Travel
 ) -> None:
-    first, second = couple(office)
-    office.others.people[first.person_id] = replace(first, unit="1281")
-    send(office, travel)
+    first, second = couple(mail_harness)
+    mail_harness.lookups.people[first.person_id] = replace(first, unit="1281")
+    send(mail_harness, travel)
     assert len(smtp.received(first.email)) == 1
-    assert office.state_of(second) == ("sent", None)
+    assert mail_harness.state_of(second) == ("sent", None)
 
 
-def test_housemate_waits_while_the_copy_is_leaving(session: Session, office: Office) -> None:
-    first, second = couple(office)
+def test_housemate_waits_while_the_copy_is_leaving(
+    session: Session, mail_harness: MailHarness
+) -> None:
+    first, second = couple(mail_harness)
     message = stored_message(session)
     leaving = stored_delivery(session, message, first.person_id, state=SENDING)
     own = stored_delivery(session, message, second.person_id, state="waiting")
@@ -110,12 +112,12 @@ def test_housemate_waits_while_the_copy_is_leaving(session: Session, office: Off
 
 @pytest.mark.parametrize("is_erased", [True, False])
 def test_erasure_and_retention_delete_shared_copies(
-    office: Office, travel: Travel, is_erased: bool
+    mail_harness: MailHarness, travel: Travel, is_erased: bool
 ) -> None:
-    couple(office)
-    send(office, travel)
+    couple(mail_harness)
+    send(mail_harness, travel)
     travel(days=401)
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         housemate_id = session.scalars(select(SharedCopy.person_id)).one()
         if is_erased:
             erase_people(session, [housemate_id])
@@ -124,8 +126,10 @@ def test_erasure_and_retention_delete_shared_copies(
         assert session.scalars(select(SharedCopy.person_id)).all() == []
 
 
-def test_copy_that_is_refused_late_is_sent_again(session: Session, office: Office) -> None:
-    first, second = couple(office)
+def test_copy_that_is_refused_late_is_sent_again(
+    session: Session, mail_harness: MailHarness
+) -> None:
+    first, second = couple(mail_harness)
     message = stored_message(session)
     slow = stored_delivery(
         session, message, first.person_id, state="unknown", token_digest=b"token"

@@ -12,7 +12,7 @@ from services.mail.choices.preferences import MergedPerson, read_choices, save_c
 from services.mail.messages.deliveries import Delivery
 from services.mail.sending.bounces import record_notifications
 from tests.mail.factories import published_data, stored_delivery, stored_message
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_notice
 
 pytestmark = pytest.mark.slow
@@ -103,38 +103,38 @@ def test_bounces_from_a_former_address_do_not_count(database: Database) -> None:
 
 
 def test_relay_refusals_on_three_days_flag_the_address(
-    office: Office, travel: Callable[..., None]
+    mail_harness: MailHarness, travel: Callable[..., None]
 ) -> None:
-    office.person("nobody")
+    mail_harness.person("nobody")
     for _ in range(3):
-        assert flags(office.database) == []
+        assert flags(mail_harness.database) == []
         travel(days=2)
-        office.write()
-        office.send()
+        mail_harness.write()
+        mail_harness.send()
         travel(seconds=11)
-        office.send()
-    assert len(flags(office.database)) == 1
+        mail_harness.send()
+    assert len(flags(mail_harness.database)) == 1
 
 
 def test_household_shares_returns_and_complaints(
-    office: Office, travel: Callable[..., None]
+    mail_harness: MailHarness, travel: Callable[..., None]
 ) -> None:
     couple = [uuid4(), uuid4()]
     for own, other in (couple, couple[::-1]):
-        office.person(person_id=own, email="delad@example.se", housemate_ids=[other])
+        mail_harness.person(person_id=own, email="delad@example.se", housemate_ids=[other])
     carried = select(Delivery.id).where(
         Delivery.token_digest.is_not(None), Delivery.state == "sent"
     )
     for _ in range(3):
         travel(days=2)
-        office.write()
-        office.send()
-        with office.database.read_only() as session:
+        mail_harness.write()
+        mail_harness.send()
+        with mail_harness.database.read_only() as session:
             delivery_id = session.scalars(carried).one()
-        receive(office.database, report(delivery_id))
-    receive(office.database, complaint(delivery_id))
-    assert len(flags(office.database)) == 2
-    assert [turned_off(office.database, each) for each in couple] == [{"mailings"}] * 2
+        receive(mail_harness.database, report(delivery_id))
+    receive(mail_harness.database, complaint(delivery_id))
+    assert len(flags(mail_harness.database)) == 2
+    assert [turned_off(mail_harness.database, each) for each in couple] == [{"mailings"}] * 2
 
 
 def test_unreadable_report_bounces_its_delivery(database: Database) -> None:

@@ -9,19 +9,21 @@ from eventlet.green import socket as green_socket
 
 from services.mail.sending import smtp
 from services.mail.sending.probe import SmtpRelayProbe
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.mail.sending.odd_server import Conversation
 
 SENT, DEFERRED = ("sent", None), ("waiting", "deferred")
 
 
 @pytest.mark.parametrize("reply", [b"", b"421 Too many messages", b"452 Too many messages"])
-def test_message_limit_per_connection_is_not_an_outage(office: Office, serve, reply: bytes) -> None:
-    accepted = serve(lambda talk, _: reply if talk.accepted == 2 else None)
-    people = [office.person() for _ in range(5)]
-    office.write()
-    assert office.send()
-    assert {office.state_of(each) for each in people} == {SENT}
+def test_message_limit_per_connection_is_not_an_outage(
+    mail_harness: MailHarness, script_smtp, reply: bytes
+) -> None:
+    accepted = script_smtp(lambda talk, _: reply if talk.accepted == 2 else None)
+    people = [mail_harness.person() for _ in range(5)]
+    mail_harness.write()
+    assert mail_harness.send()
+    assert {mail_harness.state_of(each) for each in people} == {SENT}
     assert len(accepted) == 5
 
 
@@ -39,21 +41,29 @@ def test_message_limit_per_connection_is_not_an_outage(office: Office, serve, re
     ],
 )
 def test_failing_recipient_does_not_block_others(
-    office: Office, serve, command: bytes, reply: bytes
+    mail_harness: MailHarness, script_smtp, command: bytes, reply: bytes
 ) -> None:
-    accepted = serve(lambda talk, at: reply if at == command and b"odd" in talk.recipient else None)
-    odd = office.person("odd")
-    office.write()
-    office.others.people.clear()
-    other = office.person()
-    office.write()
-    office.others.people[odd.person_id] = odd
+    accepted = script_smtp(
+        lambda talk, at: reply if at == command and b"odd" in talk.recipient else None
+    )
+    odd = mail_harness.person("odd")
+    mail_harness.write()
+    mail_harness.lookups.people.clear()
+    other = mail_harness.person()
+    mail_harness.write()
+    mail_harness.lookups.people[odd.person_id] = odd
     for _ in range(2):
-        office.send()
-    assert (office.state_of(odd), office.state_of(other), len(accepted)) == (DEFERRED, SENT, 1)
+        mail_harness.send()
+    assert (mail_harness.state_of(odd), mail_harness.state_of(other), len(accepted)) == (
+        DEFERRED,
+        SENT,
+        1,
+    )
 
 
-def test_endless_reply_times_out(office: Office, serve, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_endless_reply_times_out(
+    mail_harness: MailHarness, script_smtp, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def drip(talk: Conversation, _: bytes) -> bytes:
         with suppress(OSError):
             for _ in range(500):
@@ -61,9 +71,9 @@ def test_endless_reply_times_out(office: Office, serve, monkeypatch: pytest.Monk
                 time.sleep(0.01)
         return b"250 OK"
 
-    serve(drip)
+    script_smtp(drip)
     monkeypatch.setattr(smtplib, "socket", green_socket)
-    with pytest.raises(smtp.ServerDown), smtp.open_transport(office.settings, 0.2):
+    with pytest.raises(smtp.ServerDown), smtp.open_transport(mail_harness.settings, 0.2):
         pass
 
 
@@ -79,7 +89,7 @@ def test_endless_reply_times_out(office: Office, serve, monkeypatch: pytest.Monk
     ],
 )
 def test_probe_finds_a_refusing_relay_and_sends_nothing(
-    office: Office, serve, refused: bytes, reply: bytes | None, is_refused: bool
+    mail_harness: MailHarness, script_smtp, refused: bytes, reply: bytes | None, is_refused: bool
 ) -> None:
     commands, probe = [], SmtpRelayProbe()
 
@@ -87,6 +97,6 @@ def test_probe_finds_a_refusing_relay_and_sends_nothing(
         commands.append(command)
         return reply if command == refused else None
 
-    serve(interfere)
-    assert [probe.is_refused(office.settings) for _ in range(2)] == [is_refused] * 2
+    script_smtp(interfere)
+    assert [probe.is_refused(mail_harness.settings) for _ in range(2)] == [is_refused] * 2
     assert (commands.count(b"MAIL"), commands.count(b"DATA")) == (1, 0)

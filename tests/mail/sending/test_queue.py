@@ -15,49 +15,49 @@ from infra.rpc.client import Rpc
 from services.mail.lookups import Lookups
 from services.mail.messages.models import Message, morning_of, new_message
 from services.mail.sending.preparation import find_due_messages, prepare_messages
-from tests.mail.office import Office, activity
+from tests.mail.harness import MailHarness, activity
 from tests.support.job_runs import run_job
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("kind", ["moved", "reminder"])
-def test_duplicate_waiting_message_is_sent_once(office: Office, smtp, kind: str) -> None:
-    person = office.person()
-    office.write(kind)
-    office.others.details = activity()
+def test_duplicate_waiting_message_is_sent_once(mail_harness: MailHarness, smtp, kind: str) -> None:
+    person = mail_harness.person()
+    mail_harness.write(kind)
+    mail_harness.lookups.details = activity()
     for _ in range(3):
-        office.write(kind)
-    office.send()
+        mail_harness.write(kind)
+    mail_harness.send()
     # One for each of the two activities.
     assert len(smtp.received(person.email)) == 2
 
 
 @pytest.mark.parametrize(("closes", "due"), [(8, 6), (10, 9)])
 def test_invitation_waits_for_morning_unless_question_closes(
-    office: Office, closes: int, due: int
+    mail_harness: MailHarness, closes: int, due: int
 ) -> None:
     midnight = morning_of(clock.today() + timedelta(days=2)) - timedelta(hours=9)
     opens_at, closes_at = (midnight + timedelta(hours=each) for each in (6, closes))
     message = new_message(id=uuid4(), kind="consultation", source="campaign", about_id=uuid4())
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         session.add(message)
     question = SimpleNamespace(opens_at=opens_at, closes_at=closes_at)
-    prepare_messages(office.database, Mock(question=lambda *_: question))
-    with office.database.read_only() as session:
+    prepare_messages(mail_harness.database, Mock(question=lambda *_: question))
+    with mail_harness.database.read_only() as session:
         assert session.get_one(Message, message.id).due_at == midnight + timedelta(hours=due)
 
 
-def test_failing_message_does_not_block_others(office: Office) -> None:
+def test_failing_message_does_not_block_others(mail_harness: MailHarness) -> None:
     participants = {"seated": [str(uuid4())], "waiting": []}
     clients = {"campaign": Mock(return_value=participants), "training": Mock()}
     clients["training"].side_effect = RemoteError("KeyError")
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         for source in clients:
             session.add(new_message(id=uuid4(), kind="moved", source=source, about_id=uuid4()))
     lookups = Lookups(Rpc(lambda service, *_, **__: clients[service](), lambda: "token"))
-    assert run_job(lambda: prepare_messages(office.database, lookups)) == [CallFailed]
-    with office.database.read_only() as session:
+    assert run_job(lambda: prepare_messages(mail_harness.database, lookups)) == [CallFailed]
+    with mail_harness.database.read_only() as session:
         assert [each.source for each in find_due_messages(session)] == ["training"]
 
 
@@ -77,8 +77,8 @@ def test_lookups_back_off_after_timeout(monkeypatch: pytest.MonkeyPatch) -> None
         assert client.call_count == calls
 
 
-def test_sender_pauses_while_membership_is_down(office: Office) -> None:
-    office.person()
-    office.write()
-    office.others.is_down = True
-    assert not office.send()
+def test_sender_pauses_while_membership_is_down(mail_harness: MailHarness) -> None:
+    mail_harness.person()
+    mail_harness.write()
+    mail_harness.lookups.is_down = True
+    assert not mail_harness.send()

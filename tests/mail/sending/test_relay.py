@@ -1,4 +1,4 @@
-"""Refusals over time, and the quota. Each `office.send()` is a new sender, as after a restart."""
+"""Refusals over time, and the quota. Each `send()` uses a new sender, as after a restart."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -27,10 +27,10 @@ from services.mail.sending.relay import Pause
 from services.mail.sending.sender import RateLimiter
 from services.mail.sending.smtp import ServerDown
 from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
-from tests.mail.office import Office, activity
+from tests.mail.harness import MailHarness, activity
 from tests.mail.sending.odd_server import Conversation
 from tests.servers import PostgresServer
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 
 pytestmark = pytest.mark.slow
 
@@ -58,7 +58,7 @@ class Limit:
 
 
 @pytest.fixture
-def run(office: Office, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
+def run(mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
     """Send for some seconds of a clock that moves in steps."""
     now = [clock.now()]
     monkeypatch.setattr(clock, "now", lambda: now[0])
@@ -66,35 +66,35 @@ def run(office: Office, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
 
     def send_for(seconds: int, step: int = 1) -> None:
         for _ in range(0, seconds, step):
-            office.send()
+            mail_harness.send()
             now[0] += timedelta(seconds=step)
 
     return send_for
 
 
-def write(office: Office, count: int, prefix: str = "", kind: str = "mailing") -> None:
+def write(mail_harness: MailHarness, count: int, prefix: str = "", kind: str = "mailing") -> None:
     """Write to new people only."""
-    earlier = office.others.people
-    office.others.people = {}
+    earlier = mail_harness.lookups.people
+    mail_harness.lookups.people = {}
     for _ in range(count):
-        office.person(prefix)
-    office.write(kind)
-    office.others.people |= earlier
+        mail_harness.person(prefix)
+    mail_harness.write(kind)
+    mail_harness.lookups.people |= earlier
 
 
-def states(office: Office) -> Counter[str]:
-    with office.database.read_only() as session:
+def states(mail_harness: MailHarness) -> Counter[str]:
+    with mail_harness.database.read_only() as session:
         return Counter(session.scalars(select(Delivery.state)))
 
 
-def pause_of(office: Office, priority: int = BULK) -> Pause | None:
-    with office.database.read_only() as session:
-        return relay.find_pause(session, office.settings.mail.quota, priority)
+def pause_of(mail_harness: MailHarness, priority: int = BULK) -> Pause | None:
+    with mail_harness.database.read_only() as session:
+        return relay.find_pause(session, mail_harness.settings.mail.quota, priority)
 
 
-def set_quota(office: Office, messages: int, period: timedelta = HOUR) -> None:
-    mail = replace(office.settings.mail, quota=Quota(messages, period))
-    office.settings = replace(office.settings, mail=mail)
+def set_quota(mail_harness: MailHarness, messages: int, period: timedelta = HOUR) -> None:
+    mail = replace(mail_harness.settings.mail, quota=Quota(messages, period))
+    mail_harness.settings = replace(mail_harness.settings, mail=mail)
 
 
 @pytest.mark.parametrize(
@@ -105,54 +105,60 @@ def set_quota(office: Office, messages: int, period: timedelta = HOUR) -> None:
     ],
 )
 def test_refusing_relay_pauses_and_everybody_gets_one_copy(
-    office: Office, serve, run, command: bytes, reply: bytes
+    mail_harness: MailHarness, script_smtp, run, command: bytes, reply: bytes
 ) -> None:
-    accepted = serve(limit := Limit(10, reply, command))
-    write(office, 40)
+    accepted = script_smtp(limit := Limit(10, reply, command))
+    write(mail_harness, 40)
     run(1800, 60)
-    pause = pause_of(office)
+    pause = pause_of(mail_harness)
     assert (pause.reason, pause.reply) == ("refusing", reply.decode())
-    assert states(office) == {"sent": 10, "waiting": 30}
+    assert states(mail_harness) == {"sent": 10, "waiting": 30}
     limit.messages = 25
     run(1800, 60)
-    assert states(office) == {"sent": 25, "waiting": 15}
+    assert states(mail_harness) == {"sent": 25, "waiting": 15}
     limit.messages = 99
     run(600, 60)
-    assert (states(office), len(accepted), len(set(accepted))) == ({"sent": 40}, 40, 40)
-    assert (pause_of(office), office.published()) == (None, [])
+    assert (states(mail_harness), len(accepted), len(set(accepted))) == ({"sent": 40}, 40, 40)
+    assert (pause_of(mail_harness), mail_harness.published()) == (None, [])
 
 
-def test_run_of_temporary_refusals_slows_sending(office: Office, serve, run) -> None:
-    serve(limit := Limit(10, b"450 4.7.1 Later"))
-    write(office, 40)
+def test_run_of_temporary_refusals_slows_sending(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    script_smtp(limit := Limit(10, b"450 4.7.1 Later"))
+    write(mail_harness, 40)
     run(55)
     assert limit.refused < 20
     limit.messages = 99
     run(30)
-    assert states(office) == {"sent": 40}
+    assert states(mail_harness) == {"sent": 40}
 
 
-def test_address_deferred_for_a_week_is_listed_and_resent(office: Office, serve, run) -> None:
-    accepted = serve(limit := Limit(0, b"452 4.2.2 Mailbox full"))
-    write(office, 1)
+def test_address_deferred_for_a_week_is_listed_and_resent(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    accepted = script_smtp(limit := Limit(0, b"452 4.2.2 Mailbox full"))
+    write(mail_harness, 1)
     run(9 * 24 * 3600, 24 * 3600)
-    with office.database.read_only() as session:
+    with mail_harness.database.read_only() as session:
         message = session.scalars(select(Message)).one()
-    [missed] = list_missed(office.database, office.others, message, Paging()).items
+    [missed] = list_missed(mail_harness.database, mail_harness.lookups, message, Paging()).items
     assert (missed.state, missed.reason) == ("failed", "expired")
     limit.messages = 1
-    assert resend(office.database, office.others, message) == 1
+    assert resend(mail_harness.database, mail_harness.lookups, message) == 1
     run(1)
-    assert (states(office), len(accepted)) == ({"sent": 1}, 1)
+    assert (states(mail_harness), len(accepted)) == ({"sent": 1}, 1)
 
 
-def test_quota_at_the_last_recipient_loses_nothing(office: Office, serve, run) -> None:
-    serve(limit := Limit(2))
-    write(office, 3)
+def test_quota_at_the_last_recipient_loses_nothing(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    script_smtp(limit := Limit(2))
+    write(mail_harness, 3)
     run(24 * 3600, 3600)
     limit.messages = 99
     run(1)
-    assert states(office) == {"sent": 3}
+    assert states(mail_harness) == {"sent": 3}
 
 
 @pytest.mark.parametrize(
@@ -160,68 +166,74 @@ def test_quota_at_the_last_recipient_loses_nothing(office: Office, serve, run) -
     [(UNKNOWN, 1, 0), (UNKNOWN, 10, 0), (UNKNOWN, 10, 3), (OPAQUE, 4, 0), (OPAQUE, 10, 3)],
 )
 def test_dead_addresses_stall_nothing_and_end(
-    office: Office, serve, run, reply: bytes, dead: int, living: int
+    mail_harness: MailHarness, script_smtp, run, reply: bytes, dead: int, living: int
 ) -> None:
-    accepted = serve(Limit(99, reply))
-    write(office, dead, "dead", "reminder")
-    write(office, living)
+    accepted = script_smtp(Limit(99, reply))
+    write(mail_harness, dead, "dead", "reminder")
+    write(mail_harness, living)
     run(8)
     assert len(accepted) == living
     run(50)
     ended = "bounced" if reply == UNKNOWN else "failed"
-    assert states(office) == Counter({"sent": living, ended: dead})
-    assert pause_of(office) is None
+    assert states(mail_harness) == Counter({"sent": living, ended: dead})
+    assert pause_of(mail_harness) is None
 
 
-def test_scattered_dead_addresses_end_although_retried_together(office: Office, serve, run) -> None:
-    serve(Limit(99, OPAQUE))
+def test_scattered_dead_addresses_end_although_retried_together(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    script_smtp(Limit(99, OPAQUE))
     for _ in range(5):
-        write(office, 3, "dead", "reminder")
-        write(office, 1)
-        office.others.details = activity()
+        write(mail_harness, 3, "dead", "reminder")
+        write(mail_harness, 1)
+        mail_harness.lookups.details = activity()
         run(1)
     run(50)
-    assert (states(office), pause_of(office)) == ({"sent": 5, "failed": 15}, None)
+    assert (states(mail_harness), pause_of(mail_harness)) == ({"sent": 5, "failed": 15}, None)
 
 
-def test_greylisting_of_everybody_ends(office: Office, smtp, run) -> None:
-    write(office, 30, "later")
+def test_greylisting_of_everybody_ends(mail_harness: MailHarness, smtp, run) -> None:
+    write(mail_harness, 30, "later")
     run(120, 2)
-    assert states(office) == {"sent": 30}
+    assert states(mail_harness) == {"sent": 30}
 
 
-def test_code_and_new_message_are_tried_during_a_pause(office: Office, serve, run) -> None:
-    accepted = serve(limit := Limit(0))
-    write(office, 30)
+def test_code_and_new_message_are_tried_during_a_pause(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    accepted = script_smtp(limit := Limit(0))
+    write(mail_harness, 30)
     run(2400, 120)
-    office.send()
-    pause, refused = pause_of(office), limit.refused
+    mail_harness.send()
+    pause, refused = pause_of(mail_harness), limit.refused
     for _ in range(2):
-        queue_sign_in_mail(office, office.person())
+        queue_sign_in_mail(mail_harness, mail_harness.person())
     run(1)
-    assert (limit.refused, pause_of(office)) == (refused + 2, pause)
+    assert (limit.refused, pause_of(mail_harness)) == (refused + 2, pause)
     limit.messages = 99
     run(10)
     assert len(accepted) == 2
-    write(office, 1)
+    write(mail_harness, 1)
     run(1)
-    assert states(office) == {"sent": 33}
+    assert states(mail_harness) == {"sent": 33}
 
 
-def test_pause_ends_when_the_clock_is_set_back(office: Office, serve, run, travel) -> None:
-    serve(limit := Limit(0))
-    write(office, 30)
+def test_pause_ends_when_the_clock_is_set_back(
+    mail_harness: MailHarness, script_smtp, run, travel
+) -> None:
+    script_smtp(limit := Limit(0))
+    write(mail_harness, 30)
     travel(hours=1)
-    office.send()
+    mail_harness.send()
     limit.messages = 99
     travel(hours=-1)
-    office.send()
-    assert states(office)["sent"] == 25
+    mail_harness.send()
+    assert states(mail_harness)["sent"] == 25
 
 
-def test_unreachable_relay_is_a_pause(office: Office) -> None:
+def test_unreachable_relay_is_a_pause(mail_harness: MailHarness) -> None:
     outages.mail_server().failed(ServerDown("refused"), "sender")
-    assert pause_of(office) == Pause(reason="down")
+    assert pause_of(mail_harness) == Pause(reason="down")
 
 
 def test_reply_keeps_no_part_of_an_address() -> None:
@@ -229,66 +241,74 @@ def test_reply_keeps_no_part_of_an_address() -> None:
     assert redact(550, reply, "asa.berg@hem.se") == "550 5.1.1 at unknown"
 
 
-def test_quota_holds_and_keeps_room_for_codes(office: Office, serve, run) -> None:
-    accepted = serve(Limit(99))
-    set_quota(office, 10)
-    write(office, 12)
+def test_quota_holds_and_keeps_room_for_codes(mail_harness: MailHarness, script_smtp, run) -> None:
+    accepted = script_smtp(Limit(99))
+    set_quota(mail_harness, 10)
+    write(mail_harness, 12)
     run(3)
-    assert (len(accepted), pause_of(office).reason, pause_of(office, CODE)) == (8, "quota", None)
-    write(office, 2, kind="moved")
+    assert (len(accepted), pause_of(mail_harness).reason, pause_of(mail_harness, CODE)) == (
+        8,
+        "quota",
+        None,
+    )
+    write(mail_harness, 2, kind="moved")
     run(1)
     assert len(accepted) == 9
-    for person in (None, office.person(), office.person()):
-        queue_sign_in_mail(office, person)
+    for person in (None, mail_harness.person(), mail_harness.person()):
+        queue_sign_in_mail(mail_harness, person)
     run(3000, 1000)
-    assert (len(accepted), pause_of(office, CODE).reason) == (10, "quota")
+    assert (len(accepted), pause_of(mail_harness, CODE).reason) == (10, "quota")
     run(2000, 1000)
     assert len(accepted) == len(set(accepted)) == 15
 
 
-def test_concurrent_sender_counts_the_claimed_batch(office: Office, serve, run) -> None:
+def test_concurrent_sender_counts_the_claimed_batch(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
     def look_meanwhile(_: Conversation, command: bytes) -> None:
         if command == b"MAIL":
-            pauses.append(pause_of(office).reason)
+            pauses.append(pause_of(mail_harness).reason)
 
     pauses: list[str] = []
-    serve(look_meanwhile)
-    set_quota(office, 5)
-    write(office, 9)
+    script_smtp(look_meanwhile)
+    set_quota(mail_harness, 5)
+    write(mail_harness, 9)
     run(1)
     assert pauses == ["quota"] * 4
 
 
 def test_replicas_share_the_quota_and_the_pause(
-    office: Office, serve, run, databases: PostgresServer
+    mail_harness: MailHarness, script_smtp, run, databases: PostgresServer
 ) -> None:
     def send_together(seconds: int) -> None:
         with ThreadPoolExecutor(4) as replicas:
-            [*replicas.map(Office.send, [office] * 4)]
+            [*replicas.map(MailHarness.send, [mail_harness] * 4)]
         run(seconds, seconds)
 
-    url = copied(databases, f"mail_{uuid4().hex[:12]}", "mail")
-    with closing(new_database(url, "mail")) as office.database:
-        accepted = serve(limit := Limit(45))
-        set_quota(office, 50)
-        write(office, 60)
+    url = clone_database(databases, f"mail_{uuid4().hex[:12]}", "mail")
+    with closing(new_database(url, "mail")) as mail_harness.database:
+        accepted = script_smtp(limit := Limit(45))
+        set_quota(mail_harness, 50)
+        write(mail_harness, 60)
         send_together(3601)
         assert len(accepted) == 40
         send_together(60)
-        assert (len(accepted), pause_of(office).reason) == (45, "refusing")
+        assert (len(accepted), pause_of(mail_harness).reason) == (45, "refusing")
         limit.messages = 99
         # A delivery that several replicas tried waits longer for its next attempt.
         send_together(1800)
         send_together(1)
-        assert (states(office), len(accepted)) == ({"sent": 60}, 60)
+        assert (states(mail_harness), len(accepted)) == ({"sent": 60}, 60)
 
 
-def test_mailing_that_waits_for_the_quota_does_not_expire(office: Office, serve, run) -> None:
-    serve(Limit(99))
-    set_quota(office, 2, timedelta(days=1))
-    write(office, 10)
+def test_mailing_that_waits_for_the_quota_does_not_expire(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    script_smtp(Limit(99))
+    set_quota(mail_harness, 2, timedelta(days=1))
+    write(mail_harness, 10)
     run(10 * 86400, 86400)
-    assert states(office) == {"sent": 10}
+    assert states(mail_harness) == {"sent": 10}
 
 
 @pytest.mark.parametrize(
@@ -310,60 +330,66 @@ def test_invalid_rate_names_the_remedy(monkeypatch, text: str) -> None:
 
 @pytest.mark.parametrize("reply", [OPAQUE, b"550 Relaying denied"])
 def test_single_refusals_add_up_to_a_pause_and_wait(
-    office: Office, serve, run, reply: bytes
+    mail_harness: MailHarness, script_smtp, run, reply: bytes
 ) -> None:
-    accepted = serve(limit := Limit(0, reply))
+    accepted = script_smtp(limit := Limit(0, reply))
     for _ in range(6):
-        write(office, 1)
+        write(mail_harness, 1)
         run(300, 60)
-    assert (states(office), pause_of(office).reason) == ({"waiting": 6}, "refusing")
+    assert (states(mail_harness), pause_of(mail_harness).reason) == ({"waiting": 6}, "refusing")
     limit.messages = 99
     run(300, 60)
-    assert (states(office), len(accepted)) == ({"sent": 6}, 6)
+    assert (states(mail_harness), len(accepted)) == ({"sent": 6}, 6)
 
 
 @pytest.mark.parametrize(
     ("reply", "state"), [(UNKNOWN, "bounced"), (OPAQUE, "failed"), (b"450 4.1.2 No", "waiting")]
 )
 def test_many_dead_addresses_stop_pausing_once_other_mail_passes(
-    office: Office, serve, run, reply: bytes, state: str
+    mail_harness: MailHarness, script_smtp, run, reply: bytes, state: str
 ) -> None:
-    serve(Limit(99, reply))
-    write(office, 13, "dead")
+    script_smtp(Limit(99, reply))
+    write(mail_harness, 13, "dead")
     for _ in range(4):
         run(900, 60)
-        write(office, 1)
+        write(mail_harness, 1)
     run(900, 60)
-    assert (states(office), pause_of(office)) == ({"sent": 4, state: 13}, None)
+    assert (states(mail_harness), pause_of(mail_harness)) == ({"sent": 4, state: 13}, None)
 
 
-def test_sending_again_to_bounced_addresses_is_no_pause(office: Office, serve, run) -> None:
-    serve(Limit(99, UNKNOWN))
-    write(office, 13, "dead")
-    with office.database.transaction() as session:
+def test_sending_again_to_bounced_addresses_is_no_pause(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    script_smtp(Limit(99, UNKNOWN))
+    write(mail_harness, 13, "dead")
+    with mail_harness.database.transaction() as session:
         session.execute(update(Delivery).values(state="bounced", reason="no_such_address"))
         message = session.scalars(select(Message)).one()
-    assert resend(office.database, office.others, message) == 13
+    assert resend(mail_harness.database, mail_harness.lookups, message) == 13
     run(1)
-    assert (states(office), pause_of(office)) == ({"bounced": 13}, None)
+    assert (states(mail_harness), pause_of(mail_harness)) == ({"bounced": 13}, None)
 
 
-def test_refused_content_is_not_blamed_on_the_address(office: Office, serve, run) -> None:
-    serve(Limit(0, b"554 Message rejected", b"."))
-    write(office, 1)
+def test_refused_content_is_not_blamed_on_the_address(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    script_smtp(Limit(0, b"554 Message rejected", b"."))
+    write(mail_harness, 1)
     run(180, 60)
-    assert states(office) == {"failed": 1}
+    assert states(mail_harness) == {"failed": 1}
 
 
-def test_quota_pause_does_not_reveal_a_members_code(office: Office, serve, run) -> None:
-    accepted = serve(Limit(99))
-    set_quota(office, 10)
-    queue_sign_in_mail(office, office.person())
+def test_quota_pause_does_not_reveal_a_members_code(
+    mail_harness: MailHarness, script_smtp, run
+) -> None:
+    accepted = script_smtp(Limit(99))
+    set_quota(mail_harness, 10)
+    queue_sign_in_mail(mail_harness, mail_harness.person())
     run(60, 60)
-    write(office, 12)
+    write(mail_harness, 12)
     mailed_at = clock.now()
     run(60, 60)
-    pause = pause_of(office)
-    queue_sign_in_mail(office, office.person())
+    pause = pause_of(mail_harness)
+    queue_sign_in_mail(mail_harness, mail_harness.person())
     run(60, 60)
-    assert (len(accepted), pause_of(office), pause.until) == (9, pause, mailed_at + HOUR)
+    assert (len(accepted), pause_of(mail_harness), pause.until) == (9, pause, mailed_at + HOUR)

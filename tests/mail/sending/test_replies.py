@@ -9,7 +9,7 @@ from services.mail.messages.kinds import KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import new_message
 from services.mail.sending.replies import read_reply_values
 from services.mail.texts.contents import ContentReader
-from tests.mail.office import TREE, Office
+from tests.mail.harness import TREE, MailHarness
 from tests.servers.smtp import Received, SmtpServer
 
 pytestmark = pytest.mark.slow
@@ -18,23 +18,27 @@ CONTACTS: dict[str | None, str] = {"1280": "styrelsen@malmö.example", "1281": "
 MALMO = "styrelsen@xn--malm-8qa.example"
 
 
-def send(office: Office, smtp: SmtpServer, kind: str, unit: str = "1280") -> Received:
-    person = office.person(unit=unit)
-    office.write(kind)
-    office.send()
+def send(mail_harness: MailHarness, smtp: SmtpServer, kind: str, unit: str = "1280") -> Received:
+    person = mail_harness.person(unit=unit)
+    mail_harness.write(kind)
+    mail_harness.send()
     [message] = smtp.received(person.email)
     return message
 
 
 @pytest.mark.parametrize("kind", ["mailing", "activity", "course", "confirmation", "reminder"])
-def test_replies_go_to_the_unit_that_writes(office: Office, smtp: SmtpServer, kind: str) -> None:
-    office.others.contacts = CONTACTS
-    assert send(office, smtp, kind).email["Reply-To"] == MALMO
+def test_replies_go_to_the_unit_that_writes(
+    mail_harness: MailHarness, smtp: SmtpServer, kind: str
+) -> None:
+    mail_harness.lookups.contacts = CONTACTS
+    assert send(mail_harness, smtp, kind).email["Reply-To"] == MALMO
 
 
-def test_confirmation_has_organiser_and_withdrawal_link(office: Office, smtp: SmtpServer) -> None:
-    office.others.contacts = CONTACTS
-    message = send(office, smtp, "confirmation", unit="1281")
+def test_confirmation_has_organiser_and_withdrawal_link(
+    mail_harness: MailHarness, smtp: SmtpServer
+) -> None:
+    mail_harness.lookups.contacts = CONTACTS
+    message = send(mail_harness, smtp, "confirmation", unit="1281")
     assert Calendar.from_ical(message.calendar).events[0]["ORGANIZER"] == f"mailto:{MALMO}"
     assert "Avanmäl dig här:\nhttps://samtal.party.example/me/calendar" in message.text
     assert "Svara på det här mejlet" in message.text
@@ -42,19 +46,19 @@ def test_confirmation_has_organiser_and_withdrawal_link(office: Office, smtp: Sm
 
 @pytest.mark.parametrize("kind", ["confirmation", "seat"])
 def test_message_without_contact_address_asks_for_no_reply(
-    office: Office, smtp: SmtpServer, kind: str
+    mail_harness: MailHarness, smtp: SmtpServer, kind: str
 ) -> None:
-    message = send(office, smtp, kind)
+    message = send(mail_harness, smtp, kind)
     assert "Reply-To" not in message.email
     assert "svara" not in message.text.lower()
     assert "/me/calendar" in message.text
 
 
-def test_messages_with_secrets_get_no_contact_address(office: Office) -> None:
+def test_messages_with_secrets_get_no_contact_address(mail_harness: MailHarness) -> None:
     reader = ContentReader(
-        office.database, office.others, TREE, "https://samtal.party.example", "Partiet"
+        mail_harness.database, mail_harness.lookups, TREE, "https://samtal.party.example", "Partiet"
     )
-    person = office.person(reply_to=MALMO)
+    person = mail_harness.person(reply_to=MALMO)
     for kind in (*WITH_ANSWER_LINKS, *(name for name, kind in KINDS.items() if kind.is_security)):
         values = read_reply_values(reader, new_message(id=uuid4(), kind=kind), [person])
         assert values[person.person_id]["contact_address"] == "", kind

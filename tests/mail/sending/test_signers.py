@@ -9,14 +9,14 @@ from infra.domain.correspondence.languages import LANGUAGES, Language
 from infra.domain.correspondence.recipients import Recipient, SignerLetter
 from services.mail.sending.screening import _screen_signers
 from services.mail.texts.templates import BUILT_IN
-from tests.mail.office import Office
+from tests.mail.harness import MailHarness
 from tests.mail.sending.composed_mail import compose
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("code", ["0123 4567 8901", None])
 def test_signer_gets_the_link_with_or_without_a_code(
-    office: Office, language: Language, code: str | None
+    mail_harness: MailHarness, language: Language, code: str | None
 ) -> None:
     signer = uuid4()
     recipient = Recipient(
@@ -35,7 +35,7 @@ def test_signer_gets_the_link_with_or_without_a_code(
 
     _, content = _screen_signers(reader, "signature_code", [signer]).letters[signer]
 
-    message = compose(office, "signature_code", content, BUILT_IN[language]["signature_code"])
+    message = compose(mail_harness, "signature_code", content, BUILT_IN[language]["signature_code"])
     assert message.text.count("https://party.example/p#s=ab") == 1
     assert ("0123 4567 8901" in message.text, "30 min" in message.text) == (bool(code),) * 2
     link = f"https://party.example/p#code=012345678901&form={signer}\n"

@@ -11,8 +11,8 @@ from infra.security.scopes import CONNECTION_SCOPES
 from services.mail.messages.models import Message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.stopping import MAY_INVITE, MAY_SEND, confirm_message
-from tests.mail.office import Office
-from tests.membership.factories.officers import acting
+from tests.mail.harness import MailHarness
+from tests.membership.factories.officers import acting_as
 
 
 def test_checked_responsibilities_are_those_that_grant_the_scopes() -> None:
@@ -25,23 +25,23 @@ def test_checked_responsibilities_are_those_that_grant_the_scopes() -> None:
 
 
 @pytest.mark.slow
-def test_prepared_mailing_waits_until_a_chair_confirms_it(office: Office) -> None:
-    people, chair = [office.person() for _ in range(3)], uuid4()
+def test_prepared_mailing_waits_until_a_chair_confirms_it(mail_harness: MailHarness) -> None:
+    people, chair = [mail_harness.person() for _ in range(3)], uuid4()
     allowed = {None, str(chair)}
 
     def ask(_: object, request: AuthorityRequest) -> Authority:
         return Authority(is_held=request.author in allowed, chair_unit="1280", chair_ids=[chair])
 
-    office.others.ask = ask
-    with acting(uuid4(), "1280", "secretary"):
-        office.write()
+    mail_harness.lookups.ask = ask
+    with acting_as(uuid4(), "1280", "secretary"):
+        mail_harness.write()
     allowed.remove(None)
-    office.send()
-    assert {office.state_of(each) for each in people} == {("suppressed", "stopped")}
+    mail_harness.send()
+    assert {mail_harness.state_of(each) for each in people} == {("suppressed", "stopped")}
 
-    with acting(chair, "1280", "chair"), office.database.transaction() as session:
+    with acting_as(chair, "1280", "chair"), mail_harness.database.transaction() as session:
         confirm_message(session, session.scalars(select(Message).filter_by(kind="mailing")).one())
-    while prepare_messages(office.database, office.others):
+    while prepare_messages(mail_harness.database, mail_harness.lookups):
         pass
-    office.send()
-    assert {office.state_of(each)[0] for each in people} == {"sent"}
+    mail_harness.send()
+    assert {mail_harness.state_of(each)[0] for each in people} == {"sent"}

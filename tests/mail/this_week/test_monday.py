@@ -23,7 +23,7 @@ from services.mail.messages.models import Message, morning_of
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES
 from services.mail.this_week.rules import Facts, Thing, things_to_do
-from tests.mail.office import FakeLookups, Office
+from tests.mail.harness import FakeLookups, MailHarness
 from tests.servers.smtp import SmtpServer
 
 DAY = date(2026, 12, 21)
@@ -57,31 +57,31 @@ class Sources(FakeLookups):
 
 
 @pytest.fixture
-def sources(office: Office) -> Sources:
-    office.others = Sources()
-    return office.others
+def sources(mail_harness: MailHarness) -> Sources:
+    mail_harness.lookups = Sources()
+    return mail_harness.lookups
 
 
-def appoint(office: Office, sources: Sources, *roles: str, **changes: str) -> Recipient:
-    person = office.person(**changes)
+def appoint(mail_harness: MailHarness, sources: Sources, *roles: str, **changes: str) -> Recipient:
+    person = mail_harness.person(**changes)
     sources.roles += [weeks.Officer(unit="1280", member_id=person.person_id, role=p) for p in roles]
     return person
 
 
-def write(office: Office, sources: Sources) -> None:
-    with office.database.transaction() as session:
+def write(mail_harness: MailHarness, sources: Sources) -> None:
+    with mail_harness.database.transaction() as session:
         queue_monday_mail(session, sources.roles)
 
 
 def test_officer_gets_one_mail_with_own_links(
-    office: Office, sources: Sources, smtp: SmtpServer
+    mail_harness: MailHarness, sources: Sources, smtp: SmtpServer
 ) -> None:
-    chair = appoint(office, sources, "chair", "registrar")
-    planner = appoint(office, sources, "programme_officer", language="en")
-    treasurer = appoint(office, sources, "treasurer")
+    chair = appoint(mail_harness, sources, "chair", "registrar")
+    planner = appoint(mail_harness, sources, "programme_officer", language="en")
+    treasurer = appoint(mail_harness, sources, "treasurer")
     for _ in range(2):
-        write(office, sources)
-        assert office.send()
+        write(mail_harness, sources)
+        assert mail_harness.send()
     [swedish], [english] = smtp.received(chair.email), smtp.received(planner.email)
     assert "1. Ring 3 nya medlemmar\n" in swedish.text
     assert "sedan 21 december 2026" in swedish.text
@@ -94,9 +94,9 @@ def test_officer_gets_one_mail_with_own_links(
 
 
 def test_party_chair_is_mailed_only_about_the_years_chores(
-    office: Office, sources: Sources, smtp: SmtpServer, travel
+    mail_harness: MailHarness, sources: Sources, smtp: SmtpServer, travel
 ) -> None:
-    chair = office.person(language="en")
+    chair = mail_harness.person(language="en")
     sources.roles = [weeks.Officer(unit="SE", member_id=chair.person_id, role="chair")]
     sources.facts = weeks.PeopleFacts(
         unit="SE", newcomers=weeks.Group(count=3, first_on=DAY), vacancies=[]
@@ -106,8 +106,8 @@ def test_party_chair_is_mailed_only_about_the_years_chores(
     for goals in (sources.goals, new_year):
         sources.goals = goals
         travel(days=7)
-        write(office, sources)
-        office.send()
+        write(mail_harness, sources)
+        mail_harness.send()
     [mail] = smtp.received(chair.email)
     assert "1. Print the annual report for 2026\n" in mail.text
     assert "/annual-report?year=2026&unit=SE" in mail.text
@@ -116,47 +116,54 @@ def test_party_chair_is_mailed_only_about_the_years_chores(
 
 
 def test_branch_without_members_gets_no_mail(
-    office: Office, sources: Sources, smtp: SmtpServer
+    mail_harness: MailHarness, sources: Sources, smtp: SmtpServer
 ) -> None:
     prospects = weeks.Group(count=1, first_on=DAY)
     sources.facts = weeks.PeopleFacts(
         unit="1280", prospects=prospects, vacancies=[], without_members=["1280"]
     )
-    chair = appoint(office, sources, "chair")
-    write(office, sources)
-    office.send()
+    chair = appoint(mail_harness, sources, "chair")
+    write(mail_harness, sources)
+    mail_harness.send()
     assert smtp.received(chair.email) == []
 
 
-def test_former_and_unsubscribed_officers_get_no_mail(office: Office, sources: Sources) -> None:
-    opted_out, former = appoint(office, sources, "chair"), appoint(office, sources, "registrar")
-    write(office, sources)
+def test_former_and_unsubscribed_officers_get_no_mail(
+    mail_harness: MailHarness, sources: Sources
+) -> None:
+    opted_out, former = (
+        appoint(mail_harness, sources, "chair"),
+        appoint(mail_harness, sources, "registrar"),
+    )
+    write(mail_harness, sources)
     sources.roles.pop()
-    with office.database.transaction() as session:
+    with mail_harness.database.transaction() as session:
         save_choices(session, opted_out.person_id, {"week": False})
-    assert office.send()
-    assert office.state_of(opted_out) == ("suppressed", "unsubscribed")
-    assert office.state_of(former) == ("suppressed", "outdated")
+    assert mail_harness.send()
+    assert mail_harness.state_of(opted_out) == ("suppressed", "unsubscribed")
+    assert mail_harness.state_of(former) == ("suppressed", "outdated")
 
 
-def test_week_without_things_sends_nothing(office: Office, sources: Sources) -> None:
-    chair, sources.is_done = appoint(office, sources, "chair"), True
-    write(office, sources)
-    assert office.send()
-    assert office.state_of(chair) == ("suppressed", "outdated")
+def test_week_without_things_sends_nothing(mail_harness: MailHarness, sources: Sources) -> None:
+    chair, sources.is_done = appoint(mail_harness, sources, "chair"), True
+    write(mail_harness, sources)
+    assert mail_harness.send()
+    assert mail_harness.state_of(chair) == ("suppressed", "outdated")
     assert sources.read_ids == []
 
 
-def test_mail_waits_two_days_for_a_source(office: Office, sources: Sources, travel) -> None:
-    chair, sources.down = appoint(office, sources, "chair"), "metrics"
-    write(office, sources)
-    assert not office.send()
-    assert office.state_of(chair)[0] == "waiting"
+def test_mail_waits_two_days_for_a_source(
+    mail_harness: MailHarness, sources: Sources, travel
+) -> None:
+    chair, sources.down = appoint(mail_harness, sources, "chair"), "metrics"
+    write(mail_harness, sources)
+    assert not mail_harness.send()
+    assert mail_harness.state_of(chair)[0] == "waiting"
     assert sources.read_ids == []
     sources.down = None
     travel(days=2, minutes=1)
-    assert office.send()
-    assert office.state_of(chair) == ("suppressed", "outdated")
+    assert mail_harness.send()
+    assert mail_harness.state_of(chair) == ("suppressed", "outdated")
 
 
 def test_monday_mail_is_due_unless_restored_since_morning(session: Session, travel) -> None:

@@ -9,7 +9,7 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.mail.factories import create_member
 from tests.support.branches import unused_branch
-from tests.support.people import somebody
+from tests.support.people import fake_person
 
 
 def things(system: System, unit: str, reader: str) -> dict[str, Any]:
@@ -37,7 +37,7 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
 
     create_member(embedded, "1761", 9)
     prospect = {"unit": "1761", "source": "conversation", "name": "Nyfiken Nilsson"}
-    prospect |= {"phone": somebody()["phone"], "consent_at": rfc3339(now())}
+    prospect |= {"phone": fake_person()["phone"], "consent_at": rfc3339(now())}
     ok(embedded.call("POST", "membership", "/prospects", prospect))
     assert things(embedded, "1761", "1761")["call_prospects"]["count"] == 1
     assert undone() == {"call_newcomers": 1, "plan_activity": 0}

@@ -18,7 +18,7 @@ from services.mail.this_week.queries import is_mailed, is_shown, list_for_reader
 from services.mail.this_week.rules import Facts, Thing, WeekResponse
 from services.mail.this_week.skipped_steps import StepChoice, list_skipped, save_step_choice
 from services.mail.this_week.year_turn import list_steps
-from tests.mail.office import TREE
+from tests.mail.harness import TREE
 
 TODAY = date(2027, 3, 20)
 

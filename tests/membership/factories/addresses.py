@@ -9,7 +9,7 @@ from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import Row, published_events
 
 
-def reported(do: Changes) -> list[Row]:
+def published_address_changes(do: Changes) -> list[Row]:
     return [data for name, data in published_events(do.database) if name == "address_changed"]
 
 

@@ -17,7 +17,7 @@ def person_body(**changes: Any) -> Row:
         "unit": "1280",
         "joined_on": "2024-05-06",
         "source": "digital",
-        **people.somebody(),
+        **people.fake_person(),
     }
     return {**body, **changes}
 

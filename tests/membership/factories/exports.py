@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from infra import clock
-from tests.support.process import Running
+from tests.support.process import ServiceProcess
 
 EXPORTS = Path(__file__).parents[1] / "importing" / "exports"
 EXPORTED_ON = date(2026, 12, 22)
@@ -32,7 +32,7 @@ class Export(NamedTuple):
         path.write_text(re.sub(r"\d{4}-\d\d-\d\d", lambda day: moved(day[0]), text), "utf-8")
         return path
 
-    def check(self, membership: Running) -> None:
+    def check(self, membership: ServiceProcess) -> None:
         """Assert that the branch has the expected people from the file, and only those."""
         found = {}
         for each in membership.call("GET", "membership", f"/members?unit={self.unit}").json()[
@@ -45,7 +45,7 @@ class Export(NamedTuple):
         assert found == self.people
 
 
-def _describe(membership: Running, member_id: str) -> dict[str, Any]:
+def _describe(membership: ServiceProcess, member_id: str) -> dict[str, Any]:
     headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Test"}
     url = f"{membership.url('membership')}/members/{member_id}/export"
     export = membership.http.get(url, headers=headers).json()

@@ -31,7 +31,9 @@ def import_rows(do: Changes, rows: Rows, **request: bool) -> ImportResponse:
     return upload.apply(upload.state.counts.ended, **request).state
 
 
-def lacking(do: Changes, scopes: Collection[str] = SCOPES) -> list[outgoing.FeeSystemChange]:
+def missing_in_fee_system(
+    do: Changes, scopes: Collection[str] = SCOPES
+) -> list[outgoing.FeeSystemChange]:
     """Download what the fee system lacks."""
     with do.database.transaction() as session:
         query = outgoing.FeeSystemQuery(unit="SE", limit=500)
@@ -40,7 +42,7 @@ def lacking(do: Changes, scopes: Collection[str] = SCOPES) -> list[outgoing.FeeS
         )
 
 
-def listed(do: Changes, fee_list: fees.FeeList) -> list[str]:
+def read_fee_list(do: Changes, fee_list: fees.FeeList) -> list[str]:
     with do.database.read_only() as session:
         query = fees.FeesQuery(unit="SE", fee_list=fee_list, limit=500)
         page = fees.list_fees(session, load_tree(session), do.vault, query)

@@ -60,7 +60,7 @@ def clear_outbox(database: Database) -> None:
 
 def join_request(**changes: Any) -> MemberRequest:
     """Build a member registration request for a different person on each call."""
-    person = people.somebody()
+    person = people.fake_person()
     request = {
         "id": uuid4(),
         "unit": "1280",

@@ -22,7 +22,7 @@ def officer(
     return member_id
 
 
-def acting(
+def acting_as(
     member_id: UUID, unit: str, *roles: str, reach: str | None = None
 ) -> AbstractContextManager[None]:
     """Run a block as a request of a person who has signed in."""

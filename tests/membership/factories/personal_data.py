@@ -26,7 +26,7 @@ def get_with_purpose(
 
 def post_with_personal_data(membership: Client, unit: str = "1280", **told: Any) -> str:
     """Create a member and return its id."""
-    person = {**people.somebody(), **PERSONAL_DATA, **told}
+    person = {**people.fake_person(), **PERSONAL_DATA, **told}
     body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
     answer = membership.send("POST", "/members", body)
     assert answer.status_code == 201, answer.text

@@ -25,7 +25,7 @@ from tests.membership.joining.applicants import ASA
 Travel = Callable[..., None]
 
 
-class Drive:
+class PetitionDrive:
     """A petition, and the people who sign it."""
 
     def __init__(self, session: Session, vault: Vault, unit: str = "1280", days: int = 30) -> None:

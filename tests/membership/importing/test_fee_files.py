@@ -15,7 +15,12 @@ from services.membership.importing import comparison
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import read_retired_numbers
 from tests.membership.factories.changes import LEFT, Changes
-from tests.membership.factories.fee_files import import_rows, lacking, listed, preview_rows
+from tests.membership.factories.fee_files import (
+    import_rows,
+    missing_in_fee_system,
+    preview_rows,
+    read_fee_list,
+)
 from tests.membership.factories.members import JOINED, leave, stored_member
 from tests.membership.factories.uploads import OPERATOR
 
@@ -57,10 +62,10 @@ def test_file_keeps_samtals_changes_and_brings_its_own(do: Changes) -> None:
         upload = preview_rows(do, [row(0, email=email, city="Lund")]).apply()
         assert read(do, ada, "email", "unit", "city") == ["third@example.se", "1281", "Lund"]
         assert set(upload.findings) == {"newer_here:email", "newer_here:unit"}
-    assert [each.changed for each in lacking(do)] == [["unit", "email"]]
+    assert [each.changed for each in missing_in_fee_system(do)] == [["unit", "email"]]
 
     import_rows(do, [row(0, email="fourth@example.se", unit="1281")])
-    assert (read(do, ada, "email"), lacking(do)) == (["fourth@example.se"], [])
+    assert (read(do, ada, "email"), missing_in_fee_system(do)) == (["fourth@example.se"], [])
     import_rows(do, [row(0)])
     assert read(do, ada, "email", "unit") == ["0@example.se", "1280"]
 
@@ -82,7 +87,10 @@ def test_file_undoes_neither_departure_nor_return(do: Changes) -> None:
     state = import_rows(do, [row(0), row(1, paid_until=None, left_on=LEFT, reason="unpaid")])
 
     assert state.counts.unchanged == 2
-    assert {each.name: each.left_on for each in lacking(do)} == {"Ada Ek": LEFT, "Bo Ek": None}
+    assert {each.name: each.left_on for each in missing_in_fee_system(do)} == {
+        "Ada Ek": LEFT,
+        "Bo Ek": None,
+    }
 
 
 @pytest.mark.parametrize("caller", [TREASURER, OPERATOR])
@@ -129,7 +137,7 @@ def test_amounts_that_are_no_payments_leave_the_fee_unknown(do: Changes) -> None
     prices = [{"member_number": "700", "name": "Ada Ek", "unit": "1280", "Fee": 200}]
     preview_rows(do, prices).preview({"paid_amount:Fee": "skip"}).apply()
 
-    assert listed(do, "unknown") == ["Ada Ek"]
+    assert read_fee_list(do, "unknown") == ["Ada Ek"]
 
 
 def test_sent_change_is_unlisted_if_files_lack_its_column(do: Changes) -> None:
@@ -138,25 +146,27 @@ def test_sent_change_is_unlisted_if_files_lack_its_column(do: Changes) -> None:
     fees = [{"member_number": "700", "paid_until": THIS_YEAR}]
 
     import_rows(do, fees)
-    assert len(lacking(do)) == 1
+    assert len(missing_in_fee_system(do)) == 1
     import_rows(do, fees)
-    assert lacking(do) == []
+    assert missing_in_fee_system(do) == []
     import_rows(do, [row(0)])
-    assert [each.email for each in lacking(do)] == ["new@example.se"]
+    assert [each.email for each in missing_in_fee_system(do)] == ["new@example.se"]
 
 
 def test_merged_duplicates_number_is_listed_until_the_next_file(do: Changes) -> None:
     ada, bo, cia = (add(do, n) for n in range(3))
     do.merge(cia, bo)
     do.merge(bo, ada)
-    assert [(each.id, each.retired_numbers) for each in lacking(do)] == [(ada, ["701", "702"])]
+    assert [(each.id, each.retired_numbers) for each in missing_in_fee_system(do)] == [
+        (ada, ["701", "702"])
+    ]
 
     do.void_merge(bo)
-    (change,) = lacking(do, TREASURER.scopes)
+    (change,) = missing_in_fee_system(do, TREASURER.scopes)
     assert (change.member_number, change.retired_numbers) == ("701", ["702"])
 
     import_rows(do, [row(0), row(1)])
-    assert lacking(do) == []
+    assert missing_in_fee_system(do) == []
 
 
 def test_erasure_removes_the_retired_number(do: Changes) -> None:
@@ -171,13 +181,15 @@ def test_erasure_removes_the_retired_number(do: Changes) -> None:
 
 def test_joiner_gets_number_despite_new_address(do: Changes) -> None:
     ada = add(do, 0, member_number=None, paid_until=None)
-    assert [each.is_new for each in lacking(do)] == [True]
+    assert [each.is_new for each in missing_in_fee_system(do)] == [True]
     do.edit(ada, email="new@example.se")
 
     assert import_rows(do, [row(0)]).counts.created == 0
 
     assert read(do, ada, "member_number", "email") == ["700", "new@example.se"]
-    assert [(each.is_new, each.changed) for each in lacking(do)] == [(False, ["email"])]
+    assert [(each.is_new, each.changed) for each in missing_in_fee_system(do)] == [
+        (False, ["email"])
+    ]
 
 
 def test_only_a_file_with_fees_says_who_never_paid(do: Changes) -> None:
@@ -185,9 +197,13 @@ def test_only_a_file_with_fees_says_who_never_paid(do: Changes) -> None:
     del veteran["paid_until"]
 
     import_rows(do, [veteran])
-    assert (listed(do, "unknown"), listed(do, "never_paid")) == (["Ada Ek"], [])
+    assert (read_fee_list(do, "unknown"), read_fee_list(do, "never_paid")) == (["Ada Ek"], [])
     import_rows(do, [veteran | {"paid_until": None}, row(1)])
-    assert (listed(do, "unknown"), listed(do, "never_paid"), lacking(do)) == ([], ["Ada Ek"], [])
+    assert (
+        read_fee_list(do, "unknown"),
+        read_fee_list(do, "never_paid"),
+        missing_in_fee_system(do),
+    ) == ([], ["Ada Ek"], [])
 
 
 def test_complete_file_lists_the_missing_and_ends_nobody(
@@ -205,10 +221,10 @@ def test_complete_file_lists_the_missing_and_ends_nobody(
     state = import_rows(do, [*rows, row(9, name="Somebody Else")])
 
     assert (state.missing, state.is_complete, state.counts.rejected) == (2, True, 1)
-    assert listed(do, "missing") == ["Ada Ek", "Bo Ek"]
-    assert [each.name for each in lacking(do)] == ["Joiner Ny"]
+    assert read_fee_list(do, "missing") == ["Ada Ek", "Bo Ek"]
+    assert [each.name for each in missing_in_fee_system(do)] == ["Joiner Ny"]
     import_rows(do, [row(0)])
-    assert listed(do, "missing") == ["Bo Ek"]
+    assert read_fee_list(do, "missing") == ["Bo Ek"]
 
 
 def test_half_a_file_is_complete_only_if_uploader_says_so(do: Changes) -> None:
@@ -217,9 +233,9 @@ def test_half_a_file_is_complete_only_if_uploader_says_so(do: Changes) -> None:
     half = [row(n) for n in range(5)]
 
     state = import_rows(do, half)
-    assert (state.missing, state.lacks_many, listed(do, "missing")) == (5, True, [])
+    assert (state.missing, state.lacks_many, read_fee_list(do, "missing")) == (5, True, [])
     import_rows(do, half, is_complete=True)
-    assert (listed(do, "missing"), listed(do, "paid")) == (NAMES[5:], NAMES)
+    assert (read_fee_list(do, "missing"), read_fee_list(do, "paid")) == (NAMES[5:], NAMES)
 
 
 @pytest.mark.parametrize("paid_until", [LAST_YEAR, date(YEAR + 2, 12, 31)])
@@ -232,7 +248,7 @@ def test_file_for_another_year_needs_a_confirmation(do: Changes, paid_until: dat
     upload.apply(is_year_checked=True)
 
     assert read(do, ids[0], "paid_until") == [max(paid_until, THIS_YEAR)]
-    assert listed(do, "missing") == []
+    assert read_fee_list(do, "missing") == []
 
 
 def test_file_asks_before_it_restores_a_payment_removed_by_hand(do: Changes) -> None:
@@ -302,7 +318,7 @@ def test_treasurers_download_has_no_details_and_no_departures(do: Changes) -> No
     do.edit(add(do, 2), email="new@example.se")
     do.edit(add(do, 3, paid_until=None), paid_until=THIS_YEAR, email="other@example.se")
 
-    changes = sorted(lacking(do, TREASURER.scopes), key=lambda each: each.name)
+    changes = sorted(missing_in_fee_system(do, TREASURER.scopes), key=lambda each: each.name)
 
     assert [(each.name, each.changed, each.email, each.phone) for each in changes] == [
         ("Ada Ek", [], None, None),

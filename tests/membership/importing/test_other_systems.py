@@ -25,7 +25,7 @@ from services.membership.register.correspondence.letters import address_letters
 from services.membership.register.lists.search import SearchRequest, search_members
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.exports import EXPORTS
-from tests.membership.factories.fee_files import listed
+from tests.membership.factories.fee_files import read_fee_list
 from tests.membership.factories.mail import recipients
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.uploads import OPERATOR, Upload
@@ -367,7 +367,10 @@ def test_file_of_a_minority_is_not_complete(
     for n in range(1, 41):
         seed_member(database, vault, member_number=str(n) if n <= numbered else None)
     file = upload("Medlemsnr;Ort", *(f"{n};Lund" for n in range(1, in_file + 1))).preview().apply()
-    assert (file.state.is_complete, listed(Changes(database, vault), "missing")) == (False, [])
+    assert (file.state.is_complete, read_fee_list(Changes(database, vault), "missing")) == (
+        False,
+        [],
+    )
 
 
 def test_capitals_are_mended_but_replace_no_spelling(

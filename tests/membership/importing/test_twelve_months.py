@@ -16,7 +16,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import FeeSystemChange
 from tests.membership.factories.changes import Changes
-from tests.membership.factories.fee_files import import_rows, lacking, listed
+from tests.membership.factories.fee_files import import_rows, missing_in_fee_system, read_fee_list
 from tests.membership.factories.members import leave, transfer
 
 pytestmark = pytest.mark.slow
@@ -143,7 +143,7 @@ class Party:
         assert (state.counts.rejected, state.is_wrong_year) == (0, False)
 
     def end_missing(self, expected: set[str]) -> None:
-        assert set(listed(self.do, "missing")) == expected
+        assert set(read_fee_list(self.do, "missing")) == expected
         for name in expected:
             leave(self.do.database, self.register()[name]["id"], clock.today(), "unpaid")
             self.facts[name] |= {"left_on": clock.today(), "reason": "unpaid"}
@@ -181,7 +181,7 @@ def test_registers_agree_after_twelve_months(
         party.end_missing(leaving)
         dropped |= leaving
         assert facts_in([*party.register().values()]) == party.facts, month
-        download = lacking(party.do)
+        download = missing_in_fee_system(party.do)
 
     party.fee_system.take(download)
     party.import_file()
@@ -192,4 +192,4 @@ def test_registers_agree_after_twelve_months(
     assert facts_in(ours) == facts_in(theirs) == facts_in([party.facts[e["name"]] for e in ours])
     numbers = [{each["name"]: each["member_number"] for each in side} for side in (ours, theirs)]
     assert numbers[0] == numbers[1]
-    assert (lacking(party.do), listed(party.do, "missing")) == ([], [])
+    assert (missing_in_fee_system(party.do), read_fee_list(party.do, "missing")) == ([], [])

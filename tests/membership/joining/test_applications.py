@@ -44,7 +44,7 @@ from tests.membership.joining.applicants import (
     require_approval,
     show_interest,
 )
-from tests.support.secret_mail import other_than
+from tests.support.secret_mail import code_other_than
 
 pytestmark = pytest.mark.slow
 
@@ -76,14 +76,14 @@ def test_only_the_sender_has_a_fifth_attempt(
     session: Session, vault: Vault, guesses: int, token: str | None, status: str | None
 ) -> None:
     form = Form(session, vault)
-    assert not any(form.confirm(other_than(form.code), token) for _ in range(guesses))
+    assert not any(form.confirm(code_other_than(form.code), token) for _ in range(guesses))
     assert form.confirm(token=token) == status
 
 
 def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vault) -> None:
     first, second = Form(session, vault), Form(session, vault)
     before = REGISTRY.get_sample_value("samtal_wrong_codes_total") or 0
-    assert second.confirm(other_than(second.code)) is None
+    assert second.confirm(code_other_than(second.code)) is None
     assert (first.row.attempts, second.row.attempts) == (1, 1)
     assert REGISTRY.get_sample_value("samtal_wrong_codes_total") == before + 2
 

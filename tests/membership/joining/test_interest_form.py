@@ -38,7 +38,7 @@ from services.membership.register.correspondence.recipients import get_recipient
 from services.membership.welcome.prospect_to_active import describe_path
 from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import create_prospect
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 pytestmark = pytest.mark.slow
 
@@ -337,7 +337,7 @@ def test_request_survives_concurrent_withdrawal_by_stranger(
     stranger = form.send(wish="come")
     own = replace(stranger, id=uuid4(), token=uuid4().hex, wish="join")
 
-    during(
+    run_overlapping(
         postgresql,
         lambda session: withdraw_interest(session, stranger.token),
         lambda session: register_interest(session, load_tree(session), own, vault),

@@ -21,14 +21,14 @@ from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import close_unit, get_unit, lock_tree
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.export import export_member, export_prospect
-from tests.membership.factories.petitions import Drive, Travel
+from tests.membership.factories.petitions import PetitionDrive, Travel
 from tests.membership.joining.applicants import ASA, leave, published, register
-from tests.support.secret_mail import other_than
+from tests.support.secret_mail import code_other_than
 
 
 @pytest.fixture
-def drive(session: Session, vault: Vault) -> Drive:
-    return Drive(session, vault)
+def drive(session: Session, vault: Vault) -> PetitionDrive:
+    return PetitionDrive(session, vault)
 
 
 @pytest.fixture
@@ -52,9 +52,9 @@ def counts(monkeypatch: pytest.MonkeyPatch) -> Counter[tuple[str, int]]:
     return totals
 
 
-def test_signature_counts_only_with_the_right_code(drive: Drive) -> None:
+def test_signature_counts_only_with_the_right_code(drive: PetitionDrive) -> None:
     token, code = drive.submit()
-    assert not drive.confirm(token, other_than(code))
+    assert not drive.confirm(token, code_other_than(code))
     assert not drive.confirm(uuid4().hex, code)
     assert (drive.petition.online, drive.names()) == (0, [])
     assert drive.confirm(token, code)
@@ -71,7 +71,7 @@ def test_signature_counts_only_with_the_right_code(drive: Drive) -> None:
     ],
 )
 def test_only_the_same_mailbox_replaces_a_signature(
-    drive: Drive, first: str, second: str, count: int
+    drive: PetitionDrive, first: str, second: str, count: int
 ) -> None:
     drive.sign(email=first)
     drive.sign(email=second, name=ASA["name"].upper())
@@ -80,7 +80,7 @@ def test_only_the_same_mailbox_replaces_a_signature(
 
 
 def test_four_people_sign_from_one_mailbox_with_their_own_links(
-    session: Session, drive: Drive
+    session: Session, drive: PetitionDrive
 ) -> None:
     names = ["Ada", "Bo", "Cia", "Dan"]
     for form in [drive.submit(name, name=name) for name in names]:
@@ -99,7 +99,9 @@ def test_four_people_sign_from_one_mailbox_with_their_own_links(
     assert (drive.petition.online, drive.names()) == (4, ["Ada", "Cia", "Dan", "Eva"])
 
 
-def test_link_cannot_be_computed_from_the_signers_details(session: Session, drive: Drive) -> None:
+def test_link_cannot_be_computed_from_the_signers_details(
+    session: Session, drive: PetitionDrive
+) -> None:
     drive.sign()
     [link] = drive.links()
     signers.withdraw_signature(session, drive.rows()[0])
@@ -108,7 +110,7 @@ def test_link_cannot_be_computed_from_the_signers_details(session: Session, driv
     assert signers.find_by_link(session, drive.links()[0])
 
 
-def test_strangers_form_changes_no_signature(session: Session, drive: Drive) -> None:
+def test_strangers_form_changes_no_signature(session: Session, drive: PetitionDrive) -> None:
     token, _ = drive.submit("owner")
     stranger, code = drive.submit("stranger", name="Falsk", may_contact=True)
     assert drive.confirm(token, code)
@@ -118,9 +120,9 @@ def test_strangers_form_changes_no_signature(session: Session, drive: Drive) -> 
 
 def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vault) -> None:
     for number in range(5):
-        Drive(session, vault).submit("robot", email=f"asa+{number}@example.se")
+        PetitionDrive(session, vault).submit("robot", email=f"asa+{number}@example.se")
     assert published(session, "signature_submitted") == 4
-    drive = Drive(session, vault)
+    drive = PetitionDrive(session, vault)
     forms = [drive.submit(f"client {number}") for number in range(4)]
     assert published(session, "signature_submitted") == 6
     token, unsent_code = forms[-1]
@@ -129,7 +131,7 @@ def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vaul
 
 
 def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
-    session: Session, vault: Vault, drive: Drive
+    session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
     drive.sign(name="Bo Öberg")
     codes = [drive.submit(f"robot {n}", name="Bo Öberg")[1] for n in range(5)]
@@ -145,7 +147,7 @@ def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
 
 
 @pytest.mark.slow
-def test_client_limit_stops_a_robot_but_not_others(drive: Drive) -> None:
+def test_client_limit_stops_a_robot_but_not_others(drive: PetitionDrive) -> None:
     for number in range(signing.MAX_DAILY_FORMS_PER_CLIENT):
         drive.submit("robot", email=f"n{number}@example.se")
     with pytest.raises(TooManyRequests):
@@ -155,7 +157,7 @@ def test_client_limit_stops_a_robot_but_not_others(drive: Drive) -> None:
 
 @pytest.mark.parametrize("field", use_cases.WORDING)
 @pytest.mark.parametrize("on_paper", [False, True])
-def test_signature_fixes_the_wording(drive: Drive, field: str, on_paper: bool) -> None:
+def test_signature_fixes_the_wording(drive: PetitionDrive, field: str, on_paper: bool) -> None:
     if on_paper:
         drive.change(paper=1)
     else:
@@ -164,7 +166,7 @@ def test_signature_fixes_the_wording(drive: Drive, field: str, on_paper: bool) -
         drive.change(**{field: "Något annat"}, paper=0)
 
 
-def test_rewording_voids_forms_that_read_the_old_wording(drive: Drive) -> None:
+def test_rewording_voids_forms_that_read_the_old_wording(drive: PetitionDrive) -> None:
     form = drive.submit()
     drive.change(recipient="kommunen")
     assert not drive.confirm(*form)
@@ -173,7 +175,7 @@ def test_rewording_voids_forms_that_read_the_old_wording(drive: Drive) -> None:
     drive.sign(revision=2)
 
 
-def test_closed_petition_takes_only_paper(drive: Drive) -> None:
+def test_closed_petition_takes_only_paper(drive: PetitionDrive) -> None:
     form = drive.submit()
     use_cases.close_petition(drive.petition)
     later = clock.today() + timedelta(days=1)
@@ -189,14 +191,16 @@ def test_closed_petition_takes_only_paper(drive: Drive) -> None:
 
 
 @pytest.mark.parametrize("days", [-1, 366])
-def test_last_day_is_within_a_year(session: Session, vault: Vault, drive: Drive, days: int) -> None:
+def test_last_day_is_within_a_year(
+    session: Session, vault: Vault, drive: PetitionDrive, days: int
+) -> None:
     with pytest.raises(Invalid):
-        Drive(session, vault, days=days)
+        PetitionDrive(session, vault, days=days)
     with pytest.raises(Invalid):
         drive.change(last_day=clock.today() + timedelta(days=days))
 
 
-def test_only_confirmed_consent_makes_a_prospect(session: Session, drive: Drive) -> None:
+def test_only_confirmed_consent_makes_a_prospect(session: Session, drive: PetitionDrive) -> None:
     drive.sign(email="bo@example.se")
     form = drive.submit(may_contact=True)
     assert session.scalars(select(Prospect.unit)).all() == []
@@ -204,7 +208,7 @@ def test_only_confirmed_consent_makes_a_prospect(session: Session, drive: Drive)
     assert session.scalars(select(Prospect.unit)).all() == ["1280"]
 
 
-def test_outcome_is_mailed_once_after_the_close(session: Session, drive: Drive) -> None:
+def test_outcome_is_mailed_once_after_the_close(session: Session, drive: PetitionDrive) -> None:
     drive.sign()
     arguments = (session, drive.tree, drive.petition)
     with pytest.raises(Conflict, match="open"):
@@ -217,7 +221,7 @@ def test_outcome_is_mailed_once_after_the_close(session: Session, drive: Drive) 
     assert published(session, "petition_outcome_written") == 1
 
 
-def test_details_are_deleted_90_days_after_the_close(drive: Drive, travel: Travel) -> None:
+def test_details_are_deleted_90_days_after_the_close(drive: PetitionDrive, travel: Travel) -> None:
     drive.sign()
     drive.submit(email="bo@example.se")
     use_cases.close_petition(drive.petition)
@@ -231,7 +235,7 @@ def test_details_are_deleted_90_days_after_the_close(drive: Drive, travel: Trave
 def test_closing_the_unit_starts_the_90_days(
     session: Session, vault: Vault, travel: Travel
 ) -> None:
-    drive = Drive(session, vault, days=365)
+    drive = PetitionDrive(session, vault, days=365)
     drive.sign()
     close_unit(session, get_unit(session, "1280"), clock.today())
     for days, remaining in ((89, 1), (92, 0)):
@@ -241,7 +245,7 @@ def test_closing_the_unit_starts_the_90_days(
 
 
 def test_mailed_link_shows_and_withdraws_the_signature(
-    session: Session, vault: Vault, drive: Drive
+    session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
     form = drive.submit()
     [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
@@ -257,7 +261,7 @@ def test_mailed_link_shows_and_withdraws_the_signature(
 
 
 def test_corrections_cancel_counts_despite_a_merge_of_units(
-    session: Session, drive: Drive, travel: Travel, counts: Counter[tuple[str, int]]
+    session: Session, drive: PetitionDrive, travel: Travel, counts: Counter[tuple[str, int]]
 ) -> None:
     drive.sign()
     drive.change(paper=400)
@@ -275,16 +279,16 @@ def test_corrections_cancel_counts_despite_a_merge_of_units(
 
 
 def test_members_share_open_petitions_of_units_above(session: Session, vault: Vault) -> None:
-    drives = [Drive(session, vault, unit) for unit in ("SE", "1280", "1281", "skane")]
+    drives = [PetitionDrive(session, vault, unit) for unit in ("SE", "1280", "1281", "skane")]
     use_cases.close_petition(drives[-1].petition)
     listed = use_cases.list_open_above(session, drives[0].tree, "1280")
     assert [each.unit for each in listed] == ["1280", "SE"]
 
 
 def test_member_is_exported_and_erased_with_own_signatures(
-    session: Session, vault: Vault, drive: Drive
+    session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
-    member, relative = register(session, vault), Drive(session, vault)
+    member, relative = register(session, vault), PetitionDrive(session, vault)
     drive.sign()
     relative.sign(name="Bo Öberg")
     rows: Any = export_member(session, vault, member.id)["signatures"]
@@ -305,7 +309,7 @@ def test_member_is_exported_and_erased_with_own_signatures(
     ],
 )
 def test_similar_name_at_the_same_address_is_another_signer(
-    session: Session, vault: Vault, drive: Drive, name: str, relative: str
+    session: Session, vault: Vault, drive: PetitionDrive, name: str, relative: str
 ) -> None:
     member, own = register(session, vault, name=name), f"{name.split(maxsplit=1)[0].upper()} Berg"
     drive.sign(name=own)
@@ -318,7 +322,7 @@ def test_similar_name_at_the_same_address_is_another_signer(
 
 
 def test_prospect_is_exported_and_erased_with_signatures(
-    session: Session, vault: Vault, drive: Drive
+    session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
     drive.sign(may_contact=True)
     prospect = session.scalars(select(Prospect)).one()
@@ -329,7 +333,7 @@ def test_prospect_is_exported_and_erased_with_signatures(
 
 
 def test_restore_withdraws_only_signatures_known_to_be_removed(
-    drive: Drive, travel: Travel
+    drive: PetitionDrive, travel: Travel
 ) -> None:
     for name in ("kept", "removed"):
         drive.sign(name=name, email=f"{name}@example.se")
@@ -340,7 +344,7 @@ def test_restore_withdraws_only_signatures_known_to_be_removed(
     assert (drive.names(), drive.petition.online) == (["kept", "newer"], 2)
 
 
-def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: Drive) -> None:
+def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: PetitionDrive) -> None:
     drive.sign()
     use_cases.close_petition(drive.petition)
     use_cases.write_outcome(drive.session, drive.tree, drive.petition, "Betala här.")
@@ -353,7 +357,7 @@ def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: Drive) -> No
     assert drive.rows() == []
 
 
-def test_update_that_was_taken_down_is_final(drive: Drive) -> None:
+def test_update_that_was_taken_down_is_final(drive: PetitionDrive) -> None:
     use_cases.write_update(drive.petition, key := uuid4(), "Betala här.")
     use_cases.take_down_petition(drive.session, drive.petition, str(key))
     with pytest.raises(Conflict):
@@ -364,9 +368,9 @@ def test_update_that_was_taken_down_is_final(drive: Drive) -> None:
 
 
 def test_closed_petitions_do_not_crowd_out_open_ones(
-    drive: Drive, monkeypatch: pytest.MonkeyPatch
+    drive: PetitionDrive, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(use_cases, "MAX_OPEN_LISTED", 1)
-    use_cases.close_petition(Drive(drive.session, drive.vault).petition)
+    use_cases.close_petition(PetitionDrive(drive.session, drive.vault).petition)
     [listed] = use_cases.list_open_above(drive.session, drive.tree, "1280")
     assert listed.id == drive.petition.id

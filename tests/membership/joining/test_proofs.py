@@ -29,7 +29,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register import admissions
 from services.membership.register.updates import update_member
-from tests.membership.factories.petitions import Drive
+from tests.membership.factories.petitions import PetitionDrive
 from tests.membership.joining.applicants import (
     ASA,
     Form,
@@ -40,7 +40,7 @@ from tests.membership.joining.applicants import (
     show_interest,
 )
 from tests.membership.joining.prospects.mail_list import listed, recipients
-from tests.support.secret_mail import other_than
+from tests.support.secret_mail import code_other_than
 
 EMAIL = ASA["email"]
 
@@ -80,7 +80,7 @@ def test_changed_proof_is_invalid(vault: Vault, proof: str) -> None:
 def test_signing_code_yields_one_proof_for_the_mailed_spelling(
     session: Session, vault: Vault
 ) -> None:
-    drive = Drive(session, vault)
+    drive = PetitionDrive(session, vault)
     _, code = drive.submit(email="straße@example.se")
     token, _ = drive.submit(email="strasse@example.se")
     request = SignatureCodeRequest(token=token, code=code)
@@ -110,7 +110,7 @@ def test_joining_code_yields_one_proof_for_the_mailed_spelling(
 def test_proof_signs_at_once_and_mails_a_receipt(
     session: Session, vault: Vault, proof: str
 ) -> None:
-    drive, token = Drive(session, vault), uuid4().hex
+    drive, token = PetitionDrive(session, vault), uuid4().hex
     assert [drive.send(token=token, proof=proof) for _ in range(2)] == [True, True]
     assert not drive.send(email="bo@example.se", proof=proof)
     assert (drive.names(), published(session, "signature_submitted")) == ([ASA["name"]], 2)
@@ -121,7 +121,7 @@ def test_proof_signs_at_once_and_mails_a_receipt(
 def test_proof_is_ignored_when_no_mail_can_be_sent(
     session: Session, vault: Vault, proof: str
 ) -> None:
-    drive = Drive(session, vault)
+    drive = PetitionDrive(session, vault)
     signed = [drive.send(proof=proof) for _ in range(signing.MAX_DAILY_MAILS_PER_CLIENT + 1)]
     assert (signed, drive.petition.online) == ([True] * 4 + [False], 1)
     assert published(session, "signature_submitted") == 4
@@ -175,7 +175,7 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
     session: Session, vault: Vault
 ) -> None:
     """Field case 119: the tab was closed while the signer read the mail."""
-    drive = Drive(session, vault)
+    drive = PetitionDrive(session, vault)
     (token, code), (other_token, other_code) = drive.submit(), drive.submit(name="Bo Öberg")
     form_id = drive.rows()[0].id
     preview = signing.preview_form(session, vault, MailedLinkRequest(form_id=form_id, code=code))
@@ -210,7 +210,7 @@ def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault)
 @pytest.mark.parametrize("guesses", [4, 5])
 def test_previews_share_the_five_attempts(session: Session, vault: Vault, guesses: int) -> None:
     form = Form(session, vault)
-    wrong = MailedLinkRequest(form_id=form.row.id, code=other_than(form.code))
+    wrong = MailedLinkRequest(form_id=form.row.id, code=code_other_than(form.code))
     for _ in range(guesses):
         assert forms.preview_form(session, form.tree, vault, wrong) is None
     status = form.confirm(token=uuid4().hex, form_id=form.row.id)

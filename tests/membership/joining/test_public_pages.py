@@ -19,7 +19,7 @@ from services.membership.joining.public_pages import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import close_unit, get_unit, lock_tree
-from tests.membership.factories.petitions import Drive, Travel
+from tests.membership.factories.petitions import PetitionDrive, Travel
 from tests.membership.joining.applicants import leave, register
 
 
@@ -49,7 +49,9 @@ def test_member_count_is_shown_only_by_choice_and_from_ten(session: Session, vau
 
 
 def test_page_has_the_open_petitions_of_related_units(session: Session, vault: Vault) -> None:
-    own, above, _, closed = (Drive(session, vault, at) for at in ("1280", "skane", "1281", "1280"))
+    own, above, _, closed = (
+        PetitionDrive(session, vault, at) for at in ("1280", "skane", "1281", "1280")
+    )
     use_cases.close_petition(closed.petition)
     petitions = describe_page(session, own.tree, "1280").petitions
     assert {each.id for each in petitions} == {own.petition.id, above.petition.id}
@@ -65,7 +67,7 @@ def test_petition_with_the_id_of_a_units_picture_cannot_replace_it(session: Sess
 def test_pictures_of_closed_units_and_old_petitions_are_deleted(
     session: Session, vault: Vault, travel: Travel
 ) -> None:
-    drive = Drive(session, vault, days=0)
+    drive = PetitionDrive(session, vault, days=0)
     units = [picture_owner(drive.tree, code) for code in ("1280", "1281")]
     for owner in (*units, drive.petition.picture_owner):
         store_picture(session, owner, "Bussen", b"large", b"small")
@@ -79,7 +81,7 @@ def test_pictures_of_closed_units_and_old_petitions_are_deleted(
 
 
 def test_signed_petition_gets_dated_updates(session: Session, vault: Vault, travel: Travel) -> None:
-    drive, first, second, day = Drive(session, vault), uuid4(), uuid4(), clock.today()
+    drive, first, second, day = PetitionDrive(session, vault), uuid4(), uuid4(), clock.today()
     drive.sign()
     use_cases.write_update(drive.petition, first, "Linje 131")
     travel(days=2)

@@ -42,7 +42,7 @@ def note(database: Database, member_id: UUID, **changes: str) -> None:
 
 
 def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Client) -> None:
-    person = people.somebody()
+    person = people.fake_person()
     member_id = post_with_personal_data(membership, **person)
 
     shown = get_with_purpose(membership, f"/members/{member_id}").json()
@@ -229,7 +229,7 @@ def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vau
 
 
 def test_duplicate_attempt_is_logged_against_existing_member(membership: Client) -> None:
-    person = people.somebody()
+    person = people.fake_person()
     member_id = post_with_personal_data(membership, **person)
     other, dummy = (
         post_with_personal_data(membership, personal_number=None),

@@ -20,7 +20,7 @@ from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
 from tests.membership.factories.members import leave, seed_member
-from tests.support.changed_records import announced_ids, announces
+from tests.support.changed_records import announced_ids, assert_announces
 
 PAID = date(2030, 12, 31)
 
@@ -33,20 +33,20 @@ def test_statement_announces_only_rows_that_it_changes(
         seed_member(any_database, vault, paid_until=PAID),
     )
     both = update(Member).where(Member.id.in_([unpaid, paid]))
-    with announces(any_database, unpaid) as session:
+    with assert_announces(any_database, unpaid) as session:
         loaded = session.get_one(Member, unpaid)
         returned = session.scalars(both.values(paid_until=PAID).returning(Member.id))
         assert set(returned) == {unpaid, paid}
         assert loaded.paid_until == PAID
-    with announces(any_database) as session:
+    with assert_announces(any_database) as session:
         session.execute(both.values(missing_since=clock.today()))
-    with announces(any_database, paid) as session:
+    with assert_announces(any_database, paid) as session:
         update_all(session, Member, [{"id": paid, "paid_until": None}], "paid_until")
 
 
 def test_same_values_and_hidden_columns_are_not_announced(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault, city="Lund", paid_until=PAID)
-    with announces(database) as session:
+    with assert_announces(database) as session:
         member = session.get_one(Member, member_id)
         update_member(session, member, MemberPatch(city="Lund", paid_until=PAID), vault)
         member.filed_on = PAID
@@ -54,7 +54,7 @@ def test_same_values_and_hidden_columns_are_not_announced(database: Database, va
 
 def test_rolled_back_savepoint_drops_only_its_own_changes(database: Database, vault: Vault) -> None:
     earlier, undone, kept = (seed_member(database, vault) for _ in range(3))
-    with announces(database, earlier, kept) as session:
+    with assert_announces(database, earlier, kept) as session:
         session.get_one(Member, earlier).paid_until = PAID
         with session.begin_nested() as preview:
             with session.begin_nested():
@@ -78,11 +78,11 @@ def test_erasing_and_pseudonymising_announce_the_same_records(
 ) -> None:
     member_id, duplicate = seed_member(any_database, vault), seed_member(any_database, vault)
     recruit = seed_member(any_database, vault, recruited_by=str(member_id))
-    with announces(any_database, member_id, duplicate) as session:
+    with assert_announces(any_database, member_id, duplicate) as session:
         merge_members(session, vault, duplicate, member_id, lambda _: None)
     if not is_protected:
         leave(any_database, member_id, clock.today())
-    with announces(any_database, member_id, duplicate, recruit) as session:
+    with assert_announces(any_database, member_id, duplicate, recruit) as session:
         member = session.get_one(Member, member_id)
         if is_protected:
             pseudonymise(session, load_tree(session), vault, member)

@@ -47,7 +47,7 @@ from tests.membership.factories.members import (
     small_edition,
 )
 from tests.support.databases import new_database
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 NUMBER = "198001021230"
 
@@ -267,7 +267,7 @@ def joined_by(told: list[Row]) -> list[bool]:
     return found
 
 
-@tried(150)
+@max_examples(150)
 @given(told=some_people(), data=st.data())
 def test_batch_and_individual_registration_reject_the_same_duplicates(
     shared: Database, told: list[Row], data: st.DataObject

@@ -32,7 +32,7 @@ from services.membership.register.own_pages.details import MePatch, change_self
 from services.membership.register.updates import update_member
 from tests.access.client import ok, signed_in
 from tests.conftest import System
-from tests.membership.factories.petitions import Drive
+from tests.membership.factories.petitions import PetitionDrive
 from tests.membership.joining.applicants import Form, leave, register, show_interest
 from tests.support.process import PROJECT
 from tests.support.secret_mail import subscription_token_sent_to
@@ -120,7 +120,7 @@ def test_rejoining_stores_the_new_version(session: Session, vault: Vault) -> Non
 
 @pytest.mark.usefixtures("two_versions")
 def test_signature_and_its_prospect_store_the_version(session: Session, vault: Vault) -> None:
-    drive = Drive(session, vault)
+    drive = PetitionDrive(session, vault)
     drive.confirm(*drive.submit(may_contact=True, notice_version=1))
     export: Any = export_prospect(session, vault, session.scalars(select(Prospect)).one())
     assert [each["notice_version"] for each in (export["prospect"], *export["signatures"])] == [
@@ -131,7 +131,7 @@ def test_signature_and_its_prospect_store_the_version(session: Session, vault: V
 
 @pytest.mark.usefixtures("two_versions")
 def test_forms_refuse_an_unknown_version(session: Session, vault: Vault) -> None:
-    drive = Drive(session, vault)
+    drive = PetitionDrive(session, vault)
     for send in (
         lambda: Form(session, vault, notice_version=3),
         lambda: show_interest(session, vault, notice_version=3),

@@ -25,7 +25,7 @@ from tests.membership.factories.members import (
     stored_member,
     transfer,
 )
-from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.officers import acting_as, officer
 from tests.membership.factories.prospects import create_prospect, stored_prospect
 
 
@@ -89,7 +89,7 @@ def test_district_chair_cannot_move_higher_holder(small_database: Database, vaul
     chair = officer(small_database, vault, "chair", "norr", home="0002")
     registrar = officer(small_database, vault, "registrar", "SE", home="0001")
 
-    with acting(chair, "norr", "chair", reach="norr"):
+    with acting_as(chair, "norr", "chair", reach="norr"):
         with pytest.raises(Forbidden):
             merge(small_database, "0001", "0002")
         assert stored_member(small_database, registrar).unit == "0001"

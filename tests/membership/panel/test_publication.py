@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.panel.publication import answers_to_publish
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 TOOK_PART, DID_NOT = "145321", "005321"
 
@@ -51,7 +51,7 @@ def test_question_with_too_few_answers_is_omitted() -> None:
 
 
 @given(st.dictionaries(st.sampled_from(["SE", *"abcd"]), st.tuples(*[st.integers(0, 25)] * 2)))
-@tried(200)
+@max_examples(200)
 def test_results_are_published_only_for_units_with_enough_answers(
     counts: dict[str, tuple[int, int]],
 ) -> None:

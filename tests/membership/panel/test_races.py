@@ -29,7 +29,7 @@ from tests.membership.factories.panel import (
     draw_tokens,
     seed_members,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 
 @pytest.fixture
@@ -55,7 +55,7 @@ def test_token_used_twice_concurrently_counts_once(with_members: Database) -> No
     panel_wave = create_wave(with_members)
     token, *_ = draw_tokens(with_members, panel_wave.id, 20)
 
-    refused = during(with_members, answer_work(token), answer_work(token)).exception()
+    refused = run_overlapping(with_members, answer_work(token), answer_work(token)).exception()
 
     assert isinstance(refused, Conflict)
     assert answered(with_members, panel_wave) == 1
@@ -65,7 +65,9 @@ def test_concurrent_answers_in_one_district_are_all_counted(with_members: Databa
     panel_wave = create_wave(with_members)
     first, second, *_ = draw_tokens(with_members, panel_wave.id, 20)
 
-    assert during(with_members, answer_work(first), answer_work(second)).exception() is None
+    assert (
+        run_overlapping(with_members, answer_work(first), answer_work(second)).exception() is None
+    )
     assert answered(with_members, panel_wave) == 2
 
 
@@ -76,12 +78,15 @@ def test_accepted_answer_is_not_lost_when_wave_closes_concurrently(
     first, *others = draw_tokens(with_members, panel_wave.id, 20)
     submit_answers(with_members, *others[:9])
 
-    assert during(with_members, answer_work(first), close_work(panel_wave)).exception() is None
+    assert (
+        run_overlapping(with_members, answer_work(first), close_work(panel_wave)).exception()
+        is None
+    )
     assert len(published_events(with_members)) == 10
 
     again = create_wave(with_members)
     third, *_ = draw_tokens(with_members, again.id, 20)
-    refused = during(with_members, close_work(again), answer_work(third)).exception()
+    refused = run_overlapping(with_members, close_work(again), answer_work(third)).exception()
     assert isinstance(refused, Conflict)
     assert len(published_events(with_members)) == 10
 
@@ -90,7 +95,7 @@ def test_closing_wave_twice_concurrently_publishes_answers_once(with_members: Da
     panel_wave = create_wave(with_members)
     submit_answers(with_members, *draw_tokens(with_members, panel_wave.id, 20)[:10])
 
-    during(with_members, close_work(panel_wave), close_work(panel_wave)).result()
+    run_overlapping(with_members, close_work(panel_wave), close_work(panel_wave)).result()
 
     assert len(published_events(with_members)) == 10
 
@@ -113,7 +118,7 @@ def test_concurrent_identical_sampling_requests_draw_once(with_members: Database
             session, tree, locked(session, Wave, panel_wave.id), InvitationsRequest(seed=1, size=5)
         )[1]
 
-    assert during(with_members, draw, draw).result() is False
+    assert run_overlapping(with_members, draw, draw).result() is False
 
 
 def answered(database: Database, found: Wave) -> int:

@@ -36,7 +36,7 @@ from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, leave, transfer
-from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.officers import acting_as, officer
 
 pytestmark = pytest.mark.slow
 
@@ -57,7 +57,7 @@ def test_branch_chair_sees_who_above_appointed_in_the_branch(
     database: Database, vault: Vault
 ) -> None:
     chair = officer(database, vault, "chair", "skane", home="1281", name="Dora Distrikt")
-    with acting(chair, "skane", "chair"):
+    with acting_as(chair, "skane", "chair"):
         member_id = officer(database, vault, "registrar", "1280", name="Rut Register")
         officer(database, vault, "registrar", "1281", home="1281")
         create_role(database, role_request(member_id, role="mentor"))
@@ -118,7 +118,7 @@ def test_member_who_moved_away_is_not_named(database: Database, vault: Vault, ki
 
 def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: Vault) -> None:
     double, kept = (create_member(database, vault, name=name).id for name in ("Bo A", "Bo B"))
-    with acting(double, "1280", "chair"):
+    with acting_as(double, "1280", "chair"):
         other = officer(database, vault, "registrar", "1280")
     with database.transaction() as session:
         merge_members(session, vault, double, kept, lambda _: None)

@@ -19,7 +19,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.privacy.audit import check_readings
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import Row, published_events
-from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.officers import acting_as, officer
 
 pytestmark = pytest.mark.slow
 
@@ -47,7 +47,7 @@ def test_limit_counts_different_people_and_is_reported_once(
 ) -> None:
     chair = officer(database, vault, "chair", "1280")
     reader = officer(database, vault, "registrar", "1280")
-    with acting(reader, "1280", "registrar"):
+    with acting_as(reader, "1280", "registrar"):
         read(database, PEOPLE[:300])
         read(database, PEOPLE[:500], "search")
         assert notices(database) == []
@@ -67,12 +67,12 @@ def test_each_reader_and_day_is_counted_apart(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     reader, tomorrow = uuid4(), clock.now() + timedelta(hours=25)
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         read(database, PEOPLE[300:])
-    with acting(reader, "1280", "registrar"):
+    with acting_as(reader, "1280", "registrar"):
         read(database, PEOPLE[:300])
         monkeypatch.setattr(clock, "now", lambda: tomorrow)
-    with acting(reader, "1280", "registrar"):
+    with acting_as(reader, "1280", "registrar"):
         read(database, PEOPLE[300:])
         assert notices(database) == []
         read(database, PEOPLE[:300])
@@ -83,7 +83,7 @@ def test_reading_past_the_limit_needs_the_passkey_again(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     later = clock.now() + timedelta(minutes=6)
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         monkeypatch.setattr(clock, "now", lambda: later)
         read(database, PEOPLE[:499])
         read(database, PEOPLE[499:500], "export")
@@ -92,7 +92,7 @@ def test_reading_past_the_limit_needs_the_passkey_again(
 
 
 def test_exports_mail_imports_and_own_services_do_not_count(database: Database) -> None:
-    with acting(uuid4(), "SE", "registrar"):
+    with acting_as(uuid4(), "SE", "registrar"):
         for what in ("export", "mail", "patch", "duplicate"):
             read(database, what=what)
     with context.use_context(context.NOTHING.of("service:access", "SE")):
@@ -111,18 +111,18 @@ def test_another_system_is_reported_to_the_nearest_chairs(database: Database, va
 def test_chair_is_reported_to_the_unit_above(database: Database, vault: Vault) -> None:
     reader, _ = (officer(database, vault, "chair", "1280") for _ in range(2))
     above = officer(database, vault, "chair", "SE")
-    with acting(reader, "1280", "chair"):
+    with acting_as(reader, "1280", "chair"):
         read(database)
     assert notified(database) == {above}
 
 
 def test_party_chair_is_reported_to_peers_or_themselves(database: Database, vault: Vault) -> None:
     first = officer(database, vault, "chair", "SE")
-    with acting(first, "SE", "chair"):
+    with acting_as(first, "SE", "chair"):
         read(database)
     assert notified(database) == {first}
 
-    with acting(officer(database, vault, "chair", "SE"), "SE", "chair"):
+    with acting_as(officer(database, vault, "chair", "SE"), "SE", "chair"):
         read(database)
     assert len(notices(database)) == 2
     assert notified(database) == {first}
@@ -131,9 +131,9 @@ def test_party_chair_is_reported_to_peers_or_themselves(database: Database, vaul
 def test_switching_between_units_does_not_avoid_the_limit(database: Database, vault: Vault) -> None:
     chair = officer(database, vault, "chair", "skane")
     reader = uuid4()
-    with acting(reader, "skane", "registrar"):
+    with acting_as(reader, "skane", "registrar"):
         read(database, PEOPLE[:300])
-    with acting(reader, "1280", "registrar"):
+    with acting_as(reader, "1280", "registrar"):
         read(database, PEOPLE[300:])
     assert (notices(database)[0]["unit"], notified(database)) == ("skane", {chair})
 
@@ -143,14 +143,14 @@ def test_reader_cannot_choose_a_lower_chair(database: Database, vault: Vault) ->
     above = officer(database, vault, "chair", "SE")
     reader = officer(database, vault, "registrar", "1280")
     create_role(database, role_request(reader, role="chair", unit="skane"))
-    with acting(reader, "1280", "registrar"):
+    with acting_as(reader, "1280", "registrar"):
         read(database)
     assert notified(database) == {above}
 
 
 def test_reading_that_commits_late_is_still_counted(small_postgresql: Database) -> None:
     reader = uuid4()
-    with acting(reader, "0001", "registrar"), small_postgresql.transaction() as slow:
+    with acting_as(reader, "0001", "registrar"), small_postgresql.transaction() as slow:
         log_access(slow, who=str(reader), members=PEOPLE[:300], purpose="Ringa", what="list")
         with ThreadPoolExecutor(1) as other:
             other.submit(copy_context().run, read, small_postgresql, PEOPLE[300:]).result()

@@ -39,7 +39,7 @@ from tests.membership.factories.members import (
     stored_member,
 )
 from tests.membership.factories.personal_data import get_with_purpose, post_with_personal_data
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 pytestmark = pytest.mark.slow
 
@@ -247,7 +247,7 @@ def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vaul
     def work(session: Session) -> tuple[Member, bool]:
         return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
-    _, new = during(postgresql, work, work).result()
+    _, new = run_overlapping(postgresql, work, work).result()
 
     assert not new
     assert erasures(postgresql, member_id) == [str(member_id)]
@@ -263,7 +263,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
     def work(session: Session) -> tuple[Member, bool]:
         return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
-    assert isinstance(during(postgresql, come_back, work).exception(), Conflict)
+    assert isinstance(run_overlapping(postgresql, come_back, work).exception(), Conflict)
     assert (
         personal_values(vault.decrypt(stored_member(postgresql, member_id).personal))["name"]
         is not None

@@ -9,7 +9,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member, export_prospect
-from tests.membership.factories.officers import acting
+from tests.membership.factories.officers import acting_as
 from tests.membership.joining.applicants import Form, register, show_interest
 
 pytestmark = pytest.mark.slow
@@ -25,7 +25,7 @@ def test_export_has_own_applications_but_no_relatives(session: Session, vault: V
     Form(session, vault, name="Ulf Öberg")
     member = register(session, vault)
 
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         assert units(session, vault, member, is_own=True) == ["1281"]
         assert units(session, vault, member) == []
 
@@ -33,7 +33,7 @@ def test_export_has_own_applications_but_no_relatives(session: Session, vault: V
 def test_invented_member_exports_no_other_units_application(session: Session, vault: Vault) -> None:
     Form(session, vault, unit="1281")
     Form(session, vault)
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         invented = register(session, vault)
 
     assert units(session, vault, invented, is_own=True) == ["1280"]

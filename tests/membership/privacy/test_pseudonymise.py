@@ -19,7 +19,7 @@ from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import published_events
-from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.officers import acting_as, officer
 
 pytestmark = pytest.mark.slow
 
@@ -39,9 +39,9 @@ def code_name_for(do: Changes, member_id: UUID) -> UUID:
 def test_holder_is_pseudonymised_only_by_whoever_could_appoint(do: Changes) -> None:
     holder = officer(do.database, do.vault, "registrar", "1280")
     for who in (holder, uuid4()):
-        with acting(who, "1280", "registrar"), pytest.raises(Forbidden):
+        with acting_as(who, "1280", "registrar"), pytest.raises(Forbidden):
             code_name_for(do, holder)
-    with acting(uuid4(), "1280", "chair"):
+    with acting_as(uuid4(), "1280", "chair"):
         new_id = code_name_for(do, holder)
 
     events = published_events(do.database)
@@ -59,9 +59,9 @@ def test_only_a_chair_above_pseudonymises_a_chair(do: Changes, is_merged: bool) 
     if is_merged:
         do.merge(chair, record)
     for unit, role in (("1280", "registrar"), ("1280", "chair"), ("skane", "registrar")):
-        with acting(uuid4(), unit, role), pytest.raises(Forbidden):
+        with acting_as(uuid4(), unit, role), pytest.raises(Forbidden):
             code_name_for(do, record)
-    with acting(uuid4(), "skane", "chair"):
+    with acting_as(uuid4(), "skane", "chair"):
         code_name_for(do, record)
 
     with do.database.read_only() as session:
@@ -108,10 +108,10 @@ def test_nothing_brings_the_person_back(do: Changes) -> None:
 
 
 def test_district_is_refused_whatever_the_branch_and_joining_day(do: Changes) -> None:
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         code_name_for(do, do.join(member_number="17", joined_on=date(2024, 2, 3)))
 
-    with acting(uuid4(), "skane", "registrar"):
+    with acting_as(uuid4(), "skane", "registrar"):
         for unit in ("1280", "1281"):
             with pytest.raises(Erased):
                 do.join(member_number="17", unit=unit, joined_on=date(2023, 1, 1))

@@ -44,13 +44,13 @@ def create(site: System, service: str, path: str, token: str | None = None, **bo
 
 
 def new_member(site: System, **changes: Any) -> Row:
-    member = Client.of(site.running["membership"]).post_member(**people.somebody() | changes)
+    member = Client.of(site.running["membership"]).post_member(**people.fake_person() | changes)
     site.settle()
     return member
 
 
 def new_prospect(site: System, **changes: Any) -> str:
-    person = {name: people.somebody()[name] for name in ("name", "email")}
+    person = {name: people.fake_person()[name] for name in ("name", "email")}
     consent_at = clock.rfc3339(clock.now() - timedelta(days=2))
     body = {"unit": "1280", "source": "activity", "consent_at": consent_at, **person, **changes}
     return str(create(site, "membership", "/prospects", **body)["id"])

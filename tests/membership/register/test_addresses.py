@@ -21,9 +21,9 @@ from services.membership.register.addresses import (
     AddressChange,
     delete_old_addresses,
 )
-from tests.membership.factories.addresses import address, former_address, reported
+from tests.membership.factories.addresses import address, former_address, published_address_changes
 from tests.membership.factories.changes import Changes
-from tests.membership.factories.officers import acting, as_system
+from tests.membership.factories.officers import acting_as, as_system
 
 pytestmark = pytest.mark.slow
 
@@ -50,10 +50,10 @@ CAUSES: dict[str, Callable[[Changes, UUID], object]] = {
 @pytest.mark.parametrize("cause", ["edit", "import"])
 def test_only_a_members_own_edit_is_not_imposed(do: Changes, cause: str) -> None:
     member_id, registrar = do.join(), do.join(name="Rut Register")
-    with acting(registrar, "1280", "registrar"):
+    with acting_as(registrar, "1280", "registrar"):
         CAUSES[cause](do, member_id)
         do.edit(registrar, email=OLD)
-    assert [each["is_imposed"] for each in reported(do)] == [True, False]
+    assert [each["is_imposed"] for each in published_address_changes(do)] == [True, False]
 
 
 @pytest.mark.parametrize(("own", "is_imposed"), [(None, True), (OLD, False)])
@@ -63,7 +63,9 @@ def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
     duplicate_id, target_id = do.join(email=NEW), do.join(email=own)
     do.merge(duplicate_id, target_id)
     do.void_merge(duplicate_id)
-    changes = [(UUID(each["member_id"]), each["is_imposed"]) for each in reported(do)]
+    changes = [
+        (UUID(each["member_id"]), each["is_imposed"]) for each in published_address_changes(do)
+    ]
     assert changes == [(duplicate_id, True), (target_id, is_imposed)] * 2
 
 
@@ -71,10 +73,13 @@ def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
 def test_change_names_its_author_and_reaches_the_old_address(do: Changes, cause: str) -> None:
     member_id, registrar = do.join(email=OLD), do.join(name="Rut Register")
 
-    with acting(registrar, "1280", "registrar"):
+    with acting_as(registrar, "1280", "registrar"):
         CAUSES[cause](do, member_id)
 
-    event, remaining = reported(do)[0], UUID(reported(do)[-1]["member_id"])
+    event, remaining = (
+        published_address_changes(do)[0],
+        UUID(published_address_changes(do)[-1]["member_id"]),
+    )
     now = address(do, remaining)
     assert (now.email, now.set_in) == (NEW, cause)
     assert (now.set_by, now.set_by_name) == ("person", "Rut Register")
@@ -88,7 +93,7 @@ def test_same_address_is_no_change(do: Changes) -> None:
 
     do.edit(member_id, email=OLD.upper(), name="Nytt Namn")
 
-    assert reported(do) == []
+    assert published_address_changes(do) == []
 
 
 @pytest.mark.parametrize("email", [None, OLD])
@@ -98,7 +103,9 @@ def test_voided_merge_keeps_notices_with_their_own_record(do: Changes, email: st
     do.merge(duplicate, target)
     do.void_merge(duplicate)
 
-    assert [former_address(do, each) for each in reported(do) if each["had_address"]] == [OLD, OLD]
+    assert [
+        former_address(do, each) for each in published_address_changes(do) if each["had_address"]
+    ] == [OLD, OLD]
     assert [each["former"] for each in exported(do, target)] == [None, None]
 
 
@@ -117,7 +124,7 @@ def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
     assert [each["former"] for each in exported(do, old)] == [None]
     assert [each["former"] for each in exported(do, recent)] == [OLD]
     with pytest.raises(NotFound):
-        former_address(do, reported(do)[0])
+        former_address(do, published_address_changes(do)[0])
 
 
 def test_erasure_removes_the_changes_of_merged_records_too(do: Changes) -> None:
@@ -134,7 +141,7 @@ def test_erasure_removes_the_changes_of_merged_records_too(do: Changes) -> None:
 
 def test_notice_that_outlived_an_erasure_is_deleted_later(do: Changes) -> None:
     member_id = do.join(email=OLD)
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         do.edit(member_id, email=NEW)
     do.leave(member_id)
     do.erase(member_id)
@@ -155,12 +162,12 @@ def test_notice_that_outlived_an_erasure_is_deleted_later(do: Changes) -> None:
 def test_lower_officers_changes_warn_for_90_days(
     do: Changes, unit: str, role: str, is_lower: bool
 ) -> None:
-    with acting(uuid4(), unit, role):
+    with acting_as(uuid4(), unit, role):
         duplicate = do.join()
         do.edit(duplicate, name="Nora Nominerad")
     do.merge(duplicate, member_id := do.join())
 
-    with acting(uuid4(), "skane", "chair"):
+    with acting_as(uuid4(), "skane", "chair"):
         causes = [each.cause for each in address(do, member_id).warnings]
         assert causes == (["registration", "details"] if is_lower else [])
         with do.database.transaction() as session:
@@ -170,7 +177,7 @@ def test_lower_officers_changes_warn_for_90_days(
 
 def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     officer = do.join(name="Vera Välkommen")
-    with acting(officer, "1280", "welcome_officer"):
+    with acting_as(officer, "1280", "welcome_officer"):
         member_id = do.join(email=OLD)
     with as_system("membership:join"):
         spouse = do.join(email=OLD)

@@ -16,7 +16,7 @@ from services.membership.register.correspondence.recipients import read_notice
 from services.membership.register.lapses.endings import preview_lapses
 from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.members import leave
-from tests.membership.factories.officers import acting
+from tests.membership.factories.officers import acting_as
 from tests.membership.factories.uploads import Upload, line
 
 OWN, OTHER = "vera@example.se", "other@example.se"
@@ -69,7 +69,7 @@ def test_only_undoing_a_death_is_told(do: Changes, undo: str) -> None:
 
 def test_own_departure_merge_and_pseudonymising_are_not_told(do: Changes) -> None:
     leaver, duplicate, target = (do.join(email=OWN, name=f"{n} Ek") for n in ("Al", "Bo", "Cy"))
-    with acting(leaver, ""):
+    with acting_as(leaver, ""):
         do.leave(leaver)
     do.merge(duplicate, target)
     assert told(do) == []

@@ -24,7 +24,7 @@ from services.membership.register.memberships import RejoinRequest, rejoin_membe
 from services.membership.welcome.call_lists import list_statement
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LEFT, Changes
-from tests.membership.factories.fee_files import listed, preview_rows
+from tests.membership.factories.fee_files import preview_rows, read_fee_list
 from tests.membership.factories.members import leave, published_events, stored_member
 from tests.membership.factories.uploads import OPERATOR
 from tests.support.example_counts import examples
@@ -142,10 +142,10 @@ def test_late_payer_awaits_reinstatement(do: Fees, way: str) -> None:
         do.reinstate(member)
 
     assert do.pay(way, member, PAID)
-    assert listed(do, "to_reinstate") == ["Sune Sen"]
+    assert read_fee_list(do, "to_reinstate") == ["Sune Sen"]
     do.reinstate(member)
 
-    assert (listed(do, "paid"), do.read(member).previous_left_on) == (["Sune Sen"], None)
+    assert (read_fee_list(do, "paid"), do.read(member).previous_left_on) == (["Sune Sen"], None)
 
 
 @pytest.mark.parametrize("reason", ["own_request", "death", "exclusion"])
@@ -169,8 +169,11 @@ def test_lists_and_calls_agree_on_who_owes(any_database: Database, vault: Vault)
         calls = session.execute(list_statement(load_tree(session), "SE", "fees"))
         assert [each.id for each in calls] == [debtor]
         assert session.scalars(select(Member.id).where(is_on_list("unpaid"))).all() == [debtor]
-    assert listed(do, "never_paid") == listed(do, "lapsed") == ["Nils"]
-    assert (listed(do, "exempt"), listed(do, "unknown")) == (["Hedda", "Liv"], ["Ulla"])
+    assert read_fee_list(do, "never_paid") == read_fee_list(do, "lapsed") == ["Nils"]
+    assert (read_fee_list(do, "exempt"), read_fee_list(do, "unknown")) == (
+        ["Hedda", "Liv"],
+        ["Ulla"],
+    )
 
 
 def test_merge_keeps_only_a_current_exemption(do: Fees) -> None:
@@ -192,7 +195,7 @@ def test_late_payment_for_a_past_year_is_kept_but_reinstates_nobody(do: Fees, wa
     assert do.pay(way, member, OLD)
     assert do.pay(way, member, OLD)
 
-    assert (do.read(member).paid_until, listed(do, "ended")) == (OLD, ["Sune Sen"])
+    assert (do.read(member).paid_until, read_fee_list(do, "ended")) == (OLD, ["Sune Sen"])
 
 
 def test_reinstating_is_published_as_a_correction(do: Fees) -> None:

@@ -45,7 +45,7 @@ from tests.membership.factories.members import (
     published_events,
     small_edition,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 DAY = date(2025, 3, 1)
 CLOSING = UnitPatch(on=DAY, open=False, name=None, parent=None)
@@ -70,7 +70,7 @@ def close_branch(session: Session) -> Any:
 def test_registration_fails_if_unit_closes_concurrently(
     small_postgresql: Database, vault: Vault
 ) -> None:
-    refused = during(small_postgresql, close_branch, join_work(vault)).exception()
+    refused = run_overlapping(small_postgresql, close_branch, join_work(vault)).exception()
 
     assert isinstance(refused, Invalid)
     assert [name for name, _ in published_events(small_postgresql)] == ["unit_changed"]
@@ -79,7 +79,7 @@ def test_registration_fails_if_unit_closes_concurrently(
 def test_closing_unit_fails_if_member_joins_concurrently(
     small_postgresql: Database, vault: Vault
 ) -> None:
-    refused = during(small_postgresql, join_work(vault), close_branch).exception()
+    refused = run_overlapping(small_postgresql, join_work(vault), close_branch).exception()
 
     assert isinstance(refused, Conflict)
     assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
@@ -90,7 +90,7 @@ def test_concurrent_registrations_with_same_id_create_one_member(
 ) -> None:
     work = join_work(vault)
 
-    _, new = during(small_postgresql, work, work).result()
+    _, new = run_overlapping(small_postgresql, work, work).result()
 
     assert not new
     assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
@@ -104,7 +104,7 @@ def test_concurrent_registrations_of_same_person_create_one_member(
 ) -> None:
     first, second = (join_work(vault, id=uuid4(), personal_number=NUMBER) for _ in range(2))
 
-    refused = during(small_postgresql, first, second).exception()
+    refused = run_overlapping(small_postgresql, first, second).exception()
 
     assert isinstance(refused, Duplicate)
     assert set(refused.errors) == {"personal_number"}
@@ -120,7 +120,7 @@ def test_person_in_two_concurrent_batches_is_registered_once(
         tree = locked_tree(session)
         return join_all(session, tree, requests, vault)
 
-    outcomes = during(small_postgresql, batch, batch).result()
+    outcomes = run_overlapping(small_postgresql, batch, batch).result()
 
     assert [outcome.created for outcome in outcomes] == [True, False, True]
     assert isinstance(outcomes[1].problem, Duplicate)
@@ -137,7 +137,7 @@ def test_two_members_cannot_concurrently_get_same_personal_number(
         personal: PersonalData = vault.decrypt(member.personal) | {"personal_number": NUMBER}
         return lambda session: update_identity_indexes(session, vault, member.id, personal)
 
-    refused = during(small_postgresql, tell(both[0]), tell(both[1])).exception()
+    refused = run_overlapping(small_postgresql, tell(both[0]), tell(both[1])).exception()
 
     assert isinstance(refused, Conflict)
 
@@ -151,7 +151,7 @@ def test_concurrent_identical_merges_publish_only_once(
     def merge(session: Session) -> Any:
         return merge_members(session, vault, mistake.id, into.id, lambda _: None)
 
-    again = during(small_postgresql, merge, merge).result()
+    again = run_overlapping(small_postgresql, merge, merge).result()
 
     assert again[1] is False
     names = [name for name, _ in published_events(small_postgresql)]
@@ -188,7 +188,7 @@ def test_concurrent_identical_transfers_publish_one_event(
         request = TransferRequest(unit="0001", on=DAY)
         return transfer_member(session, tree, locked(session, Member, member.id), request)
 
-    _, new = during(small_postgresql, move, move).result()
+    _, new = run_overlapping(small_postgresql, move, move).result()
 
     assert not new
     assert len(published_events(small_postgresql)) == 2
@@ -210,7 +210,7 @@ def test_concurrent_identical_rejoins_publish_one_event(
         request = RejoinRequest(unit="0001", joined_on=DAY, source="digital")
         return rejoin_member(session, tree, locked(session, Member, member.id), request)
 
-    _, new = during(small_postgresql, rejoin, rejoin).result()
+    _, new = run_overlapping(small_postgresql, rejoin, rejoin).result()
 
     assert not new
     names = [name for name, _ in published_events(small_postgresql)]
@@ -221,7 +221,7 @@ def test_vocabulary_word_is_stored_once_when_added_concurrently(small_postgresql
     def add(session: Session) -> Any:
         return add_word(session, WordRequest(kind="interest", word="cykling", label=None))
 
-    _, new = during(small_postgresql, add, add).result()
+    _, new = run_overlapping(small_postgresql, add, add).result()
 
     assert not new
 
@@ -232,13 +232,13 @@ def test_replicas_that_start_together_apply_units_once(small_postgresql: Databas
     def load(session: Session) -> None:
         apply_units(session, edition)
 
-    during(small_postgresql, load, load).result()
+    run_overlapping(small_postgresql, load, load).result()
 
     assert len(published_events(small_postgresql)) == 1
 
 
 def test_concurrent_identical_unit_changes_publish_one_event(small_postgresql: Database) -> None:
-    _, new = during(small_postgresql, close_branch, close_branch).result()
+    _, new = run_overlapping(small_postgresql, close_branch, close_branch).result()
 
     assert not new
     assert len(published_events(small_postgresql)) == 1

@@ -18,11 +18,11 @@ from services.membership.register.single_sign_on import (
     describe_matching,
     find_single_sign_on_member,
 )
-from tests.membership.factories.addresses import address, former_address, reported
+from tests.membership.factories.addresses import address, former_address, published_address_changes
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import preview_rows
 from tests.membership.factories.held_roles import create_role, role_request
-from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.officers import acting_as, officer
 from tests.membership.factories.uploads import appoint
 
 pytestmark = pytest.mark.slow
@@ -49,7 +49,11 @@ def audited(do: Changes) -> list[UUID | None]:
 
 
 def number_causes(do: Changes) -> list[str]:
-    return [each["cause"] for each in reported(do) if each["cause"].startswith("number")]
+    return [
+        each["cause"]
+        for each in published_address_changes(do)
+        if each["cause"].startswith("number")
+    ]
 
 
 def test_account_matches_current_member_on_configured_field(do: Changes) -> None:
@@ -67,9 +71,9 @@ def test_account_matches_current_member_on_configured_field(do: Changes) -> None
 def test_invented_member_does_not_catch_anothers_account(do: Changes) -> None:
     member_id = do.join(member_number="1")
     do.join()
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         do.join(member_number="2")
-    with acting(uuid4(), "1281", "registrar"):
+    with acting_as(uuid4(), "1281", "registrar"):
         do.join(unit="1281", member_number="1")
         do.join(unit="1281", member_number="2")
 
@@ -90,11 +94,11 @@ WAYS: dict[str, Callable[[Changes, UUID], object]] = {
 def test_first_number_is_audited_mailed_and_warned_of(do: Changes, way: str) -> None:
     member_id = do.join(email=OWN)
 
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         WAYS[way](do, member_id)
 
     assert (audited(do), number_causes(do)) == ([member_id], ["number_added"])
-    assert former_address(do, reported(do)[-1]) == OWN
+    assert former_address(do, published_address_changes(do)[-1]) == OWN
     assert "number_added" in [each.cause for each in address(do, member_id).warnings]
 
 
@@ -104,7 +108,7 @@ def test_registrar_cannot_give_chair_a_number(do: Changes, way: str) -> None:
 
     # An import leaves the cell out, and keeps the row.
     refusal = nullcontext() if way == "import" else pytest.raises(Forbidden)
-    with acting(uuid4(), "1280", "registrar"), refusal:
+    with acting_as(uuid4(), "1280", "registrar"), refusal:
         WAYS[way](do, chair)
 
     assert owner(do, "666") != chair
@@ -121,7 +125,10 @@ def test_treasurers_file_gives_no_holder_a_number(do: Changes) -> None:
     preview_rows(do, rows, treasurer).apply()
 
     assert [owner(do, each) for each in (*people, "1")] == [None, None, member_id, numbered]
-    assert (audited(do), former_address(do, reported(do)[-1])) == ([member_id], OWN)
+    assert (audited(do), former_address(do, published_address_changes(do)[-1])) == (
+        [member_id],
+        OWN,
+    )
     assert "number_added" in [each.cause for each in address(do, member_id).warnings]
 
 
@@ -131,7 +138,7 @@ def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
     do.edit(member_id, email="thief@example.se", member_number="666")
 
     assert number_causes(do) == ["number_changed"]
-    assert [former_address(do, each) for each in reported(do)] == [OWN, OWN]
+    assert [former_address(do, each) for each in published_address_changes(do)] == [OWN, OWN]
 
 
 def test_voided_merge_reports_number_as_changed(do: Changes) -> None:
@@ -170,7 +177,7 @@ def test_voided_merge_gives_no_holder_a_planted_number_back(do: Changes) -> None
 def test_change_of_number_needs_fresh_passkey(do: Changes) -> None:
     member_id = do.join()
 
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         about = context.current()
         assert about.person
         stale = replace(about.person, verified_at=clock.now() - timedelta(hours=1))
@@ -181,4 +188,4 @@ def test_change_of_number_needs_fresh_passkey(do: Changes) -> None:
 def test_other_number_is_not_reported(do: Changes) -> None:
     do.edit(do.join(email=OWN), personal_number=PERSONAL_NUMBER)
 
-    assert reported(do) == []
+    assert published_address_changes(do) == []

@@ -21,8 +21,8 @@ from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LATER, LEFT, Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import personal_number_of, published_events
-from tests.membership.factories.officers import acting, as_system, officer
-from tests.support.concurrency import during
+from tests.membership.factories.officers import acting_as, as_system, officer
+from tests.support.concurrency import run_overlapping
 
 pytestmark = pytest.mark.slow
 
@@ -88,16 +88,16 @@ def test_only_who_could_appoint_changes_a_holder(do: Changes, name: str) -> None
     before = published_events(do.database)
 
     for caller in (
-        acting(uuid4(), "SE", "registrar", reach="SE"),
-        acting(below, "1280", "chair", reach="SE"),
-        acting(holder, "1280", "registrar", reach="1280"),
+        acting_as(uuid4(), "SE", "registrar", reach="SE"),
+        acting_as(below, "1280", "chair", reach="SE"),
+        acting_as(holder, "1280", "registrar", reach="1280"),
         as_system("membership:write", "membership:personal"),
     ):
         with caller, pytest.raises(Forbidden, match="holds a role"):
             CHANGES[name](do, holder)
 
     assert published_events(do.database) == before
-    with acting(above, "skane", "chair"):
+    with acting_as(above, "skane", "chair"):
         CHANGES[name](do, holder)
 
 
@@ -108,22 +108,22 @@ def test_only_who_could_appoint_imports_a_holders_cells(do: Changes, cells: dict
     before = published_events(do.database)
 
     for caller in (
-        acting(uuid4(), "SE", "registrar", reach="SE"),
-        acting(below, "1280", "chair", reach="SE"),
+        acting_as(uuid4(), "SE", "registrar", reach="SE"),
+        acting_as(below, "1280", "chair", reach="SE"),
         as_system("membership:write", "membership:personal"),
     ):
         with caller:
             assert do.apply_row(holder, **cells) == "exists"
 
     assert published_events(do.database) == before
-    with acting(above, "skane", "chair"):
+    with acting_as(above, "skane", "chair"):
         assert do.apply_row(holder, **cells) == "changed"
 
 
 def test_holder_changes_own_address_but_moves_no_role(do: Changes) -> None:
     holder, friend = officer(do.database, do.vault, "registrar", "skane"), do.join()
 
-    with acting(holder, "skane", "registrar", reach="skane"):
+    with acting_as(holder, "skane", "registrar", reach="skane"):
         do.edit(holder, email="egen@example.se")
         with pytest.raises(Forbidden):
             do.merge(holder, friend)
@@ -140,7 +140,7 @@ def test_registrar_changes_what_gives_no_rights(do: Changes) -> None:
     leader = officer(do.database, do.vault, "activity_leader", "1280")
     same = {"email": "ord@example.se", "unit": "1280"}
 
-    with acting(uuid4(), "1280", "registrar"):
+    with acting_as(uuid4(), "1280", "registrar"):
         assert do.apply_row(holder, **same) == "exists"
         assert do.apply_row(holder, **same, phone="0701740605") == "changed"
         do.edit(holder, email="ord@example.se", paid_until=LATER)
@@ -155,7 +155,7 @@ def test_departure_before_a_return_reopens_roles_only_for_chairs(do: Changes) ->
     do.leave(holder)
     do.rejoin(holder)
 
-    with acting(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
+    with acting_as(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
         do.void_departure(holder)
 
 
@@ -170,7 +170,7 @@ REMOVALS: dict[str, Change] = {
 def test_only_the_operator_removes_the_last_chair(do: Changes, name: str) -> None:
     first, second = (officer(do.database, do.vault, "chair", "SE") for _ in range(2))
     do.join(id=OTHER)
-    with acting(first, "SE", "chair", reach="SE"):
+    with acting_as(first, "SE", "chair", reach="SE"):
         end_role_of(do.database, second)
         with pytest.raises(Conflict, match="last chair"):
             REMOVALS[name](do, first)
@@ -182,7 +182,7 @@ def test_only_the_operator_removes_the_last_chair(do: Changes, name: str) -> Non
 def test_import_leaves_out_the_last_chairs_departure(do: Changes) -> None:
     chair = officer(do.database, do.vault, "chair", "SE")
 
-    with acting(chair, "SE", "chair", reach="SE"):
+    with acting_as(chair, "SE", "chair", reach="SE"):
         assert do.apply_row(chair, **DEPARTURE_CELLS) == "exists"
     with as_system("membership:appoint"):
         assert do.apply_row(chair, **DEPARTURE_CELLS) == "changed"
@@ -191,7 +191,7 @@ def test_import_leaves_out_the_last_chairs_departure(do: Changes) -> None:
 def test_vice_chair_counts_as_the_last_chair(do: Changes) -> None:
     chair, vice = (officer(do.database, do.vault, role, "SE") for role in ("chair", "vice_chair"))
 
-    with acting(vice, "SE", "vice_chair", reach="SE"):
+    with acting_as(vice, "SE", "vice_chair", reach="SE"):
         end_role_of(do.database, chair)
         with pytest.raises(Conflict, match="last chair"):
             end_role_of(do.database, vice)
@@ -216,7 +216,7 @@ def test_last_chair_moves_but_keeps_the_role(do: Changes) -> None:
     duplicate, chair = officer(do.database, do.vault, "chair", "SE"), do.join()
     do.merge(duplicate, chair)
 
-    with acting(chair, "SE", "chair", reach="SE"):
+    with acting_as(chair, "SE", "chair", reach="SE"):
         do.transfer(chair)
         with pytest.raises(Conflict, match="last chair"):
             do.void_merge(duplicate)
@@ -228,13 +228,13 @@ def test_two_last_chairs_cannot_step_down_at_once(small_postgresql: Database, va
         role_id = role_id_of(small_postgresql, chair)
 
         def work(session: Session) -> None:
-            with acting(chair, "SE", "chair"):
+            with acting_as(chair, "SE", "chair"):
                 end_role(session, locked(session, HeldRole, role_id), LEFT)
 
         return work
 
     with pytest.raises(Conflict, match="last chair"):
-        during(small_postgresql, stepping_down(), stepping_down()).result()
+        run_overlapping(small_postgresql, stepping_down(), stepping_down()).result()
 
 
 @pytest.mark.parametrize(("role", "unit"), [("chair", "1280"), ("welcome_officer", "SE")])

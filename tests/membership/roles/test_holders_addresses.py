@@ -11,7 +11,7 @@ from tests.membership.factories.addresses import address
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import published_events
-from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.officers import acting_as, officer
 
 HOME = "hemma@example.se"
 
@@ -48,7 +48,7 @@ def test_spouse_of_holder_can_be_registered(do: Changes) -> None:
 def test_caller_who_cannot_see_sharer_learns_nothing(do: Changes) -> None:
     do.join(email=HOME)
 
-    with acting(uuid4(), "1281", "chair"):
+    with acting_as(uuid4(), "1281", "chair"):
         member_id = do.join(unit="1281", email=HOME)
         create_role(do.database, role_request(member_id, role="registrar", unit="1281"))
 
@@ -57,7 +57,7 @@ def test_caller_who_cannot_see_sharer_learns_nothing(do: Changes) -> None:
 
 def test_record_from_unrelated_unit_stops_no_invitation(do: Changes) -> None:
     member_id = do.join(email=HOME)
-    with acting(uuid4(), "1281", "registrar"):
+    with acting_as(uuid4(), "1281", "registrar"):
         do.join(unit="1281", email=HOME)
 
     create_role(do.database, role_request(member_id, role="chair"))

@@ -20,7 +20,7 @@ from services.membership.roles.nominees import Nomination
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.nominees import nominate, stored
-from tests.membership.factories.officers import acting
+from tests.membership.factories.officers import acting_as
 
 pytestmark = pytest.mark.slow
 
@@ -89,7 +89,7 @@ def test_export_has_unmatched_nomination_that_fits_nobody_else(do: Changes) -> N
     nominate(do, nominator, name="Nora Norell")
     assert exported(nominee) == ["1280", "SE"]
 
-    with acting(uuid4(), "1281", "registrar"):
+    with acting_as(uuid4(), "1281", "registrar"):
         invented = do.join(unit="1281", name="Nora Norén")
     assert (exported(nominee), exported(invented)) == (["1280"], [])
     do.leave(nominee)

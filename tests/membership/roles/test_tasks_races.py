@@ -27,7 +27,7 @@ from tests.membership.factories.journeys import (
     obligation_opened,
 )
 from tests.membership.factories.members import published_events, seed_member
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 LEAVING = DepartureRequest(left_on=date(2024, 9, 1), reason="own_request")
 
@@ -60,7 +60,7 @@ def test_concurrent_requests_cannot_both_fill_one_officer_role(
         for _ in range(2)
     )
 
-    refused = during(small_postgresql, one, other).exception()
+    refused = run_overlapping(small_postgresql, one, other).exception()
 
     assert isinstance(refused, Conflict)
     assert "Another member holds this role" in refused.detail
@@ -72,7 +72,7 @@ def test_identical_concurrent_requests_create_one_role(
 ) -> None:
     work = starts(branch_officer_request(seed_branch_member(small_postgresql, vault)))
 
-    _, new = during(small_postgresql, work, work).result()
+    _, new = run_overlapping(small_postgresql, work, work).result()
 
     assert not new
     assert len(published_events(small_postgresql)) == 1
@@ -84,7 +84,7 @@ def test_only_one_concurrent_role_is_flagged_as_first(
     holder = seed_branch_member(small_postgresql, vault)
     one, other = (starts(role_request(holder, unit="0003")) for _ in range(2))
 
-    during(small_postgresql, one, other).result()
+    run_overlapping(small_postgresql, one, other).result()
 
     assert sorted(data["first"] for _, data in published_events(small_postgresql)) == [False, True]
 
@@ -95,7 +95,9 @@ def test_role_is_rejected_while_member_is_leaving(small_postgresql: Database, va
     def leave(session: Session) -> Any:
         return end_membership(session, locked(session, Member, holder), LEAVING)
 
-    refused = during(small_postgresql, leave, starts(role_request(holder, unit="0003"))).exception()
+    refused = run_overlapping(
+        small_postgresql, leave, starts(role_request(holder, unit="0003"))
+    ).exception()
 
     assert isinstance(refused, Invalid)
     assert [name for name, _ in published_events(small_postgresql)] == ["member_left"]
@@ -109,7 +111,7 @@ def test_concurrently_started_role_is_ended_when_member_leaves(
     def leave(session: Session) -> Any:
         return end_membership(session, locked(session, Member, holder), LEAVING)
 
-    during(small_postgresql, starts(role_request(holder, unit="0003")), leave).result()
+    run_overlapping(small_postgresql, starts(role_request(holder, unit="0003")), leave).result()
 
     names = [name for name, _ in published_events(small_postgresql)]
     assert names == ["role_started", "member_left", "role_ended"]
@@ -132,7 +134,7 @@ def test_concurrent_requests_cannot_give_mentee_two_mentors(
 
         return work
 
-    refused = during(small_postgresql, begins(pairs[0]), begins(pairs[1])).exception()
+    refused = run_overlapping(small_postgresql, begins(pairs[0]), begins(pairs[1])).exception()
 
     assert isinstance(refused, Conflict)
 

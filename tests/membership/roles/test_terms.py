@@ -30,7 +30,7 @@ from tests.membership.factories.members import (
     seed_member,
     stored_member,
 )
-from tests.membership.factories.officers import acting
+from tests.membership.factories.officers import acting_as
 
 pytestmark = pytest.mark.slow
 
@@ -172,7 +172,7 @@ def test_new_board_replaces_adds_and_vacates_once(database: Database, vault: Vau
 def test_partys_only_chair_can_hand_over(database: Database, vault: Vault) -> None:
     chair, new = holder(database, vault, "chair", unit="SE"), seed_member(database, vault)
 
-    with acting(chair.member_id, "SE", "chair", reach="SE"):
+    with acting_as(chair.member_id, "SE", "chair", reach="SE"):
         elect(database, seat(new), unit="SE", outgoing=[chair.id])
 
     assert held(database) == {(new, "chair")}

@@ -23,7 +23,7 @@ from tests.metrics.factories import (
     unit_data,
 )
 from tests.metrics.feeds import Metrics
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 IDS = [uuid4() for _ in range(3)]
 KINDS = ("theme_meeting", "study_circle", "decision_meeting")
@@ -99,7 +99,7 @@ def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
 
 
 @pytest.mark.slow
-@tried(40)
+@max_examples(40)
 @given(st.lists(states, max_size=8, unique_by=lambda s: (s[1]["activity_id"], s[1]["version"])))
 def test_latest_activity_version_is_counted_regardless_of_event_order(
     events: list[SampleEvent],

@@ -24,7 +24,6 @@ from tests.metrics.factories import (
     YEARLY,
     SampleEvent,
     board,
-    counted,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
@@ -32,6 +31,7 @@ from tests.metrics.factories import (
     fetch_goal,
     fulfilled,
     handler_call,
+    nonzero_counters,
     on_postgresql,
     organisations,
     registered,
@@ -41,8 +41,8 @@ from tests.metrics.factories import (
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
 from tests.support.branches import unused_branch
-from tests.support.concurrency import during
-from tests.support.example_counts import tried
+from tests.support.concurrency import run_overlapping
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -174,7 +174,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     )
 
 
-@tried(30)
+@max_examples(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_commitments_are_counted_correctly_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
@@ -183,7 +183,7 @@ def test_commitments_are_counted_correctly_despite_shuffled_and_duplicate_events
     with TemporaryDirectory() as folder:
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        assert counted(metrics, ("commitments.",), day) == recount(events, day)
+        assert nonzero_counters(metrics, ("commitments.",), day) == recount(events, day)
         metrics.database.close()
 
 
@@ -221,7 +221,7 @@ def test_concurrent_fulfilments_of_one_commitment_count_once(databases: Postgres
     with on_postgresql(databases) as metrics:
         days = date(2026, 3, 1), date(2026, 3, 2)
         first, second = (handler_call(metrics, fulfilled("1001", YEARLY, day)) for day in days)
-        during(metrics.database, first, second).result()
+        run_overlapping(metrics.database, first, second).result()
         assert values(metrics, "SE", 2026, 2027) == [1, 0]
 
 

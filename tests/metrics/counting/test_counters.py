@@ -30,7 +30,7 @@ from tests.metrics.counting.histories import (
     unit_event,
 )
 from tests.support.databases import new_database
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 YEARS = (2024, 2025, 2026)
 
@@ -63,7 +63,7 @@ def stored_counters(session: Session) -> dict[tuple[str, str, int], int]:
 
 
 @pytest.mark.slow
-@tried(60)
+@max_examples(60)
 @given(histories(), st.integers(1, 7))
 def test_counters_are_independent_of_event_order_and_batch_size(
     history: tuple[list[Any], list[Any]], batch: int

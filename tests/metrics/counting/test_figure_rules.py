@@ -24,19 +24,19 @@ from tests.metrics.factories import (
     TODAY,
     UNITS,
     SampleEvent,
-    counted,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
     expected_totals,
     handler_call,
+    nonzero_counters,
     organisations,
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.support import people
 from tests.support.branches import unused_branch
-from tests.support.concurrency import during
-from tests.support.example_counts import tried
+from tests.support.concurrency import run_overlapping
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -263,7 +263,7 @@ def recount(
     return {key: amount for key, amount in result.items() if amount}
 
 
-@tried(60)
+@max_examples(60)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_figures_are_correct_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[Row], list[SampleEvent], list[int]],
@@ -274,11 +274,11 @@ def test_figures_are_correct_despite_shuffled_and_duplicate_events(
     with TemporaryDirectory() as folder:
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        assert counted(metrics, MEASURES, day) == recount(organisation, added, day)
+        assert nonzero_counters(metrics, MEASURES, day) == recount(organisation, added, day)
         metrics.database.close()
 
 
-@tried(30)
+@max_examples(30)
 @given(st.data())
 def test_median_days_to_first_task_includes_sub_units(data: st.DataObject) -> None:
     organisation = data.draw(organisations(closing=False))
@@ -323,7 +323,7 @@ def test_prospect_is_counted_once_when_asked_twice_concurrently(postgresql: Metr
     first, second = (
         handler_call(postgresql, asked(IDS[0], "1001", day)) for day in (DAYS[14], DAYS[13])
     )
-    during(postgresql.database, first, second).result()
+    run_overlapping(postgresql.database, first, second).result()
     assert numbers(postgresql, "SE")["prospects_asked"] == 1
 
 
@@ -336,7 +336,7 @@ def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: Sys
     path = f"/prospects/{prospect.json()['id']}/asks"
     ask = {"asked_on": today, "by": "v-1", "answer": "joined"}
     assert system.call("POST", "membership", path, ask).status_code == 201
-    joining = people.somebody() | {"unit": unit, "joined_on": today, "source": "recruiter"}
+    joining = people.fake_person() | {"unit": unit, "joined_on": today, "source": "recruiter"}
     joining["prospect_id"] = prospect.json()["id"]
     member = system.call("POST", "membership", "/members", joining)
     assert member.status_code == 201, member.text

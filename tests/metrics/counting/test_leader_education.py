@@ -26,7 +26,6 @@ from tests.metrics.factories import (
     UNITS,
     SampleEvent,
     board,
-    counted,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
@@ -36,6 +35,7 @@ from tests.metrics.factories import (
     handler_call,
     leader_split,
     merged,
+    nonzero_counters,
     on_postgresql,
     organisations,
     resigned,
@@ -45,9 +45,9 @@ from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
 from tests.support import people
 from tests.support.branches import unused_branch
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 from tests.support.course_sessions import plan_session
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -232,7 +232,7 @@ def version(event: SampleEvent) -> int:
     return number
 
 
-@tried(30)
+@max_examples(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
@@ -241,7 +241,7 @@ def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
     with TemporaryDirectory() as folder:
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        assert counted(metrics, ("leader_education.",), day) == recount(events, day)
+        assert nonzero_counters(metrics, ("leader_education.",), day) == recount(events, day)
         metrics.database.close()
 
 
@@ -281,12 +281,15 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     )
     deliver(metrics, elected(ROLE_IDS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
     deliver(metrics, leader_obligation(BO, 1, None), leader_obligation(BO, 2, DAYS[5], "met"))
-    before = counted(metrics, ("",), DAYS[8]), counted(metrics, ("",), DAYS[9])
+    before = nonzero_counters(metrics, ("",), DAYS[8]), nonzero_counters(metrics, ("",), DAYS[9])
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
     assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
-    assert (counted(metrics, ("",), DAYS[8]), counted(metrics, ("",), DAYS[9])) == before
+    assert (
+        nonzero_counters(metrics, ("",), DAYS[8]),
+        nonzero_counters(metrics, ("",), DAYS[9]),
+    ) == before
     assert leader_split(metrics, "SE") == leader_split(metrics, "north") == {"due": 1, "on_time": 1}
 
 
@@ -304,18 +307,18 @@ def test_officer_is_counted_once_despite_concurrent_roles(
         first, second = (
             handler_call(metrics, elected(key, ANNA, "1001", DAYS[0])) for key in ROLE_IDS[:2]
         )
-        during(metrics.database, first, second).result()
+        run_overlapping(metrics.database, first, second).result()
         assert leader_split(metrics, "SE") == {"due": 1}
         offer = handler_call(metrics, leader_obligation(ANNA, 2, DAYS[1], "met"))
         end = handler_call(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[2]))
-        during(metrics.database, offer, end).result()
+        run_overlapping(metrics.database, offer, end).result()
         assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
 def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     unit, year = unused_branch(), clock.today().year
     day = str(clock.today() - timedelta(days=1))
-    person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
+    person = people.fake_person() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     role = {"role": "elected_office", "title": "Ordförande", "sphere": "party"}
     request = {"member_id": member, "unit": unit, "started_on": day, **role}

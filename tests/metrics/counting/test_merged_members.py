@@ -19,7 +19,7 @@ from tests.metrics.factories import SampleEvent, fetch_goal, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.support import people
 from tests.support.databases import new_database
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -96,7 +96,7 @@ class CountedFeed:
         return rows(self.database, *COUNTERS)
 
 
-@tried(30)
+@max_examples(30)
 @given(st.lists(member_histories(), min_size=1, max_size=4), st.data())
 def test_merged_members_are_not_counted_regardless_of_event_order(
     people: list[tuple[list[SampleEvent], list[SampleEvent]]], data: st.DataObject
@@ -176,7 +176,7 @@ def test_merge_removes_duplicate_member_from_goal_board(system: System) -> None:
     before = [member_goals(system, unit) for unit in ("1762", "1763")]
     ids = []
     for source in ("union", "digital"):
-        person = people.somebody() | {"unit": "1762", "joined_on": "2025-02-03"}
+        person = people.fake_person() | {"unit": "1762", "joined_on": "2025-02-03"}
         response = system.call("POST", "membership", "/members", person | {"source": source})
         ids.append(response.json()["id"])
     mistake, into = (f"/members/{member_id}" for member_id in ids)

@@ -20,7 +20,6 @@ from tests.metrics.factories import (
     SampleEvent,
     added_goals,
     board,
-    counted,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
@@ -28,6 +27,7 @@ from tests.metrics.factories import (
     fetch_goal,
     handler_call,
     new_goal,
+    nonzero_counters,
     organisations,
     registered,
     role_ended,
@@ -37,8 +37,8 @@ from tests.metrics.factories import (
 from tests.metrics.feeds import Metrics, rows
 from tests.support import people
 from tests.support.branches import unused_branch
-from tests.support.concurrency import during
-from tests.support.example_counts import tried
+from tests.support.concurrency import run_overlapping
+from tests.support.example_counts import max_examples
 
 pytestmark = pytest.mark.slow
 
@@ -172,7 +172,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     return expected_totals(events, dict.fromkeys(having, 1), day)
 
 
-@tried(30)
+@max_examples(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_officers_are_counted_correctly_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
@@ -182,7 +182,7 @@ def test_officers_are_counted_correctly_despite_shuffled_and_duplicate_events(
     with TemporaryDirectory() as folder, added_goals(*goals):
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        assert counted(metrics, ("roles.",), day) == recount(events, day)
+        assert nonzero_counters(metrics, ("roles.",), day) == recount(events, day)
         metrics.database.close()
 
 
@@ -216,7 +216,7 @@ def test_unit_is_counted_once_when_officers_are_assigned_concurrently(
         handler_call(postgresql, role_started(key, "1001", "union_leader", DAYS[0]))
         for key in IDS[:2]
     )
-    during(postgresql.database, first, second).result()
+    run_overlapping(postgresql.database, first, second).result()
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
@@ -226,14 +226,14 @@ def test_officer_is_counted_once_when_unit_is_registered_concurrently(
     unit = {**registered("1002")[1], "code": "1009"}
     first = handler_call(postgresql, role_started(IDS[0], "1009", "union_leader", DAYS[0]))
     second = handler_call(postgresql, ("unit_registered", unit))
-    during(postgresql.database, first, second).result()
+    run_overlapping(postgresql.database, first, second).result()
     assert board(postgresql, "1009")["union_leaders"].value == 1
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
 def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> None:
     unit, role = unused_branch(), "programme_officer"
-    person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
+    person = people.fake_person() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     request = {"member_id": member, "unit": unit, "role": role, "started_on": "2025-02-01"}
     response = system.call("POST", "membership", "/roles", request)

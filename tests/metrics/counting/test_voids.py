@@ -11,11 +11,11 @@ from tests.metrics.factories import (
     DAYS,
     ROLE_IDS,
     SampleEvent,
-    counted,
     deliver,
     elected,
     leader_split,
     merged,
+    nonzero_counters,
     role_ended,
     role_started,
 )
@@ -46,7 +46,9 @@ def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) ->
     ]
     deliver(metrics, *list(permutations(events))[order])
 
-    days = [counted(metrics, ("roles.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])]
+    days = [
+        nonzero_counters(metrics, ("roles.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])
+    ]
     assert [bool(each) for each in days] == [True, False]
 
 
@@ -55,7 +57,7 @@ def test_voided_role_does_not_count_as_first_task(metrics: Metrics) -> None:
     start[1].update(first=True, days_since_joined=5)
     deliver(metrics, revised(start, 1, "role_voided"), start)
 
-    assert counted(metrics, ("roles.", "first_task"), DAYS[5]) == {}
+    assert nonzero_counters(metrics, ("roles.", "first_task"), DAYS[5]) == {}
 
 
 @pytest.mark.parametrize("order", range(6))
@@ -78,7 +80,9 @@ def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: i
     events = [("prospect_asked", first), ("prospect_ask_voided", first), ("prospect_asked", second)]
 
     def asked_by(day: date) -> int:
-        return counted(metrics, ("prospects_asked",), day).get(("SE", "prospects_asked"), 0)
+        return nonzero_counters(metrics, ("prospects_asked",), day).get(
+            ("SE", "prospects_asked"), 0
+        )
 
     for event in list(permutations(events))[order]:
         deliver(metrics, event)
@@ -93,7 +97,7 @@ def test_mentorship_ended_on_its_first_day_never_counts(metrics: Metrics) -> Non
     deliver(metrics, ("mentorship_started", day), ("mentorship_ended", day))
 
     for until in DAYS:
-        assert not any(counted(metrics, ("mentorships",), until).values())
+        assert not any(nonzero_counters(metrics, ("mentorships",), until).values())
 
 
 def test_resumed_mentorship_counts_as_active(metrics: Metrics) -> None:
@@ -102,4 +106,4 @@ def test_resumed_mentorship_counts_as_active(metrics: Metrics) -> None:
     deliver(metrics, ("mentorship_voided", {**start, **end}), ("mentorship_started", start))
     deliver(metrics, ("mentorship_ended", end), ("mentorship_started", start))
 
-    assert counted(metrics, ("mentorships",), DAYS[5])["SE", "mentorships"] == 1
+    assert nonzero_counters(metrics, ("mentorships",), DAYS[5])["SE", "mentorships"] == 1

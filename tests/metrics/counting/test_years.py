@@ -20,12 +20,12 @@ from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
 from tests.support import bulk_data
-from tests.support.bulk_data import Years
+from tests.support.bulk_data import ReportHistory
 from tests.support.databases import new_database
 
 COUNT = 80_000
 PARENTS = {"1001": "north", "1002": "north", "1003": "north", "2001": "south", "2002": "south"}
-YEARS = Years([COUNT // 20] * 20, list(PARENTS), date(2026, 1, 5))
+YEARS = ReportHistory([COUNT // 20] * 20, list(PARENTS), date(2026, 1, 5))
 COUNTERS = (DayCounter, YearCounter)
 
 

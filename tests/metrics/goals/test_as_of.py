@@ -32,7 +32,7 @@ from tests.metrics.counting.histories import (
     unit_event,
 )
 from tests.support.databases import new_database
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 CONVERSATIONS = GOALS["conversations"]
 SPLIT = "conversations.door"
@@ -58,7 +58,7 @@ def recount(
 
 
 @pytest.mark.slow
-@tried(40)
+@max_examples(40)
 @given(histories(), st.dates(DAYS[0], DAYS[-1] + timedelta(days=3)))
 def test_goal_board_is_correct_for_any_past_date(
     history: tuple[list[Any], list[Any]], day: date

@@ -37,7 +37,7 @@ from tests.metrics.factories import (
     unit_data,
 )
 from tests.metrics.feeds import Metrics
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 from tests.support.process import PROJECT
 
 JUNE = date(2025, 6, 1)
@@ -137,7 +137,7 @@ def test_change_is_published_once_when_replicas_run_concurrently(
     run_status_job(empty_postgresql, JUNE)
     recruit(empty_postgresql, 100, JUNE)
     changes = pending_changes(empty_postgresql, JUNE)
-    later = during(
+    later = run_overlapping(
         empty_postgresql,
         lambda session: publish_changes(session, changes),
         lambda session: publish_changes(session, changes),

@@ -21,11 +21,11 @@ from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import Rebuild
 from services.metrics.rebuilds.shadow_database import ShadowDatabase
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests.infra.takes import process
+from tests.infra.fake_subscriber import handle_messages
 from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 
 pytestmark = pytest.mark.slow
 
@@ -42,7 +42,7 @@ def empty_metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Me
     else:
         server: PostgresServer = request.getfixturevalue("databases")
         name = f"rebuilt_{uuid4().hex[:12]}"
-        url = copied(server, name, "metrics")
+        url = clone_database(server, name, "metrics")
     database = new_database(url, "metrics")
     yield Metrics(database)
     database.close()
@@ -500,10 +500,10 @@ def test_events_from_old_epoch_are_still_deduplicated_after_rebuild(
         entry.body.replace(b'"first"', b'"lost"')
         for entry in briefly_counted.feeds["campaign"].entries
     ]
-    process(briefly_counted.subscription, lost)
+    handle_messages(briefly_counted.subscription, lost)
     assert_done(rebuild(briefly_counted))
     expected = rows(briefly_counted.database)
-    process(briefly_counted.subscription, lost)
+    handle_messages(briefly_counted.subscription, lost)
     assert rows(briefly_counted.database) == expected
     with briefly_counted.database.read_only() as session:
         assert ("campaign", "lost") in inbox.last_positions(session, "metrics")

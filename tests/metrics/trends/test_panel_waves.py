@@ -26,8 +26,8 @@ from services.metrics.trends.schemas import WaveResponse
 from tests.conftest import System
 from tests.metrics.factories import TODAY, board, create_metrics, fetch_goal, handler_call
 from tests.metrics.feeds import Metrics, rows
-from tests.support.concurrency import during
-from tests.support.example_counts import tried
+from tests.support.concurrency import run_overlapping
+from tests.support.example_counts import max_examples
 from tests.support.panel import answered_wave
 
 WAVES = {UUID(int=n): date(2025, 1, 31) + timedelta(days=200 * n) for n in range(1, 4)}
@@ -218,7 +218,7 @@ def panels(draw: st.DrawFn) -> tuple[list[Given], list[int]]:
     return order, again
 
 
-@tried(40)
+@max_examples(40)
 @given(panels(), st.integers(1, 60))
 def test_only_waves_with_enough_answers_are_published(
     panel: tuple[list[Given], list[int]], batch: int
@@ -275,7 +275,7 @@ def test_small_district_stays_suppressed_when_answers_arrive_concurrently(
         handler_call(postgresql, ("panel_answered", {**answer_data, "unit": unit}))
         for unit in ("north", "SE")
     )
-    during(postgresql.database, first, second).result()
+    run_overlapping(postgresql.database, first, second).result()
     assert by_wave(postgresql, "SE")[0].answers == 41
     assert not by_wave(postgresql, "south")[0].hidden
     # North is suppressed too. Otherwise subtraction would reveal the single answer at party level.

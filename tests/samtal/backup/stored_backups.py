@@ -15,7 +15,7 @@ from infra import clock
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.contract.api import Api
-from tests.contract.given import Given, example_of
+from tests.contract.seeded_data import SeededData, example_of
 from tests.contract.valid_requests import ask
 from tests.membership.client import PURPOSE, Client
 from tests.samtal.backup.installation import Installation, get
@@ -42,16 +42,16 @@ def read_responses(system: System, member_id: str) -> dict[str, Any]:
 def fill(system: System) -> str:
     """Send the contract tests' examples that store something. Returns their member's id."""
     with closing(Api(system)) as api:
-        given = Given(api)
+        seeded = SeededData(api)
         for operation in api.operations:
             stores = operation.method == "PUT" or example_of(operation).conflict
             # A restored webhook would make the test call another host.
             if stores and "webhook" not in operation.path:
-                response = ask(given, operation)
+                response = ask(seeded, operation)
                 assert response.ok, f"{operation}: {response.text}"
-        given.training.completion()
+        seeded.training.completion()
     system.settle_mail()
-    return given.member_id
+    return seeded.member_id
 
 
 def store_backup(backup: Path, home: Path) -> None:

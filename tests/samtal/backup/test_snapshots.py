@@ -10,7 +10,7 @@ from sqlalchemy import select, update
 from infra.database import Database
 from infra.events.feed_table import FeedHead
 from samtal.backup.snapshots import open_snapshots
-from tests.support.databases import copied, new_database
+from tests.support.databases import clone_database, new_database
 
 NAMES = ("campaign", "metrics")
 
@@ -22,7 +22,7 @@ def test_no_snapshot_is_ahead_of_an_earlier_write(
     urls = [f"sqlite:///{tmp_path}/{name}.db" for name in NAMES]
     if engine == "postgresql":
         server = request.getfixturevalue("databases")
-        urls = [copied(server, f"snapshot_{name}", name) for name in NAMES]
+        urls = [clone_database(server, f"snapshot_{name}", name) for name in NAMES]
     writers = list(map(new_database, urls, NAMES))
     readers, stop = list(map(Database, urls, NAMES)), Event()
 

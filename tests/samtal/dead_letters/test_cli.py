@@ -17,32 +17,34 @@ from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import poison
 from tests.support.poison import LOGGED
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 WRONG = {"unit": "2584", "held_on": "2026-03-03", "count": "many", "note": "\x1b[2J took hold"}
 
 
 @pytest.fixture
-def running(installation: Running) -> Iterator[Running]:
+def running(installation: ServiceProcess) -> Iterator[ServiceProcess]:
     """The running services. Dead letters are discarded after each test."""
     yield installation
     installation.call("POST", "metrics", "/dead-letters/discard", {"all": True})
 
 
-def samtal(running: Running, *arguments: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
+def samtal(
+    running: ServiceProcess, *arguments: str, ok: bool = True
+) -> subprocess.CompletedProcess[str]:
     return in_process.operate(running, "dead-letters", *arguments, ok=ok)
 
 
-def letters(running: Running) -> list[dict[str, Any]]:
+def letters(running: ServiceProcess) -> list[dict[str, Any]]:
     items: list[dict[str, Any]] = running.call("GET", "metrics", "/dead-letters").json()["items"]
     return items
 
 
-def poisoned(running: Running, number: int = 1) -> list[str]:
+def poisoned(running: ServiceProcess, number: int = 1) -> list[str]:
     """Publish invalid events and return the ids of the resulting dead letters."""
     home = Path(running.env["SAMTAL_HOME"])
     for _ in range(number):
-        poison.into_outbox(home, poison.event(**WRONG))
+        poison.insert_into_outbox(home, poison.event(**WRONG))
     # A commit of the service's own wakes its relay, which otherwise polls.
     report = {"unit": "2584", "arena": "door", "held_on": "2026-03-03"}
     running.call("POST", "campaign", "/conversations", report).raise_for_status()
@@ -50,7 +52,7 @@ def poisoned(running: Running, number: int = 1) -> list[str]:
     return [letter["id"] for letter in letters(running)]
 
 
-def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, str]:
+def on_a_terminal(running: ServiceProcess, answer: str, *arguments: str) -> tuple[int, str]:
     """Run `samtal dead-letters` as on a terminal, and type `answer` at the prompt.
 
     Returns the exit status and the output.
@@ -61,11 +63,11 @@ def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, 
     return result.exit_code, result.output
 
 
-def test_list_command_prints_notice_if_there_are_no_dead_letters(running: Running) -> None:
+def test_list_command_prints_notice_if_there_are_no_dead_letters(running: ServiceProcess) -> None:
     assert samtal(running, "list").stdout == "There are no dead letters.\n"
 
 
-def test_list_can_be_filtered(running: Running) -> None:
+def test_list_can_be_filtered(running: ServiceProcess) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "list").stdout
     assert letter_id in shown
@@ -76,7 +78,7 @@ def test_list_can_be_filtered(running: Running) -> None:
         assert "no dead letters" in samtal(running, "list", *other).stdout
 
 
-def test_list_begins_with_counts_and_is_bounded(running: Running) -> None:
+def test_list_begins_with_counts_and_is_bounded(running: ServiceProcess) -> None:
     ids = poisoned(running, 3)
     shown = samtal(running, "list", "--limit", "2").stdout
     assert shown.startswith("3 dead letters, by type and error:")
@@ -87,7 +89,7 @@ def test_list_begins_with_counts_and_is_bounded(running: Running) -> None:
     assert [(each["count"], each["type"]) for each in report["counts"]] == [(3, LOGGED)]
 
 
-def test_discarding_many_without_terminal_needs_yes(running: Running) -> None:
+def test_discarding_many_without_terminal_needs_yes(running: ServiceProcess) -> None:
     ids = poisoned(running, 11)
     for selection in (["--all"], ids):
         refusal = samtal(running, "discard", *selection, ok=False).stderr
@@ -96,7 +98,7 @@ def test_discarding_many_without_terminal_needs_yes(running: Running) -> None:
     assert "11 dead letters discarded" in samtal(running, "discard", "--all", "--yes").stdout
 
 
-def test_dead_letter_is_shown_without_control_characters(running: Running) -> None:
+def test_dead_letter_is_shown_without_control_characters(running: ServiceProcess) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "show", letter_id).stdout
     assert "metrics" in shown
@@ -112,7 +114,7 @@ def test_control_characters_are_escaped() -> None:
     assert sanitize("å\x1b[2J\r\x9b\u202e\n\tend") == "å\\x1b[2J\\x0d\\x9b\\x202e\n\tend"
 
 
-def test_unknown_dead_letter_id_is_an_error(running: Running) -> None:
+def test_unknown_dead_letter_id_is_an_error(running: ServiceProcess) -> None:
     unknown_id = str(uuid4())
     assert "There is no dead letter" in samtal(running, "show", unknown_id, ok=False).stderr
     for verb in ("retry", "discard"):
@@ -123,7 +125,7 @@ def test_unknown_dead_letter_id_is_an_error(running: Running) -> None:
 
 @pytest.mark.parametrize("verb", ["retry", "discard"])
 def test_retry_and_discard_commands_require_exactly_one_selector(
-    running: Running, verb: str
+    running: ServiceProcess, verb: str
 ) -> None:
     (letter_id,) = poisoned(running)
     before = letters(running)
@@ -133,7 +135,7 @@ def test_retry_and_discard_commands_require_exactly_one_selector(
     assert letters(running) == before
 
 
-def test_dead_letters_can_be_retried_repeatedly(running: Running) -> None:
+def test_dead_letters_can_be_retried_repeatedly(running: ServiceProcess) -> None:
     poisoned(running, 2)
     selections = (["--all"], ["--type", LOGGED], ["--subscription", "metrics"])
     for attempts, selection in enumerate(selections, start=2):
@@ -143,13 +145,13 @@ def test_dead_letters_can_be_retried_repeatedly(running: Running) -> None:
     assert "0 dead letters retried" in samtal(running, "retry", *other).stdout
 
 
-def test_discard_removes_only_given_ids(running: Running) -> None:
+def test_discard_removes_only_given_ids(running: ServiceProcess) -> None:
     first, second, third = poisoned(running, 3)
     assert "2 dead letters discarded" in samtal(running, "discard", first, third).stdout
     assert [letter["id"] for letter in letters(running)] == [second]
 
 
-def test_discard_asks_for_confirmation_on_terminal(running: Running) -> None:
+def test_discard_asks_for_confirmation_on_terminal(running: ServiceProcess) -> None:
     poisoned(running, 2)
     status, output = on_a_terminal(running, "n", "discard", "--all")
     assert status == 1
@@ -163,7 +165,7 @@ def test_discard_asks_for_confirmation_on_terminal(running: Running) -> None:
     assert "?" not in output
 
 
-def test_doctor_reports_dead_letters_with_exhausted_retries(running: Running) -> None:
+def test_doctor_reports_dead_letters_with_exhausted_retries(running: ServiceProcess) -> None:
     poisoned(running)
     result = in_process.operate(running, "doctor", ok=False)
     assert "1, of which 1 are not retried automatically" in result.stdout
@@ -171,7 +173,7 @@ def test_doctor_reports_dead_letters_with_exhausted_retries(running: Running) ->
 
 
 def test_list_continues_when_one_service_is_unreachable(
-    running: Running,
+    running: ServiceProcess,
 ) -> None:
     (letter_id,) = poisoned(running)
     away = {"SAMTAL_CAMPAIGN_ADDRESS": f"127.0.0.1:{free_ports(1)[0]}"}

@@ -24,7 +24,7 @@ from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.samtal.demo.plans import SMALL
 from tests.servers import free_ports
 from tests.support import fork_server, process
-from tests.support.process import TIMEOUT_SECONDS, Running, eventually
+from tests.support.process import TIMEOUT_SECONDS, ServiceProcess, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
@@ -64,7 +64,7 @@ def interrupted(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def filled(interrupted: Path) -> Iterator[Running]:
+def filled(interrupted: Path) -> Iterator[ServiceProcess]:
     """Running services with the complete demo."""
     with closing(fork_server.start(SERVICES, interrupted)) as running:
         result = fork_server.samtal([*SMALL, "--exit"], interrupted, running.env, seconds=400)
@@ -74,7 +74,7 @@ def filled(interrupted: Path) -> Iterator[Running]:
         yield running
 
 
-def home_of(running: Running) -> Path:
+def home_of(running: ServiceProcess) -> Path:
     return Path(running.env["SAMTAL_HOME"])
 
 
@@ -83,7 +83,7 @@ def test_address_is_printed_before_progress(interrupted: Path) -> None:
     assert output.index("Open Samtal: http://localhost:") < output.index("%  Members")
 
 
-def test_complete_demo_is_not_filled_again(filled: Running) -> None:
+def test_complete_demo_is_not_filled_again(filled: ServiceProcess) -> None:
     output = fork_server.samtal(SMALL, home_of(filled), filled.env).stdout
     assert output.startswith("The demo is complete.\n\nWhat to try:")
     addresses = re.findall(r"http://localhost:\S+", output)
@@ -92,7 +92,7 @@ def test_complete_demo_is_not_filled_again(filled: Running) -> None:
     ] * 3
 
 
-def test_demo_fails_if_board_differs(filled: Running) -> None:
+def test_demo_fails_if_board_differs(filled: ServiceProcess) -> None:
     year = clock.today().year - 1
     body = {"unit": "1080", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     # With this id, the request passes for one of the demo's own.
@@ -107,7 +107,7 @@ def test_demo_fails_if_board_differs(filled: Running) -> None:
         assert difference.format(year) in result.stderr
 
 
-def test_visitors_events_cause_no_warning(filled: Running) -> None:
+def test_visitors_events_cause_no_warning(filled: ServiceProcess) -> None:
     today = str(clock.today())
     report = {"unit": "1082", "arena": "door", "held_on": today, "count": 3}
     member = {"unit": "1082", "name": "Ada Provsson", "source": "digital", "joined_on": today}
@@ -118,7 +118,9 @@ def test_visitors_events_cause_no_warning(filled: Running) -> None:
     assert result.stderr == ""
 
 
-def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(filled: Running) -> None:
+def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(
+    filled: ServiceProcess,
+) -> None:
     member = {"unit": "1082", "source": "digital", "joined_on": str(clock.today())}
     for _ in range(100):
         assert filled.call("POST", "membership", "/members", {**member, "name": "Bo Provsson"}).ok
@@ -129,7 +131,7 @@ def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(filled: Run
     assert filled.call("GET", "campaign", "/me/proposals", token=token).json()["items"]
 
 
-def test_real_data_cannot_enter_demo(filled: Running, tmp_path: Path) -> None:
+def test_real_data_cannot_enter_demo(filled: ServiceProcess, tmp_path: Path) -> None:
     home, members = home_of(filled), ["import", "members", __file__]
     for command in (["setup"], members):
         result = fork_server.samtal(command, home, filled.env, ok=False)
@@ -138,7 +140,7 @@ def test_real_data_cannot_enter_demo(filled: Running, tmp_path: Path) -> None:
     assert "has the demo" in fork_server.samtal(members, tmp_path, elsewhere, ok=False).stderr
 
 
-def test_demo_mailbox_has_mailing_and_welcome(filled: Running) -> None:
+def test_demo_mailbox_has_mailing_and_welcome(filled: ServiceProcess) -> None:
     def find(search: str) -> list[dict[str, Any]]:
         return list(filled.call("GET", "mail", f"/mailbox?search={search}").json()["items"])
 
@@ -153,7 +155,7 @@ def test_demo_mailbox_has_mailing_and_welcome(filled: Running) -> None:
         assert requests.get(url, headers=headers, timeout=TIMEOUT_SECONDS).status_code == status
 
 
-def test_every_role_can_be_tried_except_through_proxy(filled: Running) -> None:
+def test_every_role_can_be_tried_except_through_proxy(filled: ServiceProcess) -> None:
     url = f"{filled.url('access')}/demo-roles/sign-in"
     for role, unit in DEMO_ROLES:
         body = {"role": role, "unit": unit}
@@ -162,7 +164,7 @@ def test_every_role_can_be_tried_except_through_proxy(filled: Running) -> None:
     assert proxied.status_code == 404
 
 
-def test_first_day_shows_topics_and_invited_chair(filled: Running) -> None:
+def test_first_day_shows_topics_and_invited_chair(filled: ServiceProcess) -> None:
     assert filled.call("GET", "campaign", "/conversations/topics").json()["items"]
     holders = filled.call("GET", "access", "/holders?unit=1082&role=chair").json()["items"]
     assert [each["state"] for each in holders] == ["passkey"]

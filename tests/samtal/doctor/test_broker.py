@@ -18,8 +18,8 @@ from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server
-from tests.support.databases import copied_for_all
-from tests.support.process import Running, eventually
+from tests.support.databases import clone_all_databases
+from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.slow
 VHOST = "doctor"
@@ -34,7 +34,7 @@ class Site:
         self.home, self.broker, self.api, self.env = home, broker, api, env
         self.uri = env["SAMTAL_AMQP_URI"]
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-        self.running: dict[str, Running] = {}
+        self.running: dict[str, ServiceProcess] = {}
 
     @property
     def addresses(self) -> dict[str, str]:
@@ -72,7 +72,7 @@ def site(
 ) -> Iterator[Site]:
     home = tmp_path_factory.mktemp("doctor")
     with virtual_host(broker, VHOST) as uri:
-        env = {"SAMTAL_AMQP_URI": uri, **copied_for_all(databases, "doctor")}
+        env = {"SAMTAL_AMQP_URI": uri, **clone_all_databases(databases, "doctor")}
         result = Site(home, broker, broker.api, env)
         try:
             result.start("campaign")
@@ -144,7 +144,7 @@ def test_memory_alarm_is_labelled_as_memory(site: Site) -> None:
 
 def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> None:
     databases.create_databases([f"unused_{service}" for service in SERVICES])
-    migrated = copied_for_all(databases, "unstarted")
+    migrated = clone_all_databases(databases, "unstarted")
     empty = migrated | {"SAMTAL_DATABASE_URL": databases.url("unused_{service}")}
     closed = dict.fromkeys(site.addresses, "127.0.0.1:1")
 

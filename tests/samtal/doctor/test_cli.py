@@ -19,13 +19,13 @@ from tests.servers import free_ports
 from tests.support import process
 from tests.support.certificates import certificate
 from tests.support.gateway import gateway
-from tests.support.process import DATA_KEY, Running
+from tests.support.process import DATA_KEY, ServiceProcess
 
 STARTED = ("membership", "access")
 
 
 @pytest.fixture(scope="module")
-def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProcess]:
     """Membership and access in embedded mode, with a provider that is not running."""
     home = tmp_path_factory.mktemp("doctor")
     ports = dict(zip((*SERVICES, "provider"), free_ports(len(SERVICES) + 1), strict=True))
@@ -44,7 +44,7 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     running.close()
 
 
-def says(running: Running, name: str, **env: str) -> str:
+def says(running: ServiceProcess, name: str, **env: str) -> str:
     """Return the line of a check. The doctor has none of the settings for single sign-on."""
     own = ("SAMTAL_OIDC", "SAMTAL_PUBLIC", "REQUESTS_CA")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
@@ -70,12 +70,12 @@ def test_unused_folder_gets_one_line(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_stopped_installation_is_not_called_new(running: Running) -> None:
+def test_stopped_installation_is_not_called_new(running: ServiceProcess) -> None:
     assert says(running, "services", **nowhere()).endswith("Run: samtal run")
 
 
 @pytest.mark.slow
-def test_wrong_data_key_is_reported(running: Running) -> None:
+def test_wrong_data_key_is_reported(running: ServiceProcess) -> None:
     member = {"name": "Åsa Öberg", "unit": "1280", "joined_on": "2026-03-03", "source": "digital"}
     running.call("POST", "membership", "/members", member).raise_for_status()
     assert says(running, "data key").startswith("ok ")
@@ -85,12 +85,12 @@ def test_wrong_data_key_is_reported(running: Running) -> None:
 
 
 @pytest.mark.slow
-def test_embedded_mode_needs_no_gateway(running: Running) -> None:
+def test_embedded_mode_needs_no_gateway(running: ServiceProcess) -> None:
     assert says(running, "gateway").endswith("built into access")
 
 
 @pytest.mark.slow
-def test_public_url_must_reach_the_services(running: Running) -> None:
+def test_public_url_must_reach_the_services(running: ServiceProcess) -> None:
     closed = f"http://127.0.0.1:{free_ports(1)[0]}"
     assert f"no answer at {closed}" in says(running, "gateway", SAMTAL_PUBLIC_URL=closed)
     with serve(PAGE) as address:
@@ -100,7 +100,9 @@ def test_public_url_must_reach_the_services(running: Running) -> None:
 
 
 @pytest.mark.servers("nginx", "openssl")
-def test_certificate_is_verified_only_at_public_url(running: Running, tmp_path: Path) -> None:
+def test_certificate_is_verified_only_at_public_url(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
     pem = certificate(tmp_path, "localhost")
     shutil.copy(pem, tmp_path / "site.pem")
     with gateway(tmp_path, tls="on", services=running.ports) as (url, _):
@@ -115,7 +117,7 @@ def test_certificate_is_verified_only_at_public_url(running: Running, tmp_path: 
 
 
 @pytest.mark.slow
-def test_missing_chair_and_address_without_passkeys_are_reported(running: Running) -> None:
+def test_missing_chair_and_address_without_passkeys_are_reported(running: ServiceProcess) -> None:
     assert says(running, "leadership").endswith("Run: samtal setup")
     line = says(running, "public address")
     assert line.startswith("not ok")
@@ -138,7 +140,7 @@ def test_passkeys_need_tls_and_host_name_or_localhost(address: str, works: bool)
 
 
 @pytest.mark.slow
-def test_provider_is_checked_as_access_sees_it(running: Running, tmp_path: Path) -> None:
+def test_provider_is_checked_as_access_sees_it(running: ServiceProcess, tmp_path: Path) -> None:
     issuer = running.env["SAMTAL_OIDC_ISSUER"]
     port = int(issuer.rpartition(":")[2])
 

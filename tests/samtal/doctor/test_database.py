@@ -18,8 +18,8 @@ from samtal.doctor.finding import NAME_WIDTH
 from tests.fixed_clock.sitecustomize import offset_seconds
 from tests.samtal import in_process
 from tests.servers import PostgresServer
-from tests.support.databases import copied_for_all
-from tests.support.process import Running, eventually
+from tests.support.databases import clone_all_databases
+from tests.support.process import ServiceProcess, eventually
 
 NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
 
@@ -42,7 +42,7 @@ class Site(NamedTuple):
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory, databases: PostgresServer) -> Site:
-    copied_for_all(databases, "aches")
+    clone_all_databases(databases, "aches")
     databases.execute("CREATE ROLE onlooker LOGIN", "CREATE ROLE guarded LOGIN PASSWORD 'right'")
     hba = Path(databases.execute("SHOW hba_file"))
     rules = hba.read_text(encoding="utf-8")
@@ -158,7 +158,9 @@ def test_database_clock_skew_is_reported(site: Site, monkeypatch: pytest.MonkeyP
     assert "s behind this machine's." in line
 
 
-def test_service_clock_skew_is_reported(running: Running, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_service_clock_skew_is_reported(
+    running: ServiceProcess, monkeypatch: pytest.MonkeyPatch
+) -> None:
     shift_clock(monkeypatch, 3600)
     output = in_process.operate(running, "doctor", ok=False).stdout
     assert re.search(r"membership live +its clock is (359\d|360\d) s behind", output)

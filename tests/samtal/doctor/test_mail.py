@@ -13,10 +13,10 @@ from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 
-def mail_lines(running: Running) -> dict[str, str]:
+def mail_lines(running: ServiceProcess) -> dict[str, str]:
     """Return the doctor's lines by their word after `mail`."""
     own = ("SAMTAL_SMTP", "SAMTAL_BOUNCE", "SAMTAL_PUBLIC", "SSL_CERT")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
@@ -27,7 +27,7 @@ def mail_lines(running: Running) -> dict[str, str]:
 
 
 @contextmanager
-def started(home: Path, env: Mapping[str, str]) -> Iterator[Running]:
+def started(home: Path, env: Mapping[str, str]) -> Iterator[ServiceProcess]:
     with closing(fork_server.start(["membership", "mail"], home, dict(env))) as running:
         yield running
 

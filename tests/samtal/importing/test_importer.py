@@ -14,7 +14,7 @@ from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.factories.exports import EXAMPLES, Export
 from tests.membership.factories.uploads import REGISTER
 from tests.samtal.in_process import operate
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 ROWS = 200
 NOTE = "x" * 9000
@@ -41,17 +41,17 @@ def register(folder: Path, unit: str, rows: int) -> Path:
     return path
 
 
-def goal(running: Running, key: str, unit: str, year: int) -> int:
+def goal(running: ServiceProcess, key: str, unit: str, year: int) -> int:
     return int(
         running.call("GET", "metrics", f"/goals/{key}?unit={unit}&year={year}").json()["value"]
     )
 
 
-def members(running: Running, unit: str) -> int:
+def members(running: ServiceProcess, unit: str) -> int:
     return goal(running, "members_total", unit, 2026)
 
 
-def run_import(running: Running, *arguments: object, ok: bool = True) -> list[str]:
+def run_import(running: ServiceProcess, *arguments: object, ok: bool = True) -> list[str]:
     """Run `samtal import` and return its stdout lines followed by its stderr lines."""
     result = operate(running, "import", *arguments, ok=ok)
     return (result.stdout + result.stderr).splitlines()
@@ -59,7 +59,7 @@ def run_import(running: Running, *arguments: object, ok: bool = True) -> list[st
 
 @pytest.mark.slow
 def test_interrupted_import_is_cancelled_and_can_be_repeated(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path = register(tmp_path, "0180", ROWS)
     with patch.object(Upload, "apply", side_effect=KeyboardInterrupt):
@@ -73,7 +73,7 @@ def test_interrupted_import_is_cancelled_and_can_be_repeated(
     assert years == {2023: ROWS // 2, 2024: ROWS // 2, 2026: 0}
 
 
-def test_creating_member_by_personal_number_is_idempotent(running: Running) -> None:
+def test_creating_member_by_personal_number_is_idempotent(running: ServiceProcess) -> None:
     responses = []
     for _ in range(2):
         body = {
@@ -88,7 +88,9 @@ def test_creating_member_by_personal_number_is_idempotent(running: Running) -> N
     assert responses[0].json()["id"] == responses[1].json()["id"]
 
 
-def test_course_completions_are_matched_by_member_number(running: Running, tmp_path: Path) -> None:
+def test_course_completions_are_matched_by_member_number(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
     course = {"kind": "digital_introduction", "title": "Välkommen", "always_open": True}
     session = running.call("POST", "training", "/courses", course).json()["id"]
     member = {"unit": "0183", "joined_on": "2025-01-02", "source": "digital", "name": "Cia Ek"}
@@ -109,7 +111,7 @@ def test_course_completions_are_matched_by_member_number(running: Running, tmp_p
     ]
 
 
-def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> None:
+def test_summary_reports_skipped_sheets_and_rejected_rows(running: ServiceProcess) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", ok=False)
     assert "Sheet “Gammal” is not imported: it is hidden." in lines
     assert "members.xlsx: 3 created, 0 changed, 0 ended, 1 rejected, 0 unchanged" in lines
@@ -122,7 +124,7 @@ def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> N
 
 
 def test_options_choose_unit_columns_encoding_and_date_order(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path = tmp_path / "klubb.csv"
     path.write_text("Medlemsnr;Namn;Började;Källa\nK-1;Bo Ek;2/1/2025;\n", encoding="cp850")
@@ -139,7 +141,7 @@ def test_options_choose_unit_columns_encoding_and_date_order(
 
 
 def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path, first, second = tmp_path / "samtal.csv", uuid4(), uuid4()
     rows = [f"{first};Lunds kommun", f"{first};1281", f"{second};Solna"]
@@ -152,7 +154,7 @@ def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
 
 @pytest.mark.slow
 def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path, first, second = (tmp_path / name for name in ("a.csv", "b.csv", "c.csv"))
     path.write_text("Medlemsnr;Namn;Kommun\nR-1;Åsa\nR-2;Bo;1280;x\n", encoding="utf-8")
@@ -167,7 +169,9 @@ def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
         assert file.stat().st_mode & 0o077 == 0
 
 
-def test_invalid_member_number_rejects_only_its_row(running: Running, tmp_path: Path) -> None:
+def test_invalid_member_number_rejects_only_its_row(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
     member = {"unit": "0186", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "C-1"})
     path = tmp_path / "deltagare.csv"
@@ -179,7 +183,7 @@ def test_invalid_member_number_rejects_only_its_row(running: Running, tmp_path: 
 
 @pytest.mark.slow
 def test_newer_file_changes_members_after_confirming_leaves(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     def file(name: str, *rows: str) -> Path:
         header = "Medlemsnr;Namn;Kommunkod;Medlem sedan;Utträdesdatum;Orsak"
@@ -213,7 +217,7 @@ def test_newer_file_changes_members_after_confirming_leaves(
     eventually(lambda: goals() == [0, 2, 1, 2], "the goals follow")
 
 
-def test_file_with_some_columns_changes_only_those(running: Running, tmp_path: Path) -> None:
+def test_file_with_some_columns_changes_only_those(running: ServiceProcess, tmp_path: Path) -> None:
     member = {"unit": "1267", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "P-1"})
     path = tmp_path / "fees.csv"
@@ -227,7 +231,7 @@ def test_file_with_some_columns_changes_only_those(running: Running, tmp_path: P
     assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")
 
 
-def test_import_on_terminal_waits_for_consent(running: Running, tmp_path: Path) -> None:
+def test_import_on_terminal_waits_for_consent(running: ServiceProcess, tmp_path: Path) -> None:
     path = tmp_path / "new.csv"
     path.write_text("Medlemsnr;Namn;Kommun;Medlem sedan\nT-1;Bo Ek;1270;2025-01-02\n")
     with patch("samtal.importing.cli._is_terminal", return_value=True):
@@ -238,7 +242,7 @@ def test_import_on_terminal_waits_for_consent(running: Running, tmp_path: Path) 
 
 
 def test_script_stops_at_open_question_and_prints_its_flag(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path, year = tmp_path / "paid.csv", clock.today().year - 1
     path.write_text(f"Medlemsnr;Namn;Kommun;Inbetald\nD-1;Dag Betalsson;1275;{year}-12-19\n")
@@ -258,7 +262,7 @@ def test_script_stops_at_open_question_and_prints_its_flag(
 
 @pytest.mark.parametrize("export", EXAMPLES, ids=lambda export: export.name)
 def test_other_systems_export_gives_its_result(
-    running: Running, tmp_path: Path, export: Export
+    running: ServiceProcess, tmp_path: Path, export: Export
 ) -> None:
     answers = [f"--answer={key}={answer}" for key, answer in export.answers.items()]
     arguments = ("members", export.write(tmp_path), "--unit", export.unit, *answers)
@@ -268,13 +272,13 @@ def test_other_systems_export_gives_its_result(
     export.check(running)
 
 
-def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:
+def test_unreadable_file_names_the_option_that_helps(running: ServiceProcess) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", "--sheet", "Nej", ok=False)
     assert lines[-1] == "The option is --sheet."
 
 
 @pytest.mark.slow
-def test_untidy_register_gets_in_with_printed_answers(running: Running) -> None:
+def test_untidy_register_gets_in_with_printed_answers(running: ServiceProcess) -> None:
     refused = run_import(running, "members", REGISTER, "--answer", "roles=all", ok=False)
     assert "Choose one of: add, invite, skip." in refused[-1]
 
@@ -287,7 +291,7 @@ def test_untidy_register_gets_in_with_printed_answers(running: Running) -> None:
 
 
 def test_script_ends_no_membership_and_opens_no_role_unasked(
-    running: Running, tmp_path: Path
+    running: ServiceProcess, tmp_path: Path
 ) -> None:
     path, header = tmp_path / "month.csv", "Medlemsnr;Namn;Kommun;Status;Uppdrag"
     path.write_text("\n".join([header, *(f"U-{n};Bo Ek;1272;;" for n in range(1, 13))]))
@@ -302,7 +306,7 @@ def test_script_ends_no_membership_and_opens_no_role_unasked(
 
 
 @pytest.mark.slow
-def test_flags_decide_fields_coverage_and_year(running: Running, tmp_path: Path) -> None:
+def test_flags_decide_fields_coverage_and_year(running: ServiceProcess, tmp_path: Path) -> None:
     path, year = tmp_path / "fees.csv", clock.today().year
 
     def send(count: int, name: str, paid: int, *flags: str, ok: bool = True) -> list[str]:

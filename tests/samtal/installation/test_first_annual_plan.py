@@ -11,11 +11,11 @@ from infra.domain.programme.current import PROGRAMME
 from samtal.client import Client, Refused
 from samtal.installation import first_annual_plan
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 
 @pytest.fixture
-def running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Running]:
+def running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[ServiceProcess]:
     running = fork_server.start(("membership", "campaign"), tmp_path)
     for name, value in running.env.items():
         monkeypatch.setenv(name, value)
@@ -25,7 +25,7 @@ def running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Running
 
 @pytest.mark.slow
 def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
-    running: Running, monkeypatch: pytest.MonkeyPatch
+    running: ServiceProcess, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     client, year = Client(config.load(), ["campaign:read", "campaign:write"]), clock.today().year
     eventually(

@@ -19,11 +19,11 @@ from tests.access.client import Device, Member, ok
 from tests.conftest import System
 from tests.samtal.in_process import operate
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 
 @pytest.fixture
-def embedded(running: Running) -> System:
+def embedded(running: ServiceProcess) -> System:
     """Not the system of all tests, since the command publishes an annual plan for every branch."""
     return System(dict.fromkeys(SERVICES, running), "embedded")
 

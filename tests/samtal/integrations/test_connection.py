@@ -5,7 +5,7 @@ import requests
 
 from infra.events.public import PUBLIC_EVENTS
 from tests.samtal.in_process import operate
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 
 def fetch_token(output: str) -> requests.Response:
@@ -14,7 +14,7 @@ def fetch_token(output: str) -> requests.Response:
     return requests.post(values["TOKEN_URL"], {"grant_type": form}, auth=credentials, timeout=90)
 
 
-def test_connection_is_added_listed_changed_and_revoked(running: Running) -> None:
+def test_connection_is_added_listed_changed_and_revoked(running: ServiceProcess) -> None:
     add = (
         "connection",
         "add",
@@ -41,11 +41,13 @@ def test_connection_is_added_listed_changed_and_revoked(running: Running) -> Non
 
 
 @pytest.mark.parametrize("half", [("--scope", "events:read"), ("--events", "campaign")])
-def test_feeds_need_both_the_scope_and_events(running: Running, half: tuple[str, str]) -> None:
+def test_feeds_need_both_the_scope_and_events(
+    running: ServiceProcess, half: tuple[str, str]
+) -> None:
     assert "use both" in operate(running, "connection", "add", "half", *half, ok=False).stderr
 
 
-def test_connection_and_token_read_only_their_events(running: Running) -> None:
+def test_connection_and_token_read_only_their_events(running: ServiceProcess) -> None:
     def read_types(token: str) -> set[str]:
         response = running.call("GET", "membership", "/events", token=token)
         assert response.status_code in (200, 403)
@@ -67,6 +69,6 @@ def test_connection_and_token_read_only_their_events(running: Running) -> None:
     operate(running, "connection", "revoke", "reader")
 
 
-def test_misspelt_scope_lists_the_scopes(running: Running) -> None:
+def test_misspelt_scope_lists_the_scopes(running: ServiceProcess) -> None:
     refusal = operate(running, "connection", "add", "atlas", "--scope", "members", ok=False)
     assert "membership:read" in refusal.stderr

@@ -17,7 +17,7 @@ from tests.samtal.integrations.conversations import received, report
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server
 from tests.support.certificates import certificate
-from tests.support.databases import copied_for_all
+from tests.support.databases import clone_all_databases
 from tests.support.process import eventually
 
 __all__ = ["site"]
@@ -85,7 +85,7 @@ def replicated(
 ) -> Iterator[tuple[Installation, System]]:
     """An installation with PostgreSQL and RabbitMQ, and a second replica of access."""
     with virtual_host(broker, "webhooks") as uri, ExitStack() as stack:
-        env = {"SAMTAL_AMQP_URI": uri, **copied_for_all(databases, "webhooks")}
+        env = {"SAMTAL_AMQP_URI": uri, **clone_all_databases(databases, "webhooks")}
         installation = Installation(tmp_path, env)
         system = stack.enter_context(installation.running(["membership", "campaign", "access"]))
         ports = installation.ports | {"access": free_ports(1)[0]}

@@ -19,7 +19,7 @@ from tests.access.webhooks.sample_site import SECRET, with_atlas
 from tests.samtal import in_process
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
-from tests.support.process import DATA_KEY, Running
+from tests.support.process import DATA_KEY, ServiceProcess
 
 MANY = 30
 NEW = Fernet.generate_key().decode()
@@ -38,14 +38,14 @@ def joining(number: int) -> dict[str, Any]:
     }
 
 
-def join(running: Running, bodies: list[dict[str, Any]]) -> dict[str, Any]:
+def join(running: ServiceProcess, bodies: list[dict[str, Any]]) -> dict[str, Any]:
     """Create the members in one batch and return the response body."""
     response = running.call("POST", "membership", "/members/batch", {"items": bodies})
     body: dict[str, Any] = response.json()
     return body
 
 
-def name_of(running: Running, member_id: str) -> str:
+def name_of(running: ServiceProcess, member_id: str) -> str:
     """Return the member's decrypted name from the API."""
     response = running.http.get(
         f"{running.url('membership')}/members/{member_id}",

@@ -19,32 +19,32 @@ from tests.conftest import System
 from tests.samtal.in_process import operate
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
-from tests.support.people import somebody
-from tests.support.process import SHARED, Running
+from tests.support.people import fake_person
+from tests.support.process import SHARED, ServiceProcess
 
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2025-03-03", "count": 3}
 
 
-def post(party: Running, service: str, path: str, **body: object) -> Any:
+def post(party: ServiceProcess, service: str, path: str, **body: object) -> Any:
     return ok(party.call("POST", service, path, body)).get("id")
 
 
-def settle(party: Running) -> None:
+def settle(party: ServiceProcess) -> None:
     System(dict.fromkeys(SERVICES, party), "embedded").settle()
 
 
-def execute(party: Running, service: str, statement: str) -> None:
+def execute(party: ServiceProcess, service: str, statement: str) -> None:
     file = Path(party.env["SAMTAL_HOME"]) / f"{service}.db"
     with closing(sqlite3.connect(file, timeout=60)) as connection, connection:
         assert connection.execute(statement).rowcount
 
 
-def change_members(party: Running, unit: str) -> str:
+def change_members(party: ServiceProcess, unit: str) -> str:
     """Give members every kind of history that affects the count. Returns a current member."""
 
     def join(*steps: tuple[str, dict[str, Any]], **details: object) -> str:
         body = {"unit": unit, "joined_on": "2023-02-02", "source": "digital"} | details
-        member_id: str = post(party, "membership", "/members", **somebody(), **body)
+        member_id: str = post(party, "membership", "/members", **fake_person(), **body)
         for action, request in steps:
             post(party, "membership", f"/members/{member_id}/{action}", **request)
         return member_id
@@ -68,7 +68,7 @@ def change_members(party: Running, unit: str) -> str:
     return join(joined_on="2023-05", source="import")
 
 
-def work(party: Running, unit: str) -> None:
+def work(party: ServiceProcess, unit: str) -> None:
     """Change all three counters in every way, and then move the unit and merge it."""
     member_id, today = change_members(party, unit), str(clock.today())
     for day in ("2025-03-03", today, today):
@@ -89,7 +89,7 @@ def work(party: Running, unit: str) -> None:
 
 
 @pytest.fixture(scope="module")
-def party(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def party(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProcess]:
     with closing(fork_server.start(SERVICES, tmp_path_factory.mktemp("verify"), SHARED)) as running:
         operate(running, "verify")
         post(running, "campaign", "/conversations", **REPORT)
@@ -98,17 +98,17 @@ def party(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 @pytest.fixture
-def settings(party: Running, monkeypatch: pytest.MonkeyPatch) -> Config:
+def settings(party: ServiceProcess, monkeypatch: pytest.MonkeyPatch) -> Config:
     for name, value in party.env.items():
         monkeypatch.setenv(name, value)
     return config.load()
 
 
-def test_corrections_merges_and_erasures_are_no_difference(party: Running) -> None:
+def test_corrections_merges_and_erasures_are_no_difference(party: ServiceProcess) -> None:
     assert "agree with the records" in operate(party, "verify").stdout
 
 
-def test_events_on_their_way_are_no_difference(party: Running, settings: Config) -> None:
+def test_events_on_their_way_are_no_difference(party: ServiceProcess, settings: Config) -> None:
     with verify.open_snapshots(settings) as before:
         work(party, "1283")
         with verify.open_snapshots(settings) as after:
@@ -126,7 +126,7 @@ def test_events_on_their_way_are_no_difference(party: Running, settings: Config)
     ],
 )
 def test_one_changed_number_is_named(
-    party: Running, table: str, column: str, unit: str, measure: str
+    party: ServiceProcess, table: str, column: str, unit: str, measure: str
 ) -> None:
     row = f"SELECT min(rowid) FROM {table} WHERE unit = '{unit}' AND measure = '{measure}'"
     execute(party, "metrics", f"UPDATE {table} SET {column} = {column} + 1 WHERE rowid = ({row})")
@@ -135,7 +135,7 @@ def test_one_changed_number_is_named(
     assert line.startswith(f"{measure} in {unit}, ")
 
 
-def test_doctor_reports_differences_until_remedy_is_applied(party: Running) -> None:
+def test_doctor_reports_differences_until_remedy_is_applied(party: ServiceProcess) -> None:
     execute(
         party, "metrics", "UPDATE year_counter SET year = 1999 WHERE unit = '1280' AND year = 2025"
     )
@@ -151,7 +151,7 @@ def test_doctor_reports_differences_until_remedy_is_applied(party: Running) -> N
     assert "not ok  counters" not in operate(party, "doctor", ok=None).stdout
 
 
-def test_watcher_verifies_once_a_night(party: Running, settings: Config) -> None:
+def test_watcher_verifies_once_a_night(party: ServiceProcess, settings: Config) -> None:
     def is_verified_after(days: int) -> bool:
         with time_machine.travel(clock.now() + timedelta(days=days), tick=False):
             verify.verify_if_due(settings)
@@ -171,7 +171,9 @@ def test_stalled_counting_is_not_a_success(tmp_path: Path) -> None:
         assert "were not compared" in operate(running, "verify", "--wait", 0, ok=False).stderr
 
 
-def test_reports_in_a_lost_unit_are_a_difference_until_it_is_registered(party: Running) -> None:
+def test_reports_in_a_lost_unit_are_a_difference_until_it_is_registered(
+    party: ServiceProcess,
+) -> None:
     columns = "code, name, kind, parent, open, version, valid_from"
     lost = "'1280-lost', 'Lost', 'club', '1280', true, 1, '2020-01-01'"
     execute(party, "campaign", f"INSERT INTO unit ({columns}) VALUES ({lost})")

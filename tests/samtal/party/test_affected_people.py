@@ -19,7 +19,7 @@ from services.membership.member_details.vault import PersonalData, Vaults
 from services.membership.privacy.affected_people import DESCRIPTIONS
 from services.membership.register.merges import merge_members
 from tests.membership.factories.members import apply_units, create_member
-from tests.membership.factories.officers import acting
+from tests.membership.factories.officers import acting_as
 from tests.membership.factories.prospects import create_prospect
 from tests.samtal import in_process
 from tests.samtal.backup.installation import CIPHER
@@ -36,7 +36,7 @@ def database(tmp_path: Path) -> Iterator[Database]:
 
 
 def read_as(database: Database, officer: UUID, what: str, *ids: UUID) -> None:
-    with acting(officer, "1280", "chair"), database.transaction() as session:
+    with acting_as(officer, "1280", "chair"), database.transaction() as session:
         log_access(session, who=str(officer), members=ids, purpose="Calls", what=what)
 
 

@@ -1,4 +1,4 @@
-"""The guides as "Help" gets them, and the check that each screen has its section."""
+"""Tests the guides that are generated for Help, and the check that each screen has a section."""
 
 import json
 from pathlib import Path
@@ -24,10 +24,13 @@ def project(tmp_path: Path) -> Path:
 
 
 def test_translation_has_english_section_names_and_links_only_to_guides(project: Path) -> None:
-    item = ["li", [["a", ["Stäng"], "year#close-it"], " <b> ", "regler"]]
+    # An element is [tag, children]. A link also has the section that it leads to.
+    link = ["a", ["Stäng"], "year#close-it"]
+    item = ["li", [link, " <b> ", "regler"]]
+    title, heading, bullets = ["h1", ["Året"]], ["h2", ["Stäng det"]], ["ul", [item]]
     assert json.loads(guides.generate(project)[Path("web/help/sv.json")]) == {
-        "year": [["h1", ["Året"]]],
-        "year#close-it": [["h2", ["Stäng det"]], ["ul", [item]]],
+        "year": [title],
+        "year#close-it": [heading, bullets],
     }
 
 

@@ -19,7 +19,7 @@ from services.training.enrolments.completions import SessionCompletionRequest, c
 from services.training.enrolments.own_courses import enrol_self
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
 from services.training.known_members import KnownMember, lock_known_members
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 from tests.training.factories import (
     NOW,
     course,
@@ -92,7 +92,7 @@ def stored_states(database: Database, session_id: UUID) -> dict[UUID | None, str
 def test_race_for_last_seat_puts_loser_on_waiting_list(race_database: Database) -> None:
     session_id = create_session(race_database, 1)
 
-    second = during(race_database, enrolling(session_id, ANNA), enrolling(session_id, BO))
+    second = run_overlapping(race_database, enrolling(session_id, ANNA), enrolling(session_id, BO))
 
     assert second.result() == "waiting"
     assert stored_states(race_database, session_id) == {ANNA: "enrolled", BO: "waiting"}
@@ -122,7 +122,9 @@ def test_concurrent_signup_cannot_jump_the_waiting_list(
     with race_database.transaction() as session:
         enrol(session, get_row(session, CourseSession, session_id), ANNA, BO)
 
-    second = during(race_database, withdrawing(session_id, ANNA), enrolling(session_id, CIA))
+    second = run_overlapping(
+        race_database, withdrawing(session_id, ANNA), enrolling(session_id, CIA)
+    )
 
     assert second.result() == "waiting"
     assert stored_states(race_database, session_id) == {
@@ -136,7 +138,9 @@ def test_member_who_leaves_while_enrolling_is_withdrawn(race_database: Database)
     session_id = create_session(race_database, 1)
     leave = left(NOW.date(), ANNA)
 
-    during(race_database, enrolling(session_id, ANNA), lambda session: deliver(session, [leave]))
+    run_overlapping(
+        race_database, enrolling(session_id, ANNA), lambda session: deliver(session, [leave])
+    )
     with pytest.raises(Invalid), race_database.transaction() as session:
         enrolling(session_id, ANNA)(session)
 
@@ -149,7 +153,9 @@ def test_concurrent_merge_and_enrolment_keep_only_one_seat(race_database: Databa
         enrol(session, get_row(session, CourseSession, session_id), BO)
     merge = merged(ANNA, BO)
 
-    during(race_database, enrolling(session_id, ANNA), lambda session: deliver(session, [merge]))
+    run_overlapping(
+        race_database, enrolling(session_id, ANNA), lambda session: deliver(session, [merge])
+    )
 
     assert stored_states(race_database, session_id) == {BO: "enrolled", None: "withdrawn"}
 
@@ -173,7 +179,9 @@ def test_leader_education_is_fulfilled_if_completion_races_with_election(
     def elect(session: Session) -> None:
         deliver(session, [elected(NOW.date(), uuid4(), ANNA)])
 
-    during(race_database, *((elect, complete) if office_first else (complete, elect))).result()
+    run_overlapping(
+        race_database, *((elect, complete) if office_first else (complete, elect))
+    ).result()
 
     with race_database.read_only() as session:
         assert get_obligation(session, "leader_education", ANNA).status == "met"
@@ -190,7 +198,7 @@ def test_concurrent_changes_cannot_create_prerequisite_cycle(race_database: Data
 
         return work
 
-    refused = during(race_database, requiring(first, second), requiring(second, first))
+    refused = run_overlapping(race_database, requiring(first, second), requiring(second, first))
 
     assert isinstance(refused.exception(), Invalid)
 
@@ -203,7 +211,7 @@ def test_members_who_take_the_last_seat_themselves_get_one(race_database: Databa
             enrol_self(session, units.load_tree(session), member_id, session_id).state
         )
 
-    during(race_database, enrolling_self(ANNA), enrolling_self(BO)).result()
+    run_overlapping(race_database, enrolling_self(ANNA), enrolling_self(BO)).result()
     assert stored_states(race_database, session_id) == {ANNA: "enrolled", BO: "waiting"}
 
 
@@ -219,7 +227,7 @@ def test_batch_rejects_only_the_completion_whose_id_is_taken_meanwhile(
         for each, member in [(None, CIA), (key, BO), (None, BO)]
     ]
 
-    later = during(
+    later = run_overlapping(
         race_database,
         lambda session: record_completion(session, first, ANNA, day, key),
         lambda session: complete_courses(session, lambda _: True, requests),
@@ -249,7 +257,9 @@ def test_survivor_of_a_merge_during_the_wait_is_locked(race_database: Database) 
         return list_free()
 
     merge = merged(ANNA, BO)
-    later = during(race_database, lambda session: deliver(session, [merge]), lock_and_list_free)
+    later = run_overlapping(
+        race_database, lambda session: deliver(session, [merge]), lock_and_list_free
+    )
 
     assert later.result() == {CIA}
     # A lock that was kept from the first attempt would break the order.

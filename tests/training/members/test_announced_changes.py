@@ -8,7 +8,7 @@ from infra.domain.organisation.units import load_tree
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course
 from services.training.members.restorations import return_records
-from tests.support.changed_records import announces
+from tests.support.changed_records import assert_announces
 from tests.training.factories import (
     course,
     deliver,
@@ -31,13 +31,13 @@ def test_merge_erasure_and_new_title_announce_the_affected_records(database: Dat
         held = plan_day(session, tree, course(session, tree), clock.today())
         enrol(session, held, duplicate, other)
         completion, _ = record_completion(session, held, duplicate, clock.today())
-    with announces(database, completion.id) as session:
+    with assert_announces(database, completion.id) as session:
         deliver(session, [merged(duplicate, member)])
-    with announces(database, completion.id) as session:
+    with assert_announces(database, completion.id) as session:
         return_records(session, duplicate, member)
-    with announces(database, held.id) as session:
+    with assert_announces(database, held.id) as session:
         deliver(session, [erased(other)])
-    with announces(database, completion.id) as session:
+    with assert_announces(database, completion.id) as session:
         deliver(session, [erased(duplicate)])
-    with announces(database, held.id) as session:
+    with assert_announces(database, held.id) as session:
         change_course(session, session.get_one(Course, held.course_id), CourseChange(title="Ny"))

@@ -18,12 +18,12 @@ from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
     OTHER,
+    create_open_course,
     deliver,
     erased,
     joined,
     left,
     obligation_statuses,
-    offerable,
     published,
 )
 
@@ -35,7 +35,7 @@ def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
     fields: dict[str, Any] = {
         "id": uuid4(),
         "member_id": member_id,
-        "session_id": offerable(session, INTRODUCTION),
+        "session_id": create_open_course(session, INTRODUCTION),
         "offered_on": date(2026, 2, 1),
         "via": "samtal med Åsa",
     }

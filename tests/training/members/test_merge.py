@@ -23,7 +23,7 @@ from services.training.obligations.models import Obligation
 from services.training.obligations.offers import OfferRequest, record_offer, withdraw_offer
 from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.use_cases import lock_obligations
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 from tests.support.typed_requests import request_of
 from tests.training import factories
 from tests.training.factories import (
@@ -31,6 +31,7 @@ from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
     OTHER,
+    create_open_course,
     deliver,
     envelopes,
     get_obligation,
@@ -39,7 +40,6 @@ from tests.training.factories import (
     merged,
     obligation_statuses,
     offer_training,
-    offerable,
     published,
 )
 
@@ -100,7 +100,7 @@ def test_offer_to_duplicate_member_is_credited_to_surviving_member(
     offer = {
         "id": uuid4(),
         "member_id": MEMBER,
-        "session_id": offerable(session),
+        "session_id": create_open_course(session),
         "offered_on": date(2026, 2, 1),
         "via": None,
     }
@@ -166,7 +166,7 @@ def test_circular_merges_do_not_cause_infinite_loop(session: Session) -> None:
     assert resolve_merged_ids(session, [third]) == {third: MEMBER}
 
 
-@tried(100)
+@max_examples(100)
 @given(data=st.data())
 def test_reordering_or_repeating_events_does_not_affect_obligations(
     module_database: Database, data: st.DataObject

@@ -16,7 +16,7 @@ from services.training.known_members import KnownMember, MembershipEnd, MergedMe
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 from tests.training.factories import (
     EDUCATION,
     MEMBER,
@@ -76,7 +76,7 @@ def statuses_by_join(session: Session) -> dict[tuple[UUID, date, date | None], s
     return by_join
 
 
-@tried(150)
+@max_examples(150)
 @given(histories(), st.data())
 def test_reordering_or_repeating_events_does_not_affect_obligations(
     module_database: Database,
@@ -208,7 +208,7 @@ def final_state(
     }
 
 
-@tried(150)
+@max_examples(150)
 @given(member_histories(), offer_rows(), st.data())
 def test_obligations_are_independent_of_membership_event_order(
     module_database: Database,

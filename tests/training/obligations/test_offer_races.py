@@ -18,12 +18,12 @@ from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
+    create_open_course,
     deliver,
     get_obligation,
     joined,
     left,
     obligation_statuses,
-    offerable,
     published,
 )
 
@@ -94,7 +94,7 @@ def test_concurrent_duplicate_offer_is_stored_once(
     member = uuid4()
     handle(postgresql, [joined(JOINED, member)])
     with postgresql.transaction() as session:
-        session_id = offerable(session)
+        session_id = create_open_course(session)
     sent = {
         "id": uuid4(),
         "member_id": member,

@@ -3,7 +3,7 @@
 from authlib.integrations.requests_client import OAuth2Session
 from playwright.sync_api import Page, expect
 
-from tests.web.conftest import check
+from tests.web.conftest import check_accessibility
 from tests.web.controls import click
 
 
@@ -12,7 +12,7 @@ def read_credentials(page: Page) -> OAuth2Session:
     url, client_id, secret = (
         dialog.get_by_label(label).input_value() for label in ("token URL", "client ID", "secret")
     )
-    check(page)
+    check_accessibility(page)
     click(dialog, "Jag har sparat dem")
     expect(dialog).to_have_count(0)
     return OAuth2Session(client_id, secret, token_endpoint=url)

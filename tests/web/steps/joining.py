@@ -5,7 +5,7 @@ from typing import Any
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import check
+from tests.web.conftest import check_accessibility
 from tests.web.controls import press, save
 
 
@@ -37,7 +37,7 @@ def invite_prospects(officer: Page, activity_id: str, count: str) -> None:
     dialog = officer.get_by_role("dialog")
     dialog.get_by_label("Mottagare i").select_option("prospects")
     expect(dialog).to_contain_text(count)
-    check(officer)
+    check_accessibility(officer)
     save(officer, "på väg", "Skicka inbjudan")
 
 

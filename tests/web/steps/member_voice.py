@@ -12,5 +12,5 @@ def fill_in(page: Page, text: str) -> None:
     press_last(page, "Skicka förslaget")
 
 
-def address(asked: Respondent) -> str:
+def answer_path(asked: Respondent) -> str:
     return f"/svara#r={asked.link_token}"

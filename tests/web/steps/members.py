@@ -42,11 +42,11 @@ def upload(page: Page, file: Path) -> None:
     click(page, "Ladda upp")
 
 
-def manage(page: Page, action: str) -> None:
+def choose_more_option(page: Page, action: str) -> None:
     press(page, "Fler val")
     page.get_by_role("button", name=re.compile(f"^{action}")).click()
 
 
-def choose(page: Page, search: str, hit: str) -> None:
+def choose_search_result(page: Page, search: str, hit: str) -> None:
     page.get_by_role("dialog").get_by_role("searchbox").fill(search)
     page.get_by_role("dialog").get_by_role("button", name=hit).click()

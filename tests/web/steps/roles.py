@@ -16,7 +16,7 @@ def choose_member(page: Page, name: str) -> Locator:
     return dialog
 
 
-def choose(page: Page, action: str, member: Member) -> None:
+def click_and_choose_member(page: Page, action: str, member: Member) -> None:
     click(page, action)
     page.get_by_role("dialog").get_by_role("searchbox").fill(member.name)
     click(page.get_by_role("dialog"), member.name)

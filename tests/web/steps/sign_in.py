@@ -32,7 +32,7 @@ def ask_for_code(page: Page, email: str) -> None:
     expect(page.get_by_label("Kod")).to_be_focused()
 
 
-def enter(page: Page, code: str) -> None:
+def enter_sign_in_code(page: Page, code: str) -> None:
     page.get_by_label("Kod").fill(code)
     with page.expect_response("**/code/verify"):
         page.get_by_label("Kod").press("Enter")

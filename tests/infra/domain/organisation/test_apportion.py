@@ -5,11 +5,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.domain.organisation.apportion import apportion
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 
 @pytest.mark.slow
-@tried(100)
+@max_examples(100)
 @given(
     st.integers(0, 10**9),
     st.dictionaries(st.text(min_size=1), st.integers(0, 10**7), min_size=1, max_size=40),

@@ -32,7 +32,7 @@ from tests.membership.factories.prospects import (
     prospect_request,
     stored_prospect,
 )
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 from tests.support.typed_requests import request_of
 
 DAY = date(2024, 4, 1)
@@ -50,7 +50,7 @@ def test_concurrent_registrations_cannot_link_to_same_prospect(
         request = join_request(unit="0003", prospect_id=prospect.id)
         return join_all(session, tree, [request], vault)[0].created
 
-    assert during(small_postgresql, join, join).result() is False
+    assert run_overlapping(small_postgresql, join, join).result() is False
     assert stored_prospect(small_postgresql, prospect.id).status == "joined"
 
 
@@ -62,7 +62,7 @@ def test_concurrent_registrations_of_same_person_create_one_prospect(
         return register_prospect(session, locked_tree(session), request, vault)[0].id
 
     ids: list[UUID] = []
-    second = during(
+    second = run_overlapping(
         small_postgresql, lambda each: ids.append(register_person(each)), register_person
     )
     assert ids == [second.result()]
@@ -82,7 +82,7 @@ def test_prospect_cannot_be_contacted_while_joining(
     def ask(session: Session) -> None:
         contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
 
-    refused = during(small_postgresql, join, ask).exception()
+    refused = run_overlapping(small_postgresql, join, ask).exception()
 
     assert isinstance(refused, Conflict)
     assert stored_prospect(small_postgresql, prospect.id).asks == 0
@@ -96,7 +96,7 @@ def test_concurrent_recruitment_contacts_are_both_counted(
     def ask(session: Session) -> None:
         contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
 
-    during(small_postgresql, ask, ask).result()
+    run_overlapping(small_postgresql, ask, ask).result()
 
     assert stored_prospect(small_postgresql, prospect.id).asks == 2
 
@@ -145,7 +145,7 @@ def test_segments_are_counted_by_only_one_replica(small_postgresql: Database, va
     def begin(session: Session) -> int | None:
         return begin_run(session, TODAY, NOW)
 
-    assert during(small_postgresql, begin, begin).result() is None
+    assert run_overlapping(small_postgresql, begin, begin).result() is None
     with small_postgresql.transaction() as session:
         tally = Tally(TODAY, 30)
         tally.count(next_members(session, UUID(int=0), 100), vault)

@@ -8,7 +8,7 @@ from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
-from tests.support.secret_mail import address_code_sent_to, other_than
+from tests.support.secret_mail import address_code_sent_to, code_other_than
 
 BRANCH = unused_branch()
 
@@ -55,7 +55,7 @@ def test_change_by_officer_ends_a_waiting_request(embedded: System) -> None:
 def test_guesses_and_requests_are_limited(embedded: System) -> None:
     mover = Mover(embedded)
     code = mover.ask(new_address())
-    wrong = other_than(code)
+    wrong = code_other_than(code)
     assert not any(mover.post("/confirm", code=wrong).ok for _ in range(5))
 
     assert mover.post("/confirm", code=code).status_code == 422

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from services.membership.register.segments import published_numbers
 from services.membership.register.segments.published_numbers import Cell, Publication
-from tests.support.example_counts import tried
+from tests.support.example_counts import max_examples
 
 DISTRICTS = "abc"
 
@@ -155,7 +155,7 @@ def _small_districts() -> Iterator[None]:
 
 @pytest.mark.slow
 @given(st.randoms(use_true_random=False))
-@tried(60)
+@max_examples(60)
 def test_published_counts_never_reveal_union_membership(random: Random) -> None:
     members = organisation(random)
     for index in random.sample(range(len(members)), 2):

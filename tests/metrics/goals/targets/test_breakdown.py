@@ -34,7 +34,7 @@ from services.metrics.goals.targets.schemas import (
 )
 from services.metrics.goals.targets.use_cases import set_baseline, set_target
 from tests.metrics.factories import increment
-from tests.support.concurrency import during
+from tests.support.concurrency import run_overlapping
 
 RECRUITED = GOALS["members_recruited"]
 TODAY = date(2026, 6, 1)
@@ -235,7 +235,7 @@ def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Databas
             reader(session), RECRUITED, unit, TargetRequest(target=6_000), by="a"
         )
 
-    later = during(empty_postgresql, giving("north"), giving("south"))
+    later = run_overlapping(empty_postgresql, giving("north"), giving("south"))
     assert isinstance(later.exception(), Conflict)
     assert remainder(empty_postgresql, "SE") == 4_000
 

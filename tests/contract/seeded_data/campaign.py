@@ -11,8 +11,8 @@ from uuid import UUID, uuid4
 from infra import clock
 from infra.security.caller import Person
 from infra.security.encryption import Cipher
-from tests.contract.given.base import Example, Factory, PathValues, empty
-from tests.contract.given.values import (
+from tests.contract.seeded_data.base import Example, Factory, PathValues, empty
+from tests.contract.seeded_data.values import (
     EARLIER,
     LONG_AGO,
     RECENT,
@@ -25,7 +25,7 @@ from tests.contract.given.values import (
 from tests.support.process import DATA_KEY
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 ONLINE_TEXTS = {"share_texts": ["Vad tycker du?"], "arguments": ["Alla får svar."]}
 
@@ -35,7 +35,7 @@ class CampaignFactory(Factory):
 
     def set_up(self) -> None:
         self.campaign_id = self.campaign(unit="SE", starts_on=str(LONG_AGO))
-        named = {**_workplace(self.given), "unit": "SE"}
+        named = {**_workplace(self.seeded), "unit": "SE"}
         self.workplace = self.write("POST", "/workplaces", named)["name"]
         self.wait_for_home("POST /conversations")
         self.template_id = self.template()
@@ -55,37 +55,37 @@ class CampaignFactory(Factory):
 
     def conversation(self) -> str:
         """Log a new conversation report."""
-        return str(self.write("POST", "/conversations", _conversation(self.given))["id"])
+        return str(self.write("POST", "/conversations", _conversation(self.seeded))["id"])
 
     def visit(self) -> str:
         """Create a visit and return its id."""
-        (result,) = self.write("POST", "/visits/batch", {"items": [_visit(self.given)]})["results"]
+        (result,) = self.write("POST", "/visits/batch", {"items": [_visit(self.seeded)]})["results"]
         assert result["status"] == "created", result
         return str(result["id"])
 
     def tally(self) -> str:
         """Create a tally and return its id."""
         path = f"/areas/{self.tallied['area_id']}/tallies"
-        return str(self.write("POST", path, _tally(self.given))["id"])
+        return str(self.write("POST", path, _tally(self.seeded))["id"])
 
     def conference(self) -> str:
         """Return the id of the year's conference, creating the conference if needed."""
         existing = self.api.system.call("GET", "campaign", f"/conferences/{RECENT.year}")
         if existing.ok:
             return str(existing.json()["activity_id"])
-        body = {**_activity(self.given), "unit": "SE", "kind": "conference"}
+        body = {**_activity(self.seeded), "unit": "SE", "kind": "conference"}
         return str(self.write("POST", "/activities", body)["id"])
 
     def consultation(self, **changes: Any) -> str:
         """Create an open consultation and return its id."""
-        body = {**_consultation(self.given), **changes}
+        body = {**_consultation(self.seeded), **changes}
         consultation_id = str(self.write("POST", "/consultations", body)["id"])
-        self.api.respondents[consultation_id] = self.given.member_id
+        self.api.respondents[consultation_id] = self.seeded.member_id
         return consultation_id
 
     def draft(self) -> str:
         """Create a draft with three statements and return its id. Sets `statement_id`."""
-        body = {"unit": self.given.home, "question": "Vad?", "statements": ["A", "B", "C"]}
+        body = {"unit": self.seeded.home, "question": "Vad?", "statements": ["A", "B", "C"]}
         draft = self.write("POST", "/consultations", body)
         self.statement_id = draft["statements"][0]["id"]
         return str(draft["id"])
@@ -97,32 +97,32 @@ class CampaignFactory(Factory):
 
     def proposal(self) -> str:
         """Create a waiting proposal and return its id."""
-        return str(self.write("POST", "/door-proposals", _door_proposal(self.given))["id"])
+        return str(self.write("POST", "/door-proposals", _door_proposal(self.seeded))["id"])
 
     def own_proposal(self) -> str:
         op = self.api.operation("campaign POST /me/proposals")
-        return str(self.api.send(op, body=_proposal(self.given)).json()["id"])
+        return str(self.api.send(op, body=_proposal(self.seeded)).json()["id"])
 
     def activity(self, **changes: Any) -> str:
         """Create an ongoing activity and return its id."""
-        return str(self.write("POST", "/activities", _activity(self.given) | changes)["id"])
+        return str(self.write("POST", "/activities", _activity(self.seeded) | changes)["id"])
 
     def held_activity(self) -> str:
         """Create an activity with recorded attendance and return its id."""
         activity_id = self.activity()
         path = f"/activities/{activity_id}/attendance"
-        self.write("POST", path, _attendance(self.given))
+        self.write("POST", path, _attendance(self.seeded))
         return activity_id
 
     def signup(self) -> str:
         """Sign up a new member for the shared activity and return the sign-up's id."""
         path = f"/activities/{self.activity_id}/signups"
-        return str(self.write("POST", path, _signup(self.given))["id"])
+        return str(self.write("POST", path, _signup(self.seeded))["id"])
 
     def own_signup(self) -> str:
         """Sign the officer up for a new activity, and return the sign-up's id."""
         op = self.api.operation("campaign POST /me/signups")
-        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
+        return str(self.api.send(op, body=self.seeded.body(op)).json()["id"])
 
     def led_activity(self) -> str:
         """Create an activity that the officer has led. It is over, so nobody else is offered it."""
@@ -162,10 +162,10 @@ class CampaignFactory(Factory):
 
     def leader_offer(self) -> None:
         """Give a new member a public office, and let them offer to lead activities."""
-        member_id = self.given.membership.member()
+        member_id = self.seeded.membership.member()
         office = {"role": "elected_office", "sphere": "public", "title": letters_only()}
-        office |= {"member_id": member_id, "unit": self.given.home, "started_on": str(TODAY)}
-        self.given.membership.write("POST", "/roles", office)
+        office |= {"member_id": member_id, "unit": self.seeded.home, "started_on": str(TODAY)}
+        self.seeded.membership.write("POST", "/roles", office)
         self.api.system.settle()
         op = self.api.operation("campaign PUT /me/leader-offer")
         self.api.stand_ins[str(op)] = Person(UUID(member_id), uuid4())
@@ -175,118 +175,118 @@ class CampaignFactory(Factory):
     def own_conversation(self) -> str:
         """Report a conversation as the officer, and return the report's id."""
         op = self.api.operation("campaign POST /me/conversations")
-        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
+        return str(self.api.send(op, body=self.seeded.body(op)).json()["id"])
 
     def template(self) -> str:
         """Create a private activity template and return its id."""
-        return str(self.write("POST", "/templates", _template(self.given))["id"])
+        return str(self.write("POST", "/templates", _template(self.seeded))["id"])
 
     def annual_plan(self) -> str:
         """Create an empty annual plan and return its id."""
-        return str(self.write("POST", "/annual-plans", _annual_plan(self.given))["id"])
+        return str(self.write("POST", "/annual-plans", _annual_plan(self.seeded))["id"])
 
     def entry(self) -> str:
         """Add an entry to the shared annual plan and return its id."""
         path = f"/annual-plans/{self.plan_id}/entries"
-        return str(self.write("POST", path, _entry(self.given))["id"])
+        return str(self.write("POST", path, _entry(self.seeded))["id"])
 
     def calendar(self) -> str:
-        """Create a calendar feed for the unit `given.home` and return its id."""
-        path = f"/units/{self.given.home}/calendar"
-        return str(self.write("POST", path, _calendar(self.given))["id"])
+        """Create a calendar feed for the unit `seeded.home` and return its id."""
+        path = f"/units/{self.seeded.home}/calendar"
+        return str(self.write("POST", path, _calendar(self.seeded))["id"])
 
     def area(self) -> str:
         """Create an unassigned area and return its id."""
-        return str(self.write("POST", "/areas", _area(self.given))["id"])
+        return str(self.write("POST", "/areas", _area(self.seeded))["id"])
 
     def assigned_area(self) -> str:
         """Create an area, assign it, and return the area's id."""
         area_id = self.area()
-        self.write("POST", f"/areas/{area_id}/assignments", _area_assignment(self.given))
+        self.write("POST", f"/areas/{area_id}/assignments", _area_assignment(self.seeded))
         return area_id
 
     def large_area(self, mode: str) -> Body:
         """Create and assign an area of 100,000 doors, and return the assignment."""
-        area = {**_area(self.given), "door_count": 100_000}
+        area = {**_area(self.seeded), "door_count": 100_000}
         path = f"/areas/{self.write('POST', '/areas', area)['id']}/assignments"
-        return self.write("POST", path, {**_area_assignment(self.given), "mode": mode})
+        return self.write("POST", path, {**_area_assignment(self.seeded), "mode": mode})
 
     def own_workplace(self) -> str:
-        return str(self.write("POST", "/workplaces", _workplace(self.given))["id"])
+        return str(self.write("POST", "/workplaces", _workplace(self.seeded))["id"])
 
     def campaign(self, **changes: Any) -> str:
         """Create a campaign and return its id."""
-        body = {**_campaign(self.given), **changes}
+        body = {**_campaign(self.seeded), **changes}
         return str(self.write("POST", "/campaigns", body)["id"])
 
 
-def _conversation(given: Given) -> Body:
+def _conversation(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "arena": "door",
         "held_on": str(RECENT),
         "count": 3,
-        "campaign_id": given.campaign.campaign_id,
+        "campaign_id": seeded.campaign.campaign_id,
         "topics": ["skola"],
         "logged_by": "test",
-        "workplace": given.campaign.workplace,
+        "workplace": seeded.campaign.workplace,
     }
 
 
-def _activity(given: Given) -> Body:
+def _activity(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "kind": "campaign_week",
         "title": "Kampanjvecka",
         "mode": "hybrid",
         "place": "Folkets hus",
         "link": "https://mote.example.se/kampanj",
-        **_times(given),
+        **_times(seeded),
         "open": True,
         "capacity": 1000,
-        "entry_id": given.campaign.entry_id,
-        "template_id": given.campaign.template_id,
+        "entry_id": seeded.campaign.entry_id,
+        "template_id": seeded.campaign.template_id,
         "partners": ["lo"],
         "other_partners": ["Idrottsföreningen"],
     }
 
 
-def _activity_change(given: Given) -> Body:
+def _activity_change(seeded: SeededData) -> Body:
     fixed = ("id", "unit", "kind", "template_id")
-    changed = {name: value for name, value in _activity(given).items() if name not in fixed}
+    changed = {name: value for name, value in _activity(seeded).items() if name not in fixed}
     return {**changed, "title": "Valvecka", "ends_at": f"{TOMORROW}T20:00:00Z"}
 
 
-def _times(_: Given) -> Body:
+def _times(_: SeededData) -> Body:
     return {"starts_at": f"{RECENT}T16:00:00Z", "ends_at": f"{TOMORROW}T19:00:00Z"}
 
 
-def _signup(given: Given) -> Body:
-    return {"id": str(uuid4()), "member_id": given.membership.known_member(), "remote": False}
+def _signup(seeded: SeededData) -> Body:
+    return {"id": str(uuid4()), "member_id": seeded.membership.known_member(), "remote": False}
 
 
-def _guest_token(given: Given) -> Body:
-    path = f"/activities/{given.campaign.activity_id}/signups"
-    signup = given.campaign.write("POST", path, {"prospect_id": str(uuid4())})
+def _guest_token(seeded: SeededData) -> Body:
+    path = f"/activities/{seeded.campaign.activity_id}/signups"
+    signup = seeded.campaign.write("POST", path, {"prospect_id": str(uuid4())})
     return {"token": Cipher([DATA_KEY]).encrypt({"signup": signup["id"]}).decode()}
 
 
-def _attendance(given: Given) -> Body:
-    return {"member_ids": [given.member_id], "guests": 3, "held_on": str(RECENT)}
+def _attendance(seeded: SeededData) -> Body:
+    return {"member_ids": [seeded.member_id], "guests": 3, "held_on": str(RECENT)}
 
 
-def _template(given: Given) -> Body:
+def _template(seeded: SeededData) -> Body:
     return {
-        "unit": given.home,
+        "unit": seeded.home,
         "kind": "theme_meeting",
         "members_may_host": True,
-        **_version(given),
+        **_version(seeded),
     }
 
 
-def _version(_: Given) -> Body:
+def _version(_: SeededData) -> Body:
     return {
         "id": str(uuid4()),
         "title": "Öppet möte om skolan",
@@ -295,15 +295,15 @@ def _version(_: Given) -> Body:
     }
 
 
-def _review(given: Given) -> Body:
+def _review(seeded: SeededData) -> Body:
     fields = {"version": 1, "grade": 4, "text": "Många kom.", "tried_on": str(RECENT)}
-    return {"unit": given.home, **fields}
+    return {"unit": seeded.home, **fields}
 
 
-def _annual_plan(given: Given) -> Body:
+def _annual_plan(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.district,
+        "unit": seeded.district,
         "title": "Årshjul",
         "starts_on": str(RECENT),
         "ends_on": str(TOMORROW),
@@ -311,80 +311,80 @@ def _annual_plan(given: Given) -> Body:
     }
 
 
-def _entry_change(given: Given) -> Body:
+def _entry_change(seeded: SeededData) -> Body:
     days = {"from": str(RECENT), "to": str(TODAY)}
     return {"title": "Temakväll", "version": 1, "withdrawn": False, **days}
 
 
-def _entry(given: Given) -> Body:
+def _entry(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "template_id": given.campaign.template_id,
+        "template_id": seeded.campaign.template_id,
         "version": 1,
         "title": "Temamöte",
         "phase": "Lyssna",
         "from": str(RECENT),
         "to": str(TODAY),
-        "units": [given.branch],
+        "units": [seeded.branch],
     }
 
 
-def _adaptation(given: Given) -> Body:
-    texts = {name: value for name, value in _version(given).items() if name != "id"}
+def _adaptation(seeded: SeededData) -> Body:
+    texts = {name: value for name, value in _version(seeded).items() if name != "id"}
     return {**texts, "from": str(RECENT), "to": str(TODAY), "dropped": True}
 
 
-def _calendar(_: Given) -> Body:
+def _calendar(_: SeededData) -> Body:
     return {"id": str(uuid4())}
 
 
-def _topics(_: Given) -> Body:
+def _topics(_: SeededData) -> Body:
     return {"words": ["".join(choices(ascii_lowercase, k=20))]}
 
 
-def _consultation(given: Given) -> Body:
+def _consultation(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "question": "Vad är viktigast?",
         "options": ["Skolan", "Vården"],
-        "units": [given.home],
+        "units": [seeded.home],
         "opens_at": f"{RECENT}T10:00:00Z",
         "closes_at": f"{TODAY + timedelta(days=30)}T10:00:00Z",
     }
 
 
-def _consultation_answer(_: Given) -> Body:
+def _consultation_answer(_: SeededData) -> Body:
     return {"option": 0}
 
 
-def _proposal(_: Given) -> Body:
+def _proposal(_: SeededData) -> Body:
     return {"retry_id": str(uuid4()), "topic": "skola", "text": "Mindre klasser."}
 
 
-def _door_proposal(given: Given) -> Body:
-    return {**_proposal(given), "unit": given.home}
+def _door_proposal(seeded: SeededData) -> Body:
+    return {**_proposal(seeded), "unit": seeded.home}
 
 
-def _selection(given: Given) -> Body:
-    return {"ids": [given.campaign.proposal()]}
+def _selection(seeded: SeededData) -> Body:
+    return {"ids": [seeded.campaign.proposal()]}
 
 
-def _inclusion(given: Given) -> Body:
-    return {**_selection(given), "consultation_id": given.campaign.draft(), "text": "Högst 24."}
+def _inclusion(seeded: SeededData) -> Body:
+    return {**_selection(seeded), "consultation_id": seeded.campaign.draft(), "text": "Högst 24."}
 
 
-def _area(given: Given) -> Body:
+def _area(seeded: SeededData) -> Body:
     ring = [[13.0, 55.59], [13.01, 55.59], [13.01, 55.6], [13.0, 55.59]]
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "name": "Rosengård",
         "polygon": {"type": "Polygon", "coordinates": [ring]},
         "door_count": 200,
         "entrances": [{"label": "12 A", "floors": 3, "doors": 4}],
         "exclusive": False,
-        "campaign_id": given.campaign.campaign_id,
+        "campaign_id": seeded.campaign.campaign_id,
         "mode": "tally",
         "district": DISTRICT["code"],
     }
@@ -393,32 +393,32 @@ def _area(given: Given) -> Body:
 DISTRICT = {"code": "12800101", "name": "Möllevången N"}
 
 
-def _election_districts(given: Given) -> Body:
+def _election_districts(seeded: SeededData) -> Body:
     ring = [[374000, 6163000], [375000, 6163000], [375000, 6164000], [374000, 6163000]]
     geometry = {"type": "Polygon", "coordinates": [ring]}
-    return {"unit": given.home, "districts": [{**DISTRICT, "geometry": geometry}]}
+    return {"unit": seeded.home, "districts": [{**DISTRICT, "geometry": geometry}]}
 
 
-def _election_results(given: Given) -> Body:
-    given.campaign.write("PUT", "/election-districts", _election_districts(given))
+def _election_results(seeded: SeededData) -> Body:
+    seeded.campaign.write("PUT", "/election-districts", _election_districts(seeded))
     votes = {"eligible": 1200, "voted": 900, "valid": 890, "party": 300}
-    return {"unit": given.home, "election": "Valet", "results": [{**DISTRICT, "votes": votes}]}
+    return {"unit": seeded.home, "election": "Valet", "results": [{**DISTRICT, "votes": votes}]}
 
 
-def _area_assignment(_: Given) -> Body:
+def _area_assignment(_: SeededData) -> Body:
     return {"id": str(uuid4()), "assignee": "test", "until": SOON, "mode": "visits"}
 
 
-def _hand_out(given: Given) -> Body:
-    given.campaign.area()
-    return {**_area_assignment(given), "unit": given.home}
+def _hand_out(seeded: SeededData) -> Body:
+    seeded.campaign.area()
+    return {**_area_assignment(seeded), "unit": seeded.home}
 
 
-def _visit(given: Given) -> Body:
+def _visit(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "area_id": given.campaign.visited["area_id"],
-        "assignment_id": given.campaign.visited["id"],
+        "area_id": seeded.campaign.visited["area_id"],
+        "assignment_id": seeded.campaign.visited["id"],
         "door": str(uuid4()),
         "visited_at": clock.rfc3339(clock.now()),
         "outcome": "conversation",
@@ -426,15 +426,15 @@ def _visit(given: Given) -> Body:
     }
 
 
-def _tally(_: Given) -> Body:
+def _tally(_: SeededData) -> Body:
     numbers = {"no_answer": 4, "declined": 3, "return_later": 2, "conversation": 1}
     return {"id": str(uuid4()), "on": str(TODAY), **numbers, "topics": ["skola"]}
 
 
-def _campaign(given: Given) -> Body:
+def _campaign(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "name": "Höstens samtal",
         "method": "door_knocking",
         "starts_on": str(EARLIER),
@@ -444,45 +444,47 @@ def _campaign(given: Given) -> Body:
     }
 
 
-def _workplace(given: Given) -> Body:
-    return {"id": str(uuid4()), "unit": given.home, "name": f"Sjukhuset {letters_only()}"}
+def _workplace(seeded: SeededData) -> Body:
+    return {"id": str(uuid4()), "unit": seeded.home, "name": f"Sjukhuset {letters_only()}"}
 
 
-def _own_conversation(_: Given) -> Body:
+def _own_conversation(_: SeededData) -> Body:
     report = {"arena": "own_network", "held_on": str(TODAY), "count": 1, "topics": ["skola"]}
     return {"id": str(uuid4()), **report}
 
 
 IN_PATHS: PathValues = {
     "word": lambda _: "mentor",
-    "activity_id": lambda given: given.campaign.activity(),
-    "area_id": lambda given: given.campaign.area(),
-    "calendar_id": lambda given: given.campaign.calendar(),
-    "campaign_id": lambda given: given.campaign.campaign(),
-    "consultation_id": lambda given: given.campaign.consultation(),
-    "conversation_id": lambda given: given.campaign.conversation(),
-    "entry_id": lambda given: given.campaign.entry_id,
-    "proposal_id": lambda given: given.campaign.own_proposal(),
-    "signup_id": lambda given: given.campaign.signup(),
-    "statement_id": lambda given: given.campaign.statement_id,
-    "tally_id": lambda given: given.campaign.tally(),
-    "template_id": lambda given: given.campaign.template(),
-    "visit_id": lambda given: given.campaign.visit(),
-    "plan_id": lambda given: given.campaign.plan_id,
-    "workplace_id": lambda given: given.campaign.own_workplace(),
+    "activity_id": lambda seeded: seeded.campaign.activity(),
+    "area_id": lambda seeded: seeded.campaign.area(),
+    "calendar_id": lambda seeded: seeded.campaign.calendar(),
+    "campaign_id": lambda seeded: seeded.campaign.campaign(),
+    "consultation_id": lambda seeded: seeded.campaign.consultation(),
+    "conversation_id": lambda seeded: seeded.campaign.conversation(),
+    "entry_id": lambda seeded: seeded.campaign.entry_id,
+    "proposal_id": lambda seeded: seeded.campaign.own_proposal(),
+    "signup_id": lambda seeded: seeded.campaign.signup(),
+    "statement_id": lambda seeded: seeded.campaign.statement_id,
+    "tally_id": lambda seeded: seeded.campaign.tally(),
+    "template_id": lambda seeded: seeded.campaign.template(),
+    "visit_id": lambda seeded: seeded.campaign.visit(),
+    "plan_id": lambda seeded: seeded.campaign.plan_id,
+    "workplace_id": lambda seeded: seeded.campaign.own_workplace(),
 }
 
-IN_DRAFT: PathValues = {"consultation_id": lambda given: given.campaign.draft()}
+IN_DRAFT: PathValues = {"consultation_id": lambda seeded: seeded.campaign.draft()}
 
 EXAMPLES = {
     "campaign POST /activities": Example(_activity, conflict={"title": "En annan"}),
     "campaign POST /activities/series": Example(
-        lambda given: _activity(given) | {"every": "week", "count": 2}, conflict={"count": 3}
+        lambda seeded: _activity(seeded) | {"every": "week", "count": 2}, conflict={"count": 3}
     ),
     "campaign PATCH /activities/{activity_id}": Example(_activity_change, replay="harmless"),
     "campaign POST /activities/{activity_id}/attendance": Example(_attendance, replay="harmless"),
     "campaign POST /activities/{activity_id}/attendance/void": Example(
-        empty, path={"activity_id": lambda given: given.campaign.held_activity()}, replay="harmless"
+        empty,
+        path={"activity_id": lambda seeded: seeded.campaign.held_activity()},
+        replay="harmless",
     ),
     "campaign POST /activities/{activity_id}/cancel": Example(
         lambda _: {"reason": "weather"}, conflict={"reason": "other"}
@@ -493,7 +495,7 @@ EXAMPLES = {
             "worked": "Att bjuda in grannarna.",
             "improve": "Fler stolar.",
         },
-        path={"activity_id": lambda given: given.campaign.held_activity()},
+        path={"activity_id": lambda seeded: seeded.campaign.held_activity()},
         replay="harmless",
     ),
     "campaign POST /activities/{activity_id}/restore": Example(empty, replay="harmless"),
@@ -507,7 +509,7 @@ EXAMPLES = {
     ),
     "campaign POST /activities/{activity_id}/signups": Example(_signup, conflict={"remote": True}),
     "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel": Example(
-        empty, path={"activity_id": lambda given: given.campaign.activity_id}, replay="harmless"
+        empty, path={"activity_id": lambda seeded: seeded.campaign.activity_id}, replay="harmless"
     ),
     "campaign POST /activity-kinds": Example(
         lambda _: {
@@ -519,16 +521,16 @@ EXAMPLES = {
     "campaign POST /areas": Example(_area, conflict={"name": "Ett annat"}),
     "campaign POST /areas/hand-out": Example(_hand_out, conflict={"mode": "tally"}),
     "campaign POST /areas/take-back": Example(
-        lambda given: {"unit": given.home, "assignee": "v-lost"}, replay="harmless"
+        lambda seeded: {"unit": seeded.home, "assignee": "v-lost"}, replay="harmless"
     ),
     "campaign DELETE /areas/{area_id}": Example(replay="differs"),
     "campaign PATCH /areas/{area_id}": Example(
-        lambda given: {
+        lambda seeded: {
             "name": "Herrgården",
-            "polygon": _area(given)["polygon"],
+            "polygon": _area(seeded)["polygon"],
             "door_count": 150,
             "entrances": [{"label": "14 B", "floors": 3, "doors": 4}],
-            "campaign_id": given.campaign.campaign_id,
+            "campaign_id": seeded.campaign.campaign_id,
             "mode": "tally",
         },
         replay="harmless",
@@ -538,14 +540,14 @@ EXAMPLES = {
     ),
     "campaign POST /areas/{area_id}/release": Example(
         lambda _: {"reason": "done"},
-        path={"area_id": lambda given: given.campaign.assigned_area()},
+        path={"area_id": lambda seeded: seeded.campaign.assigned_area()},
         conflict={"reason": "unfinished"},
     ),
     "campaign POST /areas/{area_id}/reopen": Example(empty, replay="harmless"),
     "campaign POST /areas/{area_id}/rounds": Example(lambda _: {"round": 2}, conflict={"round": 5}),
     "campaign POST /areas/{area_id}/tallies": Example(
         _tally,
-        path={"area_id": lambda given: given.campaign.tallied["area_id"]},
+        path={"area_id": lambda seeded: seeded.campaign.tallied["area_id"]},
         conflict={"declined": 2},
     ),
     "campaign POST /calendars/{calendar_id}/revoke": Example(empty, replay="harmless"),
@@ -567,8 +569,8 @@ EXAMPLES = {
         lambda _: {"target": 5}, replay="harmless"
     ),
     "campaign POST /conferences/{activity_id}/attendance": Example(
-        lambda given: {"units": [given.branch]},
-        path={"activity_id": lambda given: given.campaign.conference_id},
+        lambda seeded: {"units": [seeded.branch]},
+        path={"activity_id": lambda seeded: seeded.campaign.conference_id},
         replay="harmless",
     ),
     "campaign GET /conferences/{year}": Example(path={"year": lambda _: RECENT.year}),
@@ -593,13 +595,13 @@ EXAMPLES = {
         path=IN_DRAFT, replay="differs"
     ),
     "campaign POST /consultations/{consultation_id}/open": Example(
-        lambda given: {name: _consultation(given)[name] for name in ("opens_at", "closes_at")},
+        lambda seeded: {name: _consultation(seeded)[name] for name in ("opens_at", "closes_at")},
         path=IN_DRAFT,
         conflict={"opens_at": f"{RECENT}T11:00:00Z"},
     ),
     "campaign POST /consultations/{consultation_id}/board-answer": Example(
         lambda _: {"text": "Vi driver skolan."},
-        path={"consultation_id": lambda given: given.campaign.closed_consultation()},
+        path={"consultation_id": lambda seeded: seeded.campaign.closed_consultation()},
         conflict={"text": "Vi driver vården."},
     ),
     "campaign POST /consultations/{consultation_id}/extend": Example(
@@ -612,11 +614,11 @@ EXAMPLES = {
     ),
     "campaign POST /conversations": Example(_conversation, conflict={"count": 4}),
     "campaign POST /conversations/batch": Example(
-        lambda given: {"items": [_conversation(given)]}, replay="harmless"
+        lambda seeded: {"items": [_conversation(seeded)]}, replay="harmless"
     ),
     "campaign POST /conversations/void": Example(
-        lambda given: {
-            "unit": given.home,
+        lambda seeded: {
+            "unit": seeded.home,
             "logged_by": "v-lost",
             "reported_on": str(TODAY),
             "reason": "withdrawn",
@@ -641,31 +643,31 @@ EXAMPLES = {
     "campaign POST /guest-signups/lookup": Example(_guest_token, replay="harmless"),
     "campaign POST /guest-signups/withdraw": Example(_guest_token, replay="harmless"),
     "campaign POST /me/consultation-answers": Example(
-        lambda given: {
-            **_consultation_answer(given),
-            "consultation_id": given.campaign.consultation(),
+        lambda seeded: {
+            **_consultation_answer(seeded),
+            "consultation_id": seeded.campaign.consultation(),
         },
         replay="differs",
     ),
     "campaign POST /me/conversations": Example(_own_conversation, conflict={"count": 4}),
     "campaign POST /me/conversations/{conversation_id}/void": Example(
         empty,
-        path={"conversation_id": lambda given: given.campaign.own_conversation()},
+        path={"conversation_id": lambda seeded: seeded.campaign.own_conversation()},
         replay="harmless",
     ),
     "campaign POST /me/host-offers": Example(
-        lambda given: given.campaign.host_offer_body(), conflict={"place": "Torget"}
+        lambda seeded: seeded.campaign.host_offer_body(), conflict={"place": "Torget"}
     ),
     "campaign DELETE /me/host-offers/{offer_id}": Example(
-        path={"offer_id": lambda given: given.campaign.host_offer()}, replay="differs"
+        path={"offer_id": lambda seeded: seeded.campaign.host_offer()}, replay="differs"
     ),
     "campaign POST /host-offers/{offer_id}/answer": Example(
         lambda _: {"answer": "accepted"},
-        path={"offer_id": lambda given: given.campaign.host_offer()},
+        path={"offer_id": lambda seeded: seeded.campaign.host_offer()},
         conflict={"answer": "declined"},
     ),
     "campaign POST /me/led-activities/{activity_id}/cancel": Example(
-        path={"activity_id": lambda given: given.campaign.hosted_activity()}, replay="harmless"
+        path={"activity_id": lambda seeded: seeded.campaign.hosted_activity()}, replay="harmless"
     ),
     "campaign PUT /templates/{template_id}/hosting": Example(
         lambda _: {"members_may_host": True}, replay="harmless"
@@ -675,46 +677,51 @@ EXAMPLES = {
     ),
     "campaign POST /me/led-activities/{activity_id}/answer": Example(
         lambda _: {"accepts": True, "is_public": True, "series": True},
-        path={"activity_id": lambda given: given.campaign.led_activity()},
+        path={"activity_id": lambda seeded: seeded.campaign.led_activity()},
         replay="harmless",
     ),
     "campaign POST /me/led-activities/{activity_id}/sheet": Example(
-        lambda given: {"present": [str(given.api.person.member_id)], "guests": 3, "version": 1},
-        path={"activity_id": lambda given: given.campaign.led_activity()},
+        lambda seeded: {"present": [str(seeded.api.person.member_id)], "guests": 3, "version": 1},
+        path={"activity_id": lambda seeded: seeded.campaign.led_activity()},
         replay="harmless",
     ),
     "campaign POST /me/led-activities/{activity_id}/proposals": Example(
         _proposal,
-        path={"activity_id": lambda given: given.campaign.led_activity()},
+        path={"activity_id": lambda seeded: seeded.campaign.led_activity()},
         conflict={"text": "Större klasser."},
     ),
     "campaign POST /me/proposals": Example(_proposal, conflict={"text": "Större klasser."}),
     "campaign DELETE /me/proposals/{proposal_id}": Example(replay="differs"),
     "campaign POST /me/signups": Example(
-        lambda given: {"activity_id": given.campaign.activity(), "remote": False}, replay="harmless"
+        lambda seeded: {"activity_id": seeded.campaign.activity(), "remote": False},
+        replay="harmless",
     ),
     "campaign POST /me/signups/{signup_id}/cancel": Example(
-        empty, path={"signup_id": lambda given: given.campaign.own_signup()}, replay="harmless"
+        empty, path={"signup_id": lambda seeded: seeded.campaign.own_signup()}, replay="harmless"
     ),
     "campaign POST /activities/{activity_id}/proposals": Example(
         _proposal, conflict={"text": "Större klasser."}
     ),
     "campaign POST /door-proposals": Example(_door_proposal, conflict={"text": "Större klasser."}),
     "campaign POST /proposals/answer": Example(
-        lambda given: {**_selection(given), "text": "Det står i programmet.", "is_declined": False},
+        lambda seeded: {
+            **_selection(seeded),
+            "text": "Det står i programmet.",
+            "is_declined": False,
+        },
         conflict={"text": "Ett annat svar."},
     ),
     "campaign POST /proposals/delete": Example(_selection, replay="differs"),
     "campaign POST /proposals/include": Example(_inclusion, replay="harmless"),
     "campaign POST /proposals/classify": Example(
-        lambda given: {**_selection(given), "topic": "bostad"}, replay="harmless"
+        lambda seeded: {**_selection(seeded), "topic": "bostad"}, replay="harmless"
     ),
     "campaign POST /proposals/join": Example(
-        lambda given: {**_selection(given), "original_id": given.campaign.proposal()},
+        lambda seeded: {**_selection(seeded), "original_id": seeded.campaign.proposal()},
         replay="harmless",
     ),
     "campaign POST /proposals/pass": Example(
-        lambda given: {**_selection(given), "to_unit": given.branch}, replay="harmless"
+        lambda seeded: {**_selection(seeded), "to_unit": seeded.branch}, replay="harmless"
     ),
     "campaign POST /tallies/{tally_id}/void": Example(
         lambda _: {"reason": "mistake"}, replay="harmless"
@@ -734,11 +741,11 @@ EXAMPLES = {
         lambda _: {"retired": False}, path={"word": lambda _: "skola"}, replay="harmless"
     ),
     "campaign POST /units/{code}/calendar": Example(
-        _calendar, path={"code": lambda given: given.home}, replay="differs"
+        _calendar, path={"code": lambda seeded: seeded.home}, replay="differs"
     ),
-    "campaign GET /units/{code}/calendar.ics": Example(path={"code": lambda given: given.home}),
+    "campaign GET /units/{code}/calendar.ics": Example(path={"code": lambda seeded: seeded.home}),
     "campaign POST /visits/batch": Example(
-        lambda given: {"items": [_visit(given)]}, replay="harmless"
+        lambda seeded: {"items": [_visit(seeded)]}, replay="harmless"
     ),
     "campaign POST /visits/{visit_id}/void": Example(
         lambda _: {"reason": "mistake"}, replay="harmless"
@@ -748,7 +755,7 @@ EXAMPLES = {
         _entry, conflict={"title": "En annan"}
     ),
     "campaign PATCH /annual-plans/{plan_id}/entries/{entry_id}": Example(
-        _entry_change, path={"entry_id": lambda given: given.campaign.entry()}, replay="harmless"
+        _entry_change, path={"entry_id": lambda seeded: seeded.campaign.entry()}, replay="harmless"
     ),
     "campaign PUT /annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}": Example(
         _adaptation, replay="harmless"
@@ -763,11 +770,11 @@ EXAMPLES = {
     ),
     "campaign POST /annual-plans/{plan_id}/publish": Example(empty, replay="harmless"),
     "campaign POST /annual-plans/{plan_id}/unpublish": Example(
-        empty, path={"plan_id": lambda given: given.campaign.annual_plan()}, replay="harmless"
+        empty, path={"plan_id": lambda seeded: seeded.campaign.annual_plan()}, replay="harmless"
     ),
     "campaign POST /workplaces": Example(_workplace, conflict={"name": "En annan"}),
     "campaign DELETE /workplaces/{workplace_id}": Example(replay="differs"),
     "campaign PATCH /workplaces/{workplace_id}": Example(
-        lambda given: {"name": _workplace(given)["name"]}, replay="harmless"
+        lambda seeded: {"name": _workplace(seeded)["name"]}, replay="harmless"
     ),
 }

@@ -1,4 +1,4 @@
-"""Servers as a provider rents them out: over TLS from a private authority, without a superuser."""
+"""Servers like a hosting provider's: TLS from a private authority, and no superuser."""
 
 import os
 import shutil
@@ -10,14 +10,14 @@ from pathlib import Path
 
 from tests.servers.postgres import SUPERUSER, USER, PostgresServer, postgres
 from tests.servers.process import LOCALHOST, Process, clean_env, folder_for, free_ports
-from tests.servers.rabbitmq import RabbitServer, listens, rabbitmq
+from tests.servers.rabbitmq import RabbitServer, is_listening, rabbitmq
 from tests.support.operating_guide import BLOCK, FOLDER
 
 PASSWORD = "the-tenants-password"
 
 
 @dataclass
-class Rented:
+class ExternalServers:
     database: PostgresServer
     broker: RabbitServer
     authority: Path
@@ -39,11 +39,11 @@ def issue_certificate(folder: Path, address: str) -> None:
 
 
 @contextmanager
-def rented(host: str = LOCALHOST) -> Iterator[Rented]:
+def external_servers(host: str = LOCALHOST) -> Iterator[ExternalServers]:
     """Run PostgreSQL, PgBouncer and RabbitMQ. The last two accept TLS at the IP address `host`."""
     pooler_port, amqp_port, api_port = free_ports(3)
     with ExitStack() as stack:
-        folder = stack.enter_context(folder_for("rented", None))
+        folder = stack.enter_context(folder_for("external", None))
         folder.chmod(0o755)
         issue_certificate(folder, host)
         database = stack.enter_context(postgres())
@@ -66,7 +66,7 @@ def rented(host: str = LOCALHOST) -> Iterator[Rented]:
             "SAMTAL_BROKER_ADMIN": f"https://tenant:{PASSWORD}@{host}:{api_port}",
             "SAMTAL_BROKER_NODES": f"{host}:{amqp_port}",
         }
-        yield Rented(database, broker, folder / "ca.pem", settings)
+        yield ExternalServers(database, broker, folder / "ca.pem", settings)
 
 
 def _require_tls(database: PostgresServer, folder: Path) -> None:
@@ -95,4 +95,6 @@ def _pgbouncer(folder: Path, database: PostgresServer, host: str, port: int) -> 
         "client_tls_cert_file = server.pem\nclient_tls_key_file = server.key\n"
     )
     command, user = ["pgbouncer", "pgbouncer.ini"], USER if os.getuid() == 0 else None
-    return Process("pgbouncer", command, folder, lambda: listens(port), env=clean_env(), user=user)
+    return Process(
+        "pgbouncer", command, folder, lambda: is_listening(port), env=clean_env(), user=user
+    )

@@ -24,41 +24,41 @@ class ThingData:
     number: int
 
 
-class Takes:
+class FakeSubscriber:
     """A test subscription whose handler records the number in each sample event.
 
     Add a number to `self.poison` to make the handler fail on that event.
     """
 
     def __init__(self, database: Database) -> None:
-        self.taken: list[int] = []
+        self.handled: list[int] = []
         self.poison: set[int] = set()
-        self.away = False
+        self.is_database_down = False
         self.subscription = Subscription("sub", database)
         self.subscription.add(Handler(TYPE, ThingData, self.handle))
 
     def handle(self, session: Session, events: list[Event[ThingData]]) -> None:
-        if self.away:
+        if self.is_database_down:
             raise OperationalError("", {}, Exception("the database is away"))
         numbers = [event.data.number for event in events]
         for number in numbers:
             if number in self.poison:
                 raise RuntimeError(f"cannot take {number}")
         session.connection().exec_driver_sql("SELECT 1")
-        self.taken += numbers
+        self.handled += numbers
 
 
-def process(subscription: Subscription, messages: Iterable[bytes]) -> None:
+def handle_messages(subscription: Subscription, messages: Iterable[bytes]) -> None:
     """Decode and handle the messages, as a consumer does."""
     subscription.handle([subscription.read(body) for body in messages])
 
 
-def letters(database: Database) -> list[DeadLetter]:
+def stored_dead_letters(database: Database) -> list[DeadLetter]:
     with database.read_only() as session:
         return list(session.scalars(select(DeadLetter)))
 
 
-def bodies(database: Database, *numbers: int) -> list[bytes]:
+def publish_bodies(database: Database, *numbers: int) -> list[bytes]:
     published(database, *numbers)
     with database.read_only() as session:
         return [entry.body for entry in feed_table.read(session, 0, 5000).entries]

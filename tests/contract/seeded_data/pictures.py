@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from tests.contract.given.base import Example
-from tests.contract.given.petitions import petition
+from tests.contract.seeded_data.base import Example
+from tests.contract.seeded_data.petitions import petition
 from tests.support.images import upload_body
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 
 def _examples(
-    service: str, collection: str, variable: str, create: Callable[[Given], str]
+    service: str, collection: str, variable: str, create: Callable[[SeededData], str]
 ) -> dict[str, Example]:
-    def with_picture(given: Given) -> str:
-        owner = create(given)
-        getattr(given, service).write("PUT", f"/{collection}/{owner}/picture", upload_body())
+    def with_picture(seeded: SeededData) -> str:
+        owner = create(seeded)
+        getattr(seeded, service).write("PUT", f"/{collection}/{owner}/picture", upload_body())
         return owner
 
     path = f"/{collection}/{{{variable}}}/picture"
@@ -32,12 +32,12 @@ def _examples(
 
 
 EXAMPLES = {
-    **_examples("campaign", "activities", "activity_id", lambda given: given.campaign.activity()),
+    **_examples("campaign", "activities", "activity_id", lambda seeded: seeded.campaign.activity()),
     **_examples("membership", "petitions", "petition_id", petition),
-    **_examples("membership", "units", "code", lambda given: given.membership.unit()),
+    **_examples("membership", "units", "code", lambda seeded: seeded.membership.unit()),
     "membership PUT /units/{code}/public-page": Example(
         lambda _: {"shows_members": True},
-        path={"code": lambda given: given.branch},
+        path={"code": lambda seeded: seeded.branch},
         replay="harmless",
     ),
 }

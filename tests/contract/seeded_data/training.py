@@ -6,11 +6,11 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 from uuid import uuid4
 
-from tests.contract.given.base import Example, Factory, PathValues, empty
-from tests.contract.given.values import RECENT, TODAY, TOMORROW, Body
+from tests.contract.seeded_data.base import Example, Factory, PathValues, empty
+from tests.contract.seeded_data.values import RECENT, TODAY, TOMORROW, Body
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 
 class TrainingFactory(Factory):
@@ -26,68 +26,68 @@ class TrainingFactory(Factory):
         self.required.append(self.course_id)
 
     def offer(self, **changes: Any) -> str:
-        """Offer a training course to `given.member_id` and return the offer's id."""
-        body = {**_offer(self.given), **changes}
+        """Offer a training course to `seeded.member_id` and return the offer's id."""
+        body = {**_offer(self.seeded), **changes}
         return str(self.write("POST", "/offers", body)["id"])
 
     def course(self, **changes: Any) -> str:
         """Create a course and return its id."""
-        return str(self.write("POST", "/courses", _course(self.given) | changes)["id"])
+        return str(self.write("POST", "/courses", _course(self.seeded) | changes)["id"])
 
     def session(self) -> str:
         """Create a course session that started ten days ago, and return its id."""
-        return str(self.write("POST", "/sessions", _session(self.given))["id"])
+        return str(self.write("POST", "/sessions", _session(self.seeded))["id"])
 
     def upcoming_session(self, **changes: Any) -> str:
         """Create a course session that starts tomorrow, and return its id."""
         times = {"starts_at": f"{TOMORROW}T16:00:00Z", "ends_at": f"{TOMORROW}T19:00:00Z"}
-        body = {**_session(self.given), **times, "starts_on": str(TOMORROW), "open": False}
+        body = {**_session(self.seeded), **times, "starts_on": str(TOMORROW), "open": False}
         return str(self.write("POST", "/sessions", body | changes)["id"])
 
     def own_session(self, session_id: str) -> str:
         """Enrol the signed-in member in the session, and return its id."""
-        body = {"member_ids": [self.given.officer.member_id]}
+        body = {"member_ids": [self.seeded.officer.member_id]}
         self.write("POST", f"/sessions/{session_id}/enrolments", body)
         return session_id
 
     def participant(self) -> str:
         """Enrol a new member in the shared course session and return the member's id."""
-        body, path = _enrolment(self.given), f"/sessions/{self.session_id}/enrolments"
+        body, path = _enrolment(self.seeded), f"/sessions/{self.session_id}/enrolments"
         return str(self.write("POST", path, body)["items"][0]["member_id"])
 
     def completion(self) -> str:
-        """Record that `given.member_id` completed a new course. Return the completion's id."""
-        course = {**_course(self.given), "required": [], "always_open": True}
+        """Record that `seeded.member_id` completed a new course. Return the completion's id."""
+        course = {**_course(self.seeded), "required": [], "always_open": True}
         path = f"/sessions/{self.write('POST', '/courses', course)['id']}/completions"
-        body = {"id": str(uuid4()), "member_id": self.given.member_id, "completed_on": str(TODAY)}
+        body = {"id": str(uuid4()), "member_id": self.seeded.member_id, "completed_on": str(TODAY)}
         return str(self.write("POST", path, body)["id"])
 
 
-def _offer(given: Given) -> Body:
+def _offer(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "member_id": given.member_id,
-        "session_id": given.training.offered_id,
+        "member_id": seeded.member_id,
+        "session_id": seeded.training.offered_id,
         "offered_on": str(TODAY),
         "via": "telefon",
     }
 
 
-def _course(given: Given) -> Body:
+def _course(seeded: SeededData) -> Body:
     about = {
         "kind": "academy",
         "title": "Akademi",
-        "unit": given.home,
+        "unit": seeded.home,
         "link": "https://example.se/kurs",
     }
-    return {"id": str(uuid4()), **about, "required": given.training.required, "always_open": False}
+    return {"id": str(uuid4()), **about, "required": seeded.training.required, "always_open": False}
 
 
-def _session(given: Given) -> Body:
+def _session(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "course_id": given.training.course_id,
-        "unit": given.home,
+        "course_id": seeded.training.course_id,
+        "unit": seeded.home,
         "starts_on": str(RECENT),
         "starts_at": f"{RECENT}T16:00:00Z",
         "ends_at": f"{RECENT}T19:00:00Z",
@@ -99,27 +99,27 @@ def _session(given: Given) -> Body:
     }
 
 
-def _enrolment(given: Given) -> Body:
-    return {"member_ids": [given.membership.known_member()]}
+def _enrolment(seeded: SeededData) -> Body:
+    return {"member_ids": [seeded.membership.known_member()]}
 
 
-def _completion(given: Given) -> Body:
+def _completion(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "member_id": given.training.participant(),
+        "member_id": seeded.training.participant(),
         "completed_on": str(TODAY),
     }
 
 
-def _completions(given: Given) -> Body:
-    return {"items": [{**_completion(given), "session_id": given.training.session_id}]}
+def _completions(seeded: SeededData) -> Body:
+    return {"items": [{**_completion(seeded), "session_id": seeded.training.session_id}]}
 
 
 IN_PATHS: PathValues = {
-    "completion_id": lambda given: given.training.completion(),
-    "course_id": lambda given: given.training.course(),
-    "offer_id": lambda given: given.training.offer(),
-    "session_id": lambda given: given.training.session_id,
+    "completion_id": lambda seeded: seeded.training.completion(),
+    "course_id": lambda seeded: seeded.training.course(),
+    "offer_id": lambda seeded: seeded.training.offer(),
+    "session_id": lambda seeded: seeded.training.session_id,
 }
 
 EXAMPLES = {
@@ -137,37 +137,37 @@ EXAMPLES = {
         replay="harmless",
     ),
     "training PUT /courses/{course_id}/required": Example(
-        lambda given: {"required": [given.training.course_id]}, replay="harmless"
+        lambda seeded: {"required": [seeded.training.course_id]}, replay="harmless"
     ),
     "training PUT /introduction": Example(
         lambda _: {"texts": {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}}, replay="harmless"
     ),
     "training POST /me/enrolments/{session_id}": Example(
         empty,
-        path={"session_id": lambda given: given.training.upcoming_session(open=True)},
+        path={"session_id": lambda seeded: seeded.training.upcoming_session(open=True)},
         replay="harmless",
     ),
     "training POST /me/enrolments/{session_id}/withdraw": Example(
         empty,
         path={
-            "session_id": lambda given: given.training.own_session(
-                given.training.upcoming_session(unit="1281")
+            "session_id": lambda seeded: seeded.training.own_session(
+                seeded.training.upcoming_session(unit="1281")
             )
         },
         replay="harmless",
     ),
     "training PUT /me/introduction": Example(lambda _: {"is_completed": True}, replay="harmless"),
     "training GET /members/{member_id}/courses": Example(
-        path={"member_id": lambda given: given.member_id}
+        path={"member_id": lambda seeded: seeded.member_id}
     ),
     "training POST /members/{member_id}/offers/withdraw": Example(
         lambda _: {"kind": "member_education"},
-        path={"member_id": lambda given: given.member_id},
+        path={"member_id": lambda seeded: seeded.member_id},
         replay="harmless",
     ),
     "training POST /obligations/open": Example(
-        lambda given: {
-            "unit": given.home,
+        lambda seeded: {
+            "unit": seeded.home,
             "kind": "digital_introduction",
             "joined_before": str(RECENT),
             "most": 1000,
@@ -176,7 +176,7 @@ EXAMPLES = {
     ),
     "training POST /offers": Example(_offer, conflict={"via": "brev"}),
     "training POST /offers/batch": Example(
-        lambda given: {"items": [_offer(given)]}, replay="harmless"
+        lambda seeded: {"items": [_offer(seeded)]}, replay="harmless"
     ),
     "training POST /offers/{offer_id}/withdraw": Example(empty, replay="harmless"),
     "training POST /sessions": Example(_session, conflict={"capacity": 5}),
@@ -189,12 +189,12 @@ EXAMPLES = {
             "link": "https://example.se/annan",
             "capacity": 9_000,
         },
-        path={"session_id": lambda given: given.training.session()},
+        path={"session_id": lambda seeded: seeded.training.session()},
         replay="harmless",
     ),
     "training POST /sessions/{session_id}/cancel": Example(
         lambda _: {"reason": "illness"},
-        path={"session_id": lambda given: given.training.session()},
+        path={"session_id": lambda seeded: seeded.training.session()},
         conflict={"reason": "weather"},
     ),
     "training POST /sessions/{session_id}/completions": Example(
@@ -203,7 +203,7 @@ EXAMPLES = {
     "training POST /sessions/{session_id}/enrolments": Example(_enrolment, replay="harmless"),
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": Example(
         lambda _: {"mistake": True},
-        path={"member_id": lambda given: given.training.participant()},
+        path={"member_id": lambda seeded: seeded.training.participant()},
         replay="harmless",
     ),
 }

@@ -12,7 +12,7 @@ import pytest
 
 from infra.config import SERVICES
 from tests.contract.api import Api, Operation
-from tests.contract.given import (
+from tests.contract.seeded_data import (
     access,
     campaign,
     mail,
@@ -22,8 +22,8 @@ from tests.contract.given import (
     pictures,
     training,
 )
-from tests.contract.given.base import Example, PathValues
-from tests.contract.given.values import EARLIER, Body
+from tests.contract.seeded_data.base import Example, PathValues
+from tests.contract.seeded_data.values import EARLIER, Body
 
 _LETTERS = Example(lambda _: {"ids": [str(uuid4())]}, replay="harmless")
 
@@ -43,7 +43,7 @@ EXAMPLES: dict[str, Example] = {
 IN_PATHS: PathValues = {
     "letter_id": lambda _: uuid4(),
     "name": lambda _: "swagger-ui.css",
-    "unit": lambda given: given.home,
+    "unit": lambda seeded: seeded.home,
     "year": lambda _: 2031,
     **access.IN_PATHS,
     **campaign.IN_PATHS,
@@ -59,7 +59,7 @@ def example_of(op: Operation) -> Example:
     return EXAMPLES.get(str(op), Example())
 
 
-class Given:
+class SeededData:
     """Creates and holds the test data that the contract tests share.
 
     Most data belongs to `self.home`, a new unit under `self.branch`. The annual plan
@@ -101,7 +101,7 @@ class Given:
         other.api = api
         for service in SERVICES:
             factory = copy(getattr(self, service))
-            factory.given = other
+            factory.seeded = other
             setattr(other, service, factory)
         return other
 
@@ -139,4 +139,4 @@ class Given:
 
 
 def _module_of(op: Operation) -> str:
-    return f"tests/contract/given/{op.service}.py"
+    return f"tests/contract/seeded_data/{op.service}.py"

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-from tests.contract.given.base import Example, Factory, PathValues
-from tests.contract.given.values import TODAY, Body
+from tests.contract.seeded_data.base import Example, Factory, PathValues
+from tests.contract.seeded_data.values import TODAY, Body
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 
 class MetricsFactory(Factory):
@@ -20,7 +20,7 @@ class MetricsFactory(Factory):
 
     def aim(self) -> None:
         """Set a conversation target for the branch, so that tests can split the target."""
-        self.write("PUT", f"/targets/conversations/2031/{self.given.branch}", {"target": 1000})
+        self.write("PUT", f"/targets/conversations/2031/{self.seeded.branch}", {"target": 1000})
 
     def target_change(self) -> None:
         """Leave a change in the party's history, and the targets as they were."""
@@ -29,9 +29,9 @@ class MetricsFactory(Factory):
         assert self.api.system.call("DELETE", "metrics", f"{path}?local=true").ok
 
 
-def _break_down(given: Given) -> Body:
-    given.metrics.aim()
-    return {"by": "even", "fixed": [{"unit": given.home, "target": 5}], "preview": False}
+def _break_down(seeded: SeededData) -> Body:
+    seeded.metrics.aim()
+    return {"by": "even", "fixed": [{"unit": seeded.home, "target": 5}], "preview": False}
 
 
 IN_PATHS: PathValues = {
@@ -68,16 +68,16 @@ EXAMPLES = {
         replay="harmless",
     ),
     "metrics POST /targets/{key}/{year}/{unit}/break-down": Example(
-        _break_down, path={"unit": lambda given: given.branch}, replay="harmless"
+        _break_down, path={"unit": lambda seeded: seeded.branch}, replay="harmless"
     ),
     "metrics PUT /targets/{key}/{year}/{unit}/break-down": Example(
-        lambda given: {
-            "parts": [{"unit": given.home, "target": 5}],
+        lambda seeded: {
+            "parts": [{"unit": seeded.home, "target": 5}],
             "force": True,
         },
         path={
             "year": lambda _: 2032,
-            "unit": lambda given: given.branch,
+            "unit": lambda seeded: seeded.branch,
         },
         replay="harmless",
     ),

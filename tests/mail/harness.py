@@ -142,35 +142,35 @@ class FakeLookups:
 
 
 @dataclass
-class Office:
+class MailHarness:
     settings: Config
     database: Database
-    others: FakeLookups = field(default_factory=FakeLookups)
+    lookups: FakeLookups = field(default_factory=FakeLookups)
 
     def person(self, prefix: str = "", **changes: Any) -> Recipient:
         values = {"unit": "1280", "first_name": "Åsa", "address_id": uuid4()}
         # Test servers react to the prefix. Without the "x", hexadecimal digits could spell "dead".
         values |= {"person_id": uuid4(), "email": f"{prefix}x{uuid4().hex}@example.se"}
         recipient = Recipient(**values | changes)
-        self.others.people[recipient.person_id] = recipient
+        self.lookups.people[recipient.person_id] = recipient
         return recipient
 
     def write(self, kind: str = "mailing") -> None:
         """Store and prepare a message from Malmö to everybody."""
         values: dict[str, Any] = {"unit": "1280", "subject": "Nytt", "text": "Hej"}
         if kind != "mailing":
-            values |= {"source": "campaign", "about_id": self.others.details.id}
+            values |= {"source": "campaign", "about_id": self.lookups.details.id}
         if kind in ("mailing", "activity", "course"):
             values["audience"] = AudienceRequest(units=["1280"])
         with self.database.transaction() as session:
             session.add(new_message(id=uuid4(), kind=kind, **values))
-        while prepare_messages(self.database, self.others):
+        while prepare_messages(self.database, self.lookups):
             pass
 
     def send(self) -> bool:
         """Send all that may be tried. Returns False if the mail server or a service is down."""
         reader = ContentReader(
-            self.database, self.others, TREE, "https://samtal.party.example", "Partiet"
+            self.database, self.lookups, TREE, "https://samtal.party.example", "Partiet"
         )
         sender = Sender(self.settings, self.database, reader, RateLimiter(self.settings.mail.rate))
         while self._is_anything_due():

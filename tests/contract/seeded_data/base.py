@@ -7,21 +7,21 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
 from tests.contract.api import Api
-from tests.contract.given.values import Body
+from tests.contract.seeded_data.values import Body
 from tests.support.process import eventually
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 
-PathValues = dict[str, Callable[["Given"], object]]
+PathValues = dict[str, Callable[["SeededData"], object]]
 
 
 @dataclass(frozen=True)
 class Example:
     """A valid request for a route. A route that writes has either `conflict` or `replay`."""
 
-    body: Callable[[Given], Body] | None = None
+    body: Callable[[SeededData], Body] | None = None
     path: PathValues = field(default_factory=dict)
     """Overrides `IN_PATHS`."""
     query: dict[str, str] = field(default_factory=dict)
@@ -38,7 +38,7 @@ class Example:
     """
 
 
-def empty(_: Given) -> Body:
+def empty(_: SeededData) -> Body:
     return {}
 
 
@@ -47,12 +47,12 @@ class Factory:
 
     service: str
 
-    def __init__(self, given: Given) -> None:
-        self.given = given
+    def __init__(self, seeded: SeededData) -> None:
+        self.seeded = seeded
 
     @property
     def api(self) -> Api:
-        return self.given.api
+        return self.seeded.api
 
     def write(self, method: str, path: str, body: Body) -> Body:
         response = self.api.system.call(method, self.service, path, body)
@@ -61,7 +61,7 @@ class Factory:
         return written
 
     def wait_for_home(self, route: str) -> None:
-        """Repeat the route's example until the service knows the unit `given.home`."""
+        """Repeat the route's example until the service knows the unit `seeded.home`."""
         op = self.api.operation(f"{self.service} {route}")
-        path, body = self.given.path_values(op), self.given.body(op)
+        path, body = self.seeded.path_values(op), self.seeded.body(op)
         eventually(lambda: self.api.send(op, path, body).ok, f"{self.service} knows the unit")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-from tests.contract.given.base import Example, PathValues, empty
-from tests.contract.given.values import TOMORROW, Body, letters_only
+from tests.contract.seeded_data.base import Example, PathValues, empty
+from tests.contract.seeded_data.values import TOMORROW, Body, letters_only
 from tests.support.secret_mail import (
     form_link_sent_to,
     signature_code_sent_to,
@@ -14,71 +14,74 @@ from tests.support.secret_mail import (
 )
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 WORDING = {"title": "Behåll bussen", "text": "Den behövs.", "recipient": "regionen"}
 
 
-def _petition(given: Given) -> Body:
-    return {"id": str(uuid4()), "unit": given.home, **WORDING, "last_day": str(TOMORROW)}
+def _petition(seeded: SeededData) -> Body:
+    return {"id": str(uuid4()), "unit": seeded.home, **WORDING, "last_day": str(TOMORROW)}
 
 
-def petition(given: Given) -> str:
-    return str(given.membership.write("POST", "/petitions", _petition(given))["id"])
+def petition(seeded: SeededData) -> str:
+    return str(seeded.membership.write("POST", "/petitions", _petition(seeded))["id"])
 
 
-def _form(given: Given) -> Body:
+def _form(seeded: SeededData) -> Body:
     person = {"name": letters_only(), "email": f"{uuid4().hex}@example.se", "language": "sv"}
-    form = {"token": uuid4().hex, "petition_id": petition(given), "revision": 1}
+    form = {"token": uuid4().hex, "petition_id": petition(seeded), "revision": 1}
     return {**form, **person, "may_contact": False, "via": "okänd"}
 
 
-def _confirmation(given: Given, form: Body) -> Body:
-    given.membership.write("POST", "/signatures", form)
-    return {"token": form["token"], "code": signature_code_sent_to(given.api.system, form["email"])}
+def _confirmation(seeded: SeededData, form: Body) -> Body:
+    seeded.membership.write("POST", "/signatures", form)
+    return {
+        "token": form["token"],
+        "code": signature_code_sent_to(seeded.api.system, form["email"]),
+    }
 
 
-def _preview(given: Given) -> Body:
-    form = _form(given)
-    given.membership.write("POST", "/signatures", form)
-    return {**form_link_sent_to(given.api.system, form["email"])}
+def _preview(seeded: SeededData) -> Body:
+    form = _form(seeded)
+    seeded.membership.write("POST", "/signatures", form)
+    return {**form_link_sent_to(seeded.api.system, form["email"])}
 
 
-def sign(given: Given) -> Body:
+def sign(seeded: SeededData) -> Body:
     """Sign a new petition, and return the form."""
-    form = _form(given)
-    given.membership.write("POST", "/signatures/confirm", _confirmation(given, form))
+    form = _form(seeded)
+    seeded.membership.write("POST", "/signatures/confirm", _confirmation(seeded, form))
     return form
 
 
-def _link(given: Given) -> Body:
-    link = signature_link_sent_to(given.api.system, sign(given)["email"])
+def _link(seeded: SeededData) -> Body:
+    link = signature_link_sent_to(seeded.api.system, sign(seeded)["email"])
     return {"token": link.partition("#s=")[2]}
 
 
-def _signature(given: Given) -> str:
-    op = given.api.operation("membership GET /petitions/{petition_id}/signatures")
-    response = given.api.send(op, {"petition_id": sign(given)["petition_id"]})
+def _signature(seeded: SeededData) -> str:
+    op = seeded.api.operation("membership GET /petitions/{petition_id}/signatures")
+    response = seeded.api.send(op, {"petition_id": sign(seeded)["petition_id"]})
     return str(response.json()["items"][0]["id"])
 
 
-def closed_petition(given: Given) -> str:
-    path = f"/petitions/{sign(given)['petition_id']}/close"
-    return str(given.membership.write("POST", path, {})["id"])
+def closed_petition(seeded: SeededData) -> str:
+    path = f"/petitions/{sign(seeded)['petition_id']}/close"
+    return str(seeded.membership.write("POST", path, {})["id"])
 
 
-def _updated_petition(given: Given) -> str:
+def _updated_petition(seeded: SeededData) -> str:
     """Create a petition with an update, and return its id. Sets `update_id`."""
-    path = f"/petitions/{petition(given)}/updates"
-    updated = given.membership.write("POST", path, {"text": "Regionen har svarat."})
-    given.membership.update_id = updated["updates"][0]["id"]
+    path = f"/petitions/{petition(seeded)}/updates"
+    updated = seeded.membership.write("POST", path, {"text": "Regionen har svarat."})
+    seeded.membership.update_id = updated["updates"][0]["id"]
     return str(updated["id"])
 
 
 IN_PATHS: PathValues = {
     "petition_id": petition,
     "signature_id": _signature,
-    "update_id": lambda given: given.membership.update_id,
+    "update_id": lambda seeded: seeded.membership.update_id,
 }
 
 EXAMPLES = {
@@ -99,7 +102,7 @@ EXAMPLES = {
         path={"petition_id": _updated_petition}, replay="differs"
     ),
     "membership GET /petitions/{petition_id}/signatures": Example(
-        path={"petition_id": lambda given: sign(given)["petition_id"]},
+        path={"petition_id": lambda seeded: sign(seeded)["petition_id"]},
         extra_scope="membership:names",
     ),
     "membership POST /petitions/{petition_id}/take-down": Example(
@@ -107,7 +110,7 @@ EXAMPLES = {
     ),
     "membership POST /signatures": Example(_form, replay="harmless"),
     "membership POST /signatures/confirm": Example(
-        lambda given: _confirmation(given, _form(given)), replay="harmless"
+        lambda seeded: _confirmation(seeded, _form(seeded)), replay="harmless"
     ),
     "membership POST /signatures/preview": Example(_preview, replay="harmless"),
     "membership POST /signatures/lookup": Example(_link, replay="harmless"),

@@ -9,8 +9,8 @@ from uuid import UUID, uuid4
 
 from infra.security.caller import Person
 from tests.access.client import ok
-from tests.contract.given.base import Example, Factory, PathValues, empty
-from tests.contract.given.values import (
+from tests.contract.seeded_data.base import Example, Factory, PathValues, empty
+from tests.contract.seeded_data.values import (
     EARLIER,
     LONG_AGO,
     RECENT,
@@ -31,7 +31,7 @@ from tests.support.secret_mail import (
 from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 IMPORTING = "membership:write membership:personal"
 IMPORT_PARTS = ("", "/table", "/findings", "/rows", "/rejected.csv")
@@ -45,7 +45,7 @@ class MembershipFactory(Factory):
 
     def set_up(self) -> None:
         export = self.api.operation("membership GET /members/{member_id}/export")
-        assert self.api.send(export, {"member_id": self.given.officer.member_id}).ok
+        assert self.api.send(export, {"member_id": self.seeded.officer.member_id}).ok
         self.prospect()
         # The training service marks this member's obligations as overdue within a minute.
         self.overdue_id = self.member(joined_on=str(LONG_AGO))
@@ -55,7 +55,7 @@ class MembershipFactory(Factory):
         self.unconfirmed_member()
         self.task()
         self.mentor_id = self.member()
-        mentor = {"member_id": self.mentor_id, "unit": self.given.home, "role": "mentor"}
+        mentor = {"member_id": self.mentor_id, "unit": self.seeded.home, "role": "mentor"}
         self.write("POST", "/roles", {**mentor, "started_on": str(RECENT)})
         willing = {"tasks": True, "offices": True, "consent_at": f"{RECENT}T10:00:00Z"}
         self.write("PUT", f"/members/{self.mentor_id}/willingness", willing)
@@ -69,16 +69,16 @@ class MembershipFactory(Factory):
 
     def unit(self) -> str:
         """Create an association and return its code."""
-        body = {**_unit(self.given), "on": str(EARLIER)}
+        body = {**_unit(self.seeded), "on": str(EARLIER)}
         return str(self.write("POST", "/units", body)["code"])
 
     def new_branch(self) -> str:
-        body = {**_unit(self.given), "kind": "branch", "parent": self.given.district}
+        body = {**_unit(self.seeded), "kind": "branch", "parent": self.seeded.district}
         return str(self.write("POST", "/units", {**body, "on": str(EARLIER)})["code"])
 
     def member(self, **changes: Any) -> str:
-        """Create a member in the unit `given.home` and return the member's id."""
-        body = {**_member(self.given), **changes}
+        """Create a member in the unit `seeded.home` and return the member's id."""
+        body = {**_member(self.seeded), **changes}
         return str(self.write("POST", "/members", body)["id"])
 
     def known_member(self) -> str:
@@ -102,7 +102,7 @@ class MembershipFactory(Factory):
 
     def former_mentee(self) -> str:
         """Create a mentee who then leaves the party, and return the member's id."""
-        body = _mentorship(self.given)
+        body = _mentorship(self.seeded)
         self.write("POST", "/mentorships", body)
         leaving = {"left_on": str(TODAY), "reason": "own_request"}
         self.write("POST", f"/members/{body['mentee_id']}/leave", leaving)
@@ -116,21 +116,21 @@ class MembershipFactory(Factory):
 
     def prospect(self) -> str:
         """Register a new prospect."""
-        return str(self.write("POST", "/prospects", _prospect(self.given))["id"])
+        return str(self.write("POST", "/prospects", _prospect(self.seeded))["id"])
 
     def ask(self) -> str:
         """Ask a new prospect to join, and return the ask's id."""
         path = f"/prospects/{self.prospect()}/asks"
-        return str(self.write("POST", path, _ask(self.given))["id"])
+        return str(self.write("POST", path, _ask(self.seeded))["id"])
 
     def member_call(self) -> str:
-        """Record a call to `given.member_id`, and return the call's id."""
-        path = f"/members/{self.given.member_id}/calls"
-        return str(self.write("POST", path, _member_call(self.given))["id"])
+        """Record a call to `seeded.member_id`, and return the call's id."""
+        path = f"/members/{self.seeded.member_id}/calls"
+        return str(self.write("POST", path, _member_call(self.seeded))["id"])
 
     def joining_code(self, **changes: Any) -> Body:
         """Send the form for joining, and return the request that confirms it."""
-        form = _joining(self.given) | changes
+        form = _joining(self.seeded) | changes
         assert self.api.system.call("POST", "membership", "/joining", form).ok
         code = joining_code_sent_to(self.api.system, form["email"])
         return {"token": form["token"], "email": form["email"], "code": code}
@@ -154,7 +154,7 @@ class MembershipFactory(Factory):
         """Join with an address that two prospects have."""
         address = f"{uuid4().hex}@example.se"
         for _ in range(2):
-            self.write("POST", "/interest", _interest(self.given) | {"email": address})
+            self.write("POST", "/interest", _interest(self.seeded) | {"email": address})
         self.unconfirmed_member(email=address)
 
     def application(self) -> str:
@@ -162,25 +162,25 @@ class MembershipFactory(Factory):
         address = f"{uuid4().hex}@example.se"
         self.member(email=address)
         self.write("POST", "/joining/confirm", self.joining_code(email=address))
-        path = f"/applications?unit={self.given.home}&limit=500"
+        path = f"/applications?unit={self.seeded.home}&limit=500"
         return str(ok(self.api.system.call("GET", "membership", path))["items"][-1]["id"])
 
     def interest_token(self) -> str:
         """Submit the public interest form and return the token for withdrawing the submission."""
-        body = _interest(self.given)
+        body = _interest(self.seeded)
         assert self.api.system.call("POST", "membership", "/interest", body).ok
         return str(body["token"])
 
     def invited_prospect(self) -> str:
         """Register one prospect via both the public form and the API, and return the id."""
-        form = _interest(self.given) | {"phone": None}
+        form = _interest(self.seeded) | {"phone": None}
         assert self.api.system.call("POST", "membership", "/interest", form).ok
         person = {name: form[name] for name in ("unit", "name", "phone", "email")}
-        return str(self.write("POST", "/prospects", _prospect(self.given) | person)["id"])
+        return str(self.write("POST", "/prospects", _prospect(self.seeded) | person)["id"])
 
     def new_import(self) -> str:
-        """Announce a file, with a token for `given.home`, and return the import's id."""
-        return self._uploader.announce(UNKNOWN_MEMBER, self.given.home)
+        """Announce a file, with a token for `seeded.home`, and return the import's id."""
+        return self._uploader.announce(UNKNOWN_MEMBER, self.seeded.home)
 
     @cached_property
     def reread_import(self) -> str:
@@ -194,7 +194,7 @@ class MembershipFactory(Factory):
 
     @cached_property
     def previewed_import(self) -> str:
-        import_id = self._uploader.upload(UNKNOWN_MEMBER, self.given.home)
+        import_id = self._uploader.upload(UNKNOWN_MEMBER, self.seeded.home)
         self._uploader.preview(import_id)
         return import_id
 
@@ -209,17 +209,19 @@ class MembershipFactory(Factory):
 
     @property
     def _uploader(self) -> Uploader:
-        return Uploader(self.api.system.running["membership"], self.api.token(unit=self.given.home))
+        return Uploader(
+            self.api.system.running["membership"], self.api.token(unit=self.seeded.home)
+        )
 
     def _upload_apart(self) -> str:
-        """Upload to a new unit, since an erasure in `given.home` deletes that unit's files."""
+        """Upload to a new unit, since an erasure in `seeded.home` deletes that unit's files."""
         unit = self.unit()
         uploader = Uploader(self.api.system.running["membership"], self.api.token(unit=unit))
         return uploader.upload(UNKNOWN_MEMBER, unit)
 
     def task(self) -> str:
         """Create an unassigned task and return its id."""
-        return str(self.write("POST", "/tasks", _task(self.given))["id"])
+        return str(self.write("POST", "/tasks", _task(self.seeded))["id"])
 
     def own_task(self) -> str:
         """Let the officer take a new task, and return the role's id."""
@@ -228,28 +230,28 @@ class MembershipFactory(Factory):
         return str(next(each["id"] for each in held if each["task_id"] == task_id))
 
     def held_role(self) -> str:
-        """Give an elected office to `given.member_id` and return the role's id."""
-        return str(self.write("POST", "/roles", _held_role(self.given))["id"])
+        """Give an elected office to `seeded.member_id` and return the role's id."""
+        return str(self.write("POST", "/roles", _held_role(self.seeded))["id"])
 
     def nomination(self, **changes: Any) -> str:
         """Let a new member nominate somebody, and return the nomination's id."""
         op = self.api.operation("membership POST /me/nominees")
-        return str(self.api.send(op, body=_own_nomination(self.given) | changes).json()["id"])
+        return str(self.api.send(op, body=_own_nomination(self.seeded) | changes).json()["id"])
 
     def mentorship(self) -> str:
         """Create a mentorship and return its id."""
-        return str(self.write("POST", "/mentorships", _mentorship(self.given))["id"])
+        return str(self.write("POST", "/mentorships", _mentorship(self.seeded))["id"])
 
     def wave(self) -> str:
         """Create an open survey round (a panel wave) and return its id."""
-        return str(self.write("POST", "/panel/waves", _wave(self.given))["id"])
+        return str(self.write("POST", "/panel/waves", _wave(self.seeded))["id"])
 
     def ending(self) -> str:
-        return str(self.write("POST", "/lapses/endings", _ending(self.given))["id"])
+        return str(self.write("POST", "/lapses/endings", _ending(self.seeded))["id"])
 
     def own_contact(self) -> None:
         """Let a member who has a mentor read their own contacts."""
-        body = _mentorship(self.given)
+        body = _mentorship(self.seeded)
         self.write("POST", "/mentorships", body)
         self.api.stand_ins["membership GET /me/contacts"] = Person(UUID(body["mentee_id"]), uuid4())
 
@@ -262,33 +264,33 @@ class MembershipFactory(Factory):
 
     def support_agreement(self) -> str:
         """Create a support agreement and return its id."""
-        return str(self.write("POST", "/support-agreements", _support_agreement(self.given))["id"])
+        return str(self.write("POST", "/support-agreements", _support_agreement(self.seeded))["id"])
 
 
-def _unit(given: Given) -> Body:
-    code = f"{given.branch}-{uuid4().hex[:12]}"
+def _unit(seeded: SeededData) -> Body:
+    code = f"{seeded.branch}-{uuid4().hex[:12]}"
     return {
         "code": code,
         "name": "Kontraktet",
         "kind": "association",
-        "parent": given.branch,
+        "parent": seeded.branch,
         "population": 10,
         "on": str(RECENT),
     }
 
 
-def _word(_: Given) -> Body:
+def _word(_: SeededData) -> Body:
     return {"kind": "interest", "word": uuid4().hex, "label": "Ett nytt ord"}
 
 
-def _member(given: Given) -> Body:
+def _member(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "joined_on": str(RECENT),
         "source": "digital",
         "recruited_by": "m-1",
-        **people.somebody(),
+        **people.fake_person(),
         "birth_date": "1980-01-02",
         "union": {
             "organisation": "Kommunal",
@@ -302,12 +304,12 @@ def _member(given: Given) -> Body:
     }
 
 
-def _prospect(given: Given) -> Body:
-    person = people.somebody()
+def _prospect(seeded: SeededData) -> Body:
+    person = people.fake_person()
     consent = {"consent_at": f"{RECENT}T10:00:00Z"}
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         **consent,
         "source": "conversation",
         "interests": ["skola"],
@@ -321,19 +323,19 @@ def _prospect(given: Given) -> Body:
     }
 
 
-def _ask(_: Given) -> Body:
+def _ask(_: SeededData) -> Body:
     return {"id": str(uuid4()), "asked_on": str(TODAY), "by": "v-1", "answer": "later"}
 
 
-def _member_call(_: Given) -> Body:
+def _member_call(_: SeededData) -> Body:
     return {"id": str(uuid4()), "called_on": str(TODAY), "answer": "will_pay"}
 
 
-def _held_role(given: Given) -> Body:
+def _held_role(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "member_id": given.member_id,
-        "unit": given.home,
+        "member_id": seeded.member_id,
+        "unit": seeded.home,
         "role": "elected_office",
         "title": letters_only(),
         "sphere": "party",
@@ -344,54 +346,54 @@ def _held_role(given: Given) -> Body:
     }
 
 
-def _board(given: Given) -> Body:
+def _board(seeded: SeededData) -> Body:
     """Return a board that was elected so long ago that no invitation is sent to its chair."""
-    member_id = given.membership.member(joined_on=str(LONG_AGO))
+    member_id = seeded.membership.member(joined_on=str(LONG_AGO))
     chair = {"member_id": member_id, "role": "chair"}
     auditor = {"member_id": member_id, "role": "elected_office"}
     auditor |= {"title": letters_only(), "sphere": "party"}
     seats = [{**each, "mandate_until": str(TOMORROW)} for each in (auditor, chair)]
-    return {"unit": given.home, "elected_on": str(LONG_AGO), "seats": seats, "outgoing": []}
+    return {"unit": seeded.home, "elected_on": str(LONG_AGO), "seats": seats, "outgoing": []}
 
 
-def _nomination(given: Given) -> Body:
+def _nomination(seeded: SeededData) -> Body:
     texts = {"name": "Kim Norr", "role": "Revisor", "reason": "Är noggrann."}
-    return {"id": str(uuid4()), "unit": given.home, **texts}
+    return {"id": str(uuid4()), "unit": seeded.home, **texts}
 
 
-def _own_nomination(given: Given) -> Body:
+def _own_nomination(seeded: SeededData) -> Body:
     """Each request gets a new member, because of the daily limit."""
-    given.api.stand_ins["membership POST /me/nominees"] = Person(
-        UUID(given.membership.member()), uuid4()
+    seeded.api.stand_ins["membership POST /me/nominees"] = Person(
+        UUID(seeded.membership.member()), uuid4()
     )
-    return _nomination(given)
+    return _nomination(seeded)
 
 
-def _mentorship(given: Given) -> Body:
+def _mentorship(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "mentor_id": given.membership.mentor_id,
-        "mentee_id": given.membership.member(),
-        "unit": given.home,
+        "mentor_id": seeded.membership.mentor_id,
+        "mentee_id": seeded.membership.member(),
+        "unit": seeded.home,
         "started_on": str(RECENT),
     }
 
 
-def _task(given: Given) -> Body:
+def _task(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "title": "Språkkafé",
         "interests": ["skola"],
     }
 
 
-def _ending(given: Given) -> Body:
+def _ending(seeded: SeededData) -> Body:
     """A new unit has no lapsed members, so no other test loses a member."""
-    return {"id": str(uuid4()), "unit": given.membership.unit(), "count": 1}
+    return {"id": str(uuid4()), "unit": seeded.membership.unit(), "count": 1}
 
 
-def _wave(_: Given) -> Body:
+def _wave(_: SeededData) -> Body:
     return {
         "id": str(uuid4()),
         "name": "Våren",
@@ -401,9 +403,9 @@ def _wave(_: Given) -> Body:
     }
 
 
-def _panel_answer(given: Given) -> Body:
+def _panel_answer(seeded: SeededData) -> Body:
     return {
-        "token": given.membership.token(given.membership.wave()),
+        "token": seeded.membership.token(seeded.membership.wave()),
         "participated": True,
         "rewarding": 4,
         "voice_matters": 5,
@@ -413,52 +415,52 @@ def _panel_answer(given: Given) -> Body:
     }
 
 
-def _support_agreement(given: Given) -> Body:
+def _support_agreement(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
-        "unit": given.home,
+        "unit": seeded.home,
         "agreed_on": str(RECENT),
         "until": str(TOMORROW),
         "text": "Två besök i höst.",
     }
 
 
-def _invited_signup(given: Given) -> Body:
-    membership = given.api.system.running["membership"]
+def _invited_signup(seeded: SeededData) -> Body:
+    membership = seeded.api.system.running["membership"]
     return {
-        "invitation_token": invitation_token(membership, given.membership.invited_prospect()),
-        "activity_id": given.campaign.activity_id,
+        "invitation_token": invitation_token(membership, seeded.membership.invited_prospect()),
+        "activity_id": seeded.campaign.activity_id,
     }
 
 
-def _joining_link(given: Given) -> Body:
-    return {**form_link_sent_to(given.api.system, given.membership.joining_code()["email"])}
+def _joining_link(seeded: SeededData) -> Body:
+    return {**form_link_sent_to(seeded.api.system, seeded.membership.joining_code()["email"])}
 
 
-def _subscription(given: Given) -> Body:
-    form = _interest(given) | {"wants_mail": True}
-    assert given.api.system.call("POST", "membership", "/interest", form).ok
-    return {"subscription_token": subscription_token_sent_to(given.api.system, form["email"])}
+def _subscription(seeded: SeededData) -> Body:
+    form = _interest(seeded) | {"wants_mail": True}
+    assert seeded.api.system.call("POST", "membership", "/interest", form).ok
+    return {"subscription_token": subscription_token_sent_to(seeded.api.system, form["email"])}
 
 
-def _interest(given: Given) -> Body:
+def _interest(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
         "token": uuid4().hex,
-        "unit": given.home,
+        "unit": seeded.home,
         "wish": "know_more",
         "name": "Kim Öst",
         "phone": f"+4670{uuid4().int % 10**7:07}",
         "email": f"{uuid4().hex}@example.se",
         "consent": True,
-        "activity_id": given.campaign.activity_id,
+        "activity_id": seeded.campaign.activity_id,
     }
 
 
-def _joining(given: Given) -> Body:
+def _joining(seeded: SeededData) -> Body:
     return {
         "token": uuid4().hex,
-        "unit": given.home,
+        "unit": seeded.home,
         # A name in common with a member would make a likely match.
         "name": f"{letters_only()} {letters_only()}",
         "email": f"{uuid4().hex}@example.se",
@@ -477,43 +479,43 @@ def _joining(given: Given) -> Body:
     }
 
 
-def _own_leave(given: Given) -> Body:
-    given.api.stand_ins["membership POST /me/leave"] = Person(
-        UUID(given.membership.member()), uuid4()
+def _own_leave(seeded: SeededData) -> Body:
+    seeded.api.stand_ins["membership POST /me/leave"] = Person(
+        UUID(seeded.membership.member()), uuid4()
     )
     return {}
 
 
-def _new_address(given: Given) -> Body:
-    given.api.stand_ins["membership POST /me/address"] = Person(
-        UUID(given.membership.member()), uuid4()
+def _new_address(seeded: SeededData) -> Body:
+    seeded.api.stand_ins["membership POST /me/address"] = Person(
+        UUID(seeded.membership.member()), uuid4()
     )
     return {"email": f"{uuid4().hex}@example.se"}
 
 
-def _address_code(given: Given) -> Body:
-    api, name, body = given.api, "membership POST /me/address", _new_address(given)
+def _address_code(seeded: SeededData) -> Body:
+    api, name, body = seeded.api, "membership POST /me/address", _new_address(seeded)
     assert api.send(api.operation(name), body=body).ok
     api.stand_ins[f"{name}/confirm"] = api.stand_ins[name]
     return {"code": address_code_sent_to(api.system, body["email"])}
 
 
 IN_PATHS: PathValues = {
-    "application_id": lambda given: given.membership.application(),
-    "ask_id": lambda given: given.membership.ask(),
-    "call_id": lambda given: given.membership.member_call(),
-    "role_id": lambda given: given.membership.held_role(),
-    "code": lambda given: given.membership.unit(),
+    "application_id": lambda seeded: seeded.membership.application(),
+    "ask_id": lambda seeded: seeded.membership.ask(),
+    "call_id": lambda seeded: seeded.membership.member_call(),
+    "role_id": lambda seeded: seeded.membership.held_role(),
+    "code": lambda seeded: seeded.membership.unit(),
     "commitment": lambda _: "organise.delegate_roles",
-    "agreement_id": lambda given: given.membership.support_agreement(),
-    "import_id": lambda given: given.membership.previewed_import,
-    "member_id": lambda given: given.membership.member(),
-    "mentorship_id": lambda given: given.membership.mentorship(),
-    "nomination_id": lambda given: given.membership.nomination(),
-    "prospect_id": lambda given: given.membership.prospect(),
-    "task_id": lambda given: given.membership.task(),
-    "ending_id": lambda given: given.membership.ending(),
-    "wave_id": lambda given: given.membership.wave(),
+    "agreement_id": lambda seeded: seeded.membership.support_agreement(),
+    "import_id": lambda seeded: seeded.membership.previewed_import,
+    "member_id": lambda seeded: seeded.membership.member(),
+    "mentorship_id": lambda seeded: seeded.membership.mentorship(),
+    "nomination_id": lambda seeded: seeded.membership.nomination(),
+    "prospect_id": lambda seeded: seeded.membership.prospect(),
+    "task_id": lambda seeded: seeded.membership.task(),
+    "ending_id": lambda seeded: seeded.membership.ending(),
+    "wave_id": lambda seeded: seeded.membership.wave(),
 }
 
 EXAMPLES = {
@@ -541,19 +543,19 @@ EXAMPLES = {
         empty, extra_scope="membership:appoint", replay="harmless"
     ),
     "membership POST /call-list/search": Example(
-        lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
+        lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),
     "membership POST /duplicates/dismiss": Example(
-        lambda given: {
-            "first": given.membership.member(),
-            "second": given.membership.member(),
+        lambda seeded: {
+            "first": seeded.membership.member(),
+            "second": seeded.membership.member(),
         },
         replay="harmless",
     ),
     "membership POST /duplicates/dismiss/void": Example(
-        lambda given: {
-            "first": given.membership.member(),
-            "second": given.membership.member(),
+        lambda seeded: {
+            "first": seeded.membership.member(),
+            "second": seeded.membership.member(),
         },
         replay="harmless",
     ),
@@ -566,9 +568,9 @@ EXAMPLES = {
     "membership POST /support-agreements/{agreement_id}/reopen": Example(empty, replay="harmless"),
     "membership POST /support-agreements/{agreement_id}/void": Example(empty, replay="harmless"),
     "membership POST /imports": Example(
-        lambda given: {
+        lambda seeded: {
             "id": str(uuid4()),
-            "unit": given.home,
+            "unit": seeded.home,
             "name": "medlemmar.csv",
             "size": len(UNKNOWN_MEMBER),
             "is_fees_only": False,
@@ -582,7 +584,7 @@ EXAMPLES = {
         extra_scope=IMPORTING,
     ),
     "membership POST /imports/{import_id}/cancel": Example(
-        path={"import_id": lambda given: given.membership.new_import()},
+        path={"import_id": lambda seeded: seeded.membership.new_import()},
         replay="harmless",
         extra_scope=IMPORTING,
     ),
@@ -591,7 +593,7 @@ EXAMPLES = {
             "offset": 0,
             "content": b64encode(UNKNOWN_MEMBER).decode(),
         },
-        path={"import_id": lambda given: given.membership.new_import()},
+        path={"import_id": lambda seeded: seeded.membership.new_import()},
         replay="harmless",
         extra_scope=IMPORTING,
     ),
@@ -600,7 +602,7 @@ EXAMPLES = {
             "fields": ["member_number", "paid_until"],
             "answers": {"date_order": "dmy"},
         },
-        path={"import_id": lambda given: given.membership.read_import},
+        path={"import_id": lambda seeded: seeded.membership.read_import},
         replay="harmless",
         extra_scope=IMPORTING,
     ),
@@ -610,7 +612,7 @@ EXAMPLES = {
             "header_row": 1,
             "encoding": "utf-8-sig",
         },
-        path={"import_id": lambda given: given.membership.reread_import},
+        path={"import_id": lambda seeded: seeded.membership.reread_import},
         replay="harmless",
         extra_scope=IMPORTING,
     ),
@@ -623,12 +625,12 @@ EXAMPLES = {
     "membership POST /interest/confirm": Example(_subscription, replay="harmless"),
     "membership POST /interest/invited": Example(_invited_signup, replay="differs"),
     "membership POST /interest/withdraw": Example(
-        lambda given: {"token": given.membership.interest_token()}, replay="harmless"
+        lambda seeded: {"token": seeded.membership.interest_token()}, replay="harmless"
     ),
     "membership POST /joining": Example(_joining, replay="harmless"),
     "membership POST /joining/preview": Example(_joining_link, replay="harmless"),
     "membership POST /joining/confirm": Example(
-        lambda given: given.membership.joining_code(), replay="harmless"
+        lambda seeded: seeded.membership.joining_code(), replay="harmless"
     ),
     "membership PUT /units/{code}/contact-address": Example(
         lambda _: {"email": "styrelsen@example.se"}, replay="harmless"
@@ -638,8 +640,8 @@ EXAMPLES = {
         replay="harmless",
     ),
     "membership PUT /column-mappings": Example(
-        lambda given: {
-            "unit": given.home,
+        lambda seeded: {
+            "unit": seeded.home,
             "reader": "results",
             "columns": [{"header": "Nr", "field": "code"}],
         },
@@ -670,15 +672,15 @@ EXAMPLES = {
     "membership POST /me/address/confirm": Example(_address_code, replay="differs"),
     "membership POST /me/leave": Example(_own_leave, replay="differs"),
     "membership GET /me/led-activities/{activity_id}/sheet": Example(
-        path={"activity_id": lambda given: given.campaign.led_activity()}
+        path={"activity_id": lambda seeded: seeded.campaign.led_activity()}
     ),
     "membership POST /me/activity-leaders/search": Example(
-        lambda given: {"activity_ids": [given.campaign.activity_id]}, replay="harmless"
+        lambda seeded: {"activity_ids": [seeded.campaign.activity_id]}, replay="harmless"
     ),
     "membership POST /me/nominees": Example(_own_nomination, conflict={"role": "Kassör"}),
     "membership POST /nominees/{nomination_id}/discard": Example(empty, replay="differs"),
     "membership POST /nominees/{nomination_id}/match": Example(
-        lambda given: {"member_id": given.membership.member()}, replay="harmless"
+        lambda seeded: {"member_id": seeded.membership.member()}, replay="harmless"
     ),
     "membership PUT /members/{member_id}/fee": Example(
         lambda _: {"paid_until": str(TOMORROW)}, replay="harmless"
@@ -690,10 +692,10 @@ EXAMPLES = {
     "membership POST /lapses/endings": Example(_ending, conflict={"count": 2}),
     "membership POST /lapses/endings/{ending_id}/undo": Example(empty, replay="harmless"),
     "membership POST /me/tasks": Example(
-        lambda given: {"task_id": given.membership.task()}, replay="harmless"
+        lambda seeded: {"task_id": seeded.membership.task()}, replay="harmless"
     ),
     "membership POST /me/tasks/{role_id}/end": Example(
-        empty, path={"role_id": lambda given: given.membership.own_task()}, replay="harmless"
+        empty, path={"role_id": lambda seeded: seeded.membership.own_task()}, replay="harmless"
     ),
     "membership PUT /me/union-contact": Example(lambda _: {"agreed": True}, replay="harmless"),
     "membership PUT /me/visibility": Example(
@@ -704,19 +706,19 @@ EXAMPLES = {
     ),
     "membership POST /member-calls/{call_id}/void": Example(empty, replay="harmless"),
     "membership POST /member-list/search": Example(
-        lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
+        lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),
     "membership POST /members": Example(
         _member, conflict={"name": "Någon annan"}, extra_scope="membership:write"
     ),
     "membership POST /members/batch": Example(
-        lambda given: {"items": [_member(given)]}, replay="harmless"
+        lambda seeded: {"items": [_member(seeded)]}, replay="harmless"
     ),
     "membership POST /fees/search": Example(
-        lambda given: {"member_number": "7001", "unit": given.home}, replay="differs"
+        lambda seeded: {"member_number": "7001", "unit": seeded.home}, replay="differs"
     ),
     "membership POST /members/search": Example(
-        lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
+        lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),
     "membership PATCH /members/{member_id}": Example(
         lambda _: {
@@ -734,24 +736,26 @@ EXAMPLES = {
     "membership POST /members/{member_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/opt-out": Example(
         lambda _: {"mail": True, "calls": False},
-        path={"member_id": lambda given: given.membership.member()},
+        path={"member_id": lambda seeded: seeded.membership.member()},
         # Each request is a new opt-out, because the member may have opted in since the last one.
         replay="differs",
     ),
     "membership POST /members/{member_id}/confirm": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/correct": Example(
-        lambda given: {
-            "unit": given.home,
+        lambda seeded: {
+            "unit": seeded.home,
             "joined_on": str(EARLIER),
             "source": "union",
             "left_on": str(RECENT),
             "reason": "unpaid",
         },
-        path={"member_id": lambda given: given.membership.former_member()},
+        path={"member_id": lambda seeded: seeded.membership.former_member()},
         replay="harmless",
     ),
     "membership POST /members/{member_id}/erase": Example(
-        empty, path={"member_id": lambda given: given.membership.former_member()}, replay="harmless"
+        empty,
+        path={"member_id": lambda seeded: seeded.membership.former_member()},
+        replay="harmless",
     ),
     "membership POST /members/{member_id}/pseudonymise": Example(
         empty, extra_scope="membership:write", replay="differs"
@@ -765,32 +769,32 @@ EXAMPLES = {
     ),
     "membership POST /members/{member_id}/leave/void": Example(
         lambda _: {"left_on": str(TODAY)},
-        path={"member_id": lambda given: given.membership.former_member()},
+        path={"member_id": lambda seeded: seeded.membership.former_member()},
         replay="harmless",
     ),
     "membership POST /members/{member_id}/merge": Example(
-        lambda given: {"into": given.membership.member()},
+        lambda seeded: {"into": seeded.membership.member()},
         conflict={"into": str(uuid4())},
         extra_scope="membership:personal",
     ),
     "membership POST /members/{member_id}/merge/void": Example(
         empty,
-        path={"member_id": lambda given: given.membership.merged_member()},
+        path={"member_id": lambda seeded: seeded.membership.merged_member()},
         replay="harmless",
         extra_scope="membership:personal",
     ),
     "membership POST /members/{member_id}/rejoin": Example(
-        lambda given: {
-            "unit": given.home,
+        lambda seeded: {
+            "unit": seeded.home,
             "joined_on": str(TODAY),
             "source": "digital",
         },
-        path={"member_id": lambda given: given.membership.former_member()},
+        path={"member_id": lambda seeded: seeded.membership.former_member()},
         conflict={"source": "union"},
     ),
     "membership POST /members/{member_id}/transfer": Example(
-        lambda given: {
-            "unit": given.branch,
+        lambda seeded: {
+            "unit": seeded.branch,
             "on": str(TODAY),
         },
         conflict={"on": str(RECENT)},
@@ -811,9 +815,9 @@ EXAMPLES = {
         lambda _: {"ended_on": str(TODAY)}, conflict={"ended_on": str(RECENT)}
     ),
     "membership POST /names/search": Example(
-        lambda given: {
-            "unit": given.home,
-            "members": [given.member_id],
+        lambda seeded: {
+            "unit": seeded.home,
+            "members": [seeded.member_id],
         },
         replay="differs",
     ),
@@ -831,7 +835,7 @@ EXAMPLES = {
     "membership POST /prospects/{prospect_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /prospects/{prospect_id}/discard": Example(
         empty,
-        path={"prospect_id": lambda given: given.membership.invited_prospect()},
+        path={"prospect_id": lambda seeded: seeded.membership.invited_prospect()},
         replay="harmless",
     ),
     "membership POST /prospects/{prospect_id}/erase": Example(empty, replay="harmless"),
@@ -842,25 +846,25 @@ EXAMPLES = {
     "membership POST /tasks/{task_id}/withdraw": Example(empty, replay="harmless"),
     "membership POST /units": Example(_unit, conflict={"name": "Ett annat"}),
     "membership POST /units/{code}/merge": Example(
-        lambda given: {"into": given.home}, replay="harmless"
+        lambda seeded: {"into": seeded.home}, replay="harmless"
     ),
     "membership PATCH /units/{code}": Example(
-        lambda given: {
+        lambda seeded: {
             "on": str(RECENT),
             "name": "Nytt namn",
-            "parent": given.branch,
+            "parent": seeded.branch,
             "open": False,
         },
         replay="harmless",
     ),
     "membership POST /units/{code}/commitments/{commitment}": Example(
         lambda _: {"fulfilled_on": str(RECENT)},
-        path={"code": lambda given: given.membership.new_branch()},
+        path={"code": lambda seeded: seeded.membership.new_branch()},
         conflict={"fulfilled_on": str(TODAY)},
     ),
     "membership POST /units/{code}/commitments/{commitment}/void": Example(
         lambda _: {"fulfilled_on": str(RECENT)},
-        path={"code": lambda given: given.membership.new_branch()},
+        path={"code": lambda seeded: seeded.membership.new_branch()},
         replay="harmless",
     ),
     "membership PUT /harassment-text": Example(lambda _: {"text": "Ring Bo."}, replay="harmless"),

@@ -15,7 +15,7 @@ from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import fork_server
 from tests.support.databases import is_published
-from tests.support.process import Running, eventually
+from tests.support.process import ServiceProcess, eventually
 
 
 class Platform:
@@ -30,8 +30,8 @@ class Platform:
             "SAMTAL_DATABASE_URL": database.url_template,
         }
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-        self.all: list[Running] = []
-        self.running: dict[str, Running] = {}
+        self.all: list[ServiceProcess] = []
+        self.running: dict[str, ServiceProcess] = {}
 
     def start(self, *services: str) -> None:
         """Start the given services in parallel."""
@@ -41,12 +41,12 @@ class Platform:
         for name in services:
             self.running[name].wait_ready()
 
-    def replica(self, name: str, ports: dict[str, int] | None = None) -> Running:
+    def replica(self, name: str, ports: dict[str, int] | None = None) -> ServiceProcess:
         """Start another process of a service, on a free port unless `ports` is given."""
         own = ports or {**self.ports, name: free_ports(1)[0]}
         return self.host([name], own)
 
-    def host(self, services: list[str], ports: dict[str, int]) -> Running:
+    def host(self, services: list[str], ports: dict[str, int]) -> ServiceProcess:
         """Start one process that hosts several services."""
         started = fork_server.start(services, self.home, self.env, ports=ports)
         self.all.append(started)
@@ -57,7 +57,7 @@ class Platform:
         for name in ("campaign", "training", "metrics"):
             eventually(lambda at=name: self.is_current(at), f"{name} is current")
 
-    def report(self, count: int = 1, to: Running | None = None, unit: str = "1280") -> None:
+    def report(self, count: int = 1, to: ServiceProcess | None = None, unit: str = "1280") -> None:
         body = {
             "id": str(uuid4()),
             "unit": unit,
@@ -82,7 +82,7 @@ class Platform:
         (body,) = eventually(answers, f"{service} answers {path}")
         return body
 
-    def counts(self, expected: int) -> None:
+    def assert_count(self, expected: int) -> None:
         """Wait for all events, then assert that the conversation count is exactly `expected`."""
         eventually(lambda: self.conversations() >= expected, f"{expected} counted")
         self.settle()
@@ -97,7 +97,7 @@ class Platform:
     def _events(self, after: int) -> Any:
         return self.get("campaign", f"/events?after={after}&limit=1")
 
-    def offer(self, *messages: tuple[bytes, dict[str, Any]]) -> None:
+    def publish_raw(self, *messages: tuple[bytes, dict[str, Any]]) -> None:
         """Publish (body, properties) pairs directly to the campaign service's exchange."""
         with closing(pika.BlockingConnection(pika.URLParameters(self.broker.uri))) as connection:
             channel = connection.channel()
@@ -120,7 +120,7 @@ class Platform:
         with closing(pika.BlockingConnection(pika.URLParameters(self.broker.uri))) as connection:
             return connection.channel().queue_declare(name, passive=True).method
 
-    def stranger(self, count: int) -> bytes:
+    def forged_event(self, count: int) -> bytes:
         """Return the body of a valid conversation event with a random id and feed epoch."""
         event = self.last_event()
         data = {**event["data"], "count": count}
@@ -149,7 +149,7 @@ class Platform:
         sources = self.get(service, "/freshness")["sources"]
         return all(source["behind_events"] == 0 for source in sources)
 
-    def kept(self) -> int:
+    def dead_letter_count(self) -> int:
         """Return the number of failed events that the metrics service has stored."""
         return int(self.get("metrics", "/freshness")["dead_letters"])
 

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from uuid import UUID, uuid4
 
 from infra.security.caller import Person
-from tests.contract.given.base import Example, Factory, PathValues, empty
-from tests.contract.given.values import RECENT, Body
+from tests.contract.seeded_data.base import Example, Factory, PathValues, empty
+from tests.contract.seeded_data.values import RECENT, Body
 from tests.mail.factories import token_sent_to
 from tests.support.process import eventually
 
 if TYPE_CHECKING:
-    from tests.contract.given import Given
+    from tests.contract.seeded_data import SeededData
 
 
 class MailFactory(Factory):
@@ -22,60 +22,60 @@ class MailFactory(Factory):
     @cached_property
     def unsubscribe_token(self) -> str:
         """The token of a mailing that has reached the local mailbox."""
-        unit, address = self.given.membership.unit(), f"{uuid4().hex}@example.se"
-        self.given.membership.member(unit=unit, email=address, joined_on=str(RECENT))
+        unit, address = self.seeded.membership.unit(), f"{uuid4().hex}@example.se"
+        self.seeded.membership.member(unit=unit, email=address, joined_on=str(RECENT))
         self.api.system.settle()
         self.write("POST", "/mailings", {"unit": unit, "subject": "Nytt", "text": "Hej."})
         return token_sent_to(self.api.system, address)
 
     def own_mailing(self) -> None:
         """Let the only member of a new branch read its mailing to all members."""
-        unit = self.given.membership.new_branch()
-        person = Person(UUID(self.given.membership.member(unit=unit)), uuid4())
+        unit = self.seeded.membership.new_branch()
+        person = Person(UUID(self.seeded.membership.member(unit=unit)), uuid4())
         name = "mail GET /me/mailings"
         self.api.stand_ins[name] = person
         self.api.system.settle()
         self.write(
-            "POST", "/mailings", {**_mailing(self.given), "unit": unit, "member_list": "all"}
+            "POST", "/mailings", {**_mailing(self.seeded), "unit": unit, "member_list": "all"}
         )
         op = self.api.operation(name)
         eventually(lambda: self.api.send(op).json()["items"], "the mailing is prepared")
 
     def invitation(self) -> str:
-        """Invite `given.member_id` to an activity, and return the message's id."""
-        return str(self.write("POST", "/invitations", _invitation(self.given))["id"])
+        """Invite `seeded.member_id` to an activity, and return the message's id."""
+        return str(self.write("POST", "/invitations", _invitation(self.seeded))["id"])
 
 
-def _draft(given: Given) -> Body:
-    return {"unit": given.home, "subject": "Höstens program", "text": "Kom på torsdag."}
+def _draft(seeded: SeededData) -> Body:
+    return {"unit": seeded.home, "subject": "Höstens program", "text": "Kom på torsdag."}
 
 
-def _mailing(given: Given) -> Body:
-    return {"id": str(uuid4()), **_draft(given), "member_list": "new"}
+def _mailing(seeded: SeededData) -> Body:
+    return {"id": str(uuid4()), **_draft(seeded), "member_list": "new"}
 
 
-def _invitation(given: Given) -> Body:
-    about = {"kind": "activity", "about_id": given.campaign.activity_id, "text": "Ta med en vän."}
-    audience = {"unit": given.home, "member_list": "all", "member_ids": [given.member_id]}
+def _invitation(seeded: SeededData) -> Body:
+    about = {"kind": "activity", "about_id": seeded.campaign.activity_id, "text": "Ta med en vän."}
+    audience = {"unit": seeded.home, "member_list": "all", "member_ids": [seeded.member_id]}
     return {"id": str(uuid4()), **about, **audience}
 
 
-def _mail_template(_: Given) -> Body:
+def _mail_template(_: SeededData) -> Body:
     return {"subject": "Snart: {{ title }}", "text": "{{ details }}"}
 
 
 IN_PATHS: PathValues = {
     "kind": lambda _: "reminder",
-    "message_id": lambda given: given.mail.invitation(),
+    "message_id": lambda seeded: seeded.mail.invitation(),
 }
 
 EXAMPLES = {
     "mail POST /audience": Example(
-        lambda given: {"unit": given.home, "member_list": "all"}, replay="harmless"
+        lambda seeded: {"unit": seeded.home, "member_list": "all"}, replay="harmless"
     ),
     "mail PATCH /choices": Example(
-        lambda given: {
-            "token": given.mail.unsubscribe_token,
+        lambda seeded: {
+            "token": seeded.mail.unsubscribe_token,
             **dict.fromkeys(
                 ("reminders", "invitations", "questions", "mailings", "week", "calls"), False
             ),
@@ -83,10 +83,10 @@ EXAMPLES = {
         replay="harmless",
     ),
     "mail POST /choices/lookup": Example(
-        lambda given: {"token": given.mail.unsubscribe_token}, replay="harmless"
+        lambda seeded: {"token": seeded.mail.unsubscribe_token}, replay="harmless"
     ),
     "mail POST /fee-reminders": Example(
-        lambda given: {"id": str(uuid4()), "unit": given.home}, conflict={"unit": "1281"}
+        lambda seeded: {"id": str(uuid4()), "unit": seeded.home}, conflict={"unit": "1281"}
     ),
     "mail POST /invitations": Example(_invitation, conflict={"text": "Något annat."}),
     "mail POST /mailings": Example(_mailing, conflict={"subject": "Ett annat"}),
@@ -106,7 +106,8 @@ EXAMPLES = {
     "mail PUT /templates/{kind}": Example(_mail_template, replay="harmless"),
     "mail POST /templates/{kind}/preview": Example(_mail_template, replay="harmless"),
     "mail PUT /week/steps": Example(
-        lambda given: {"unit": given.home, "step": "mentor", "is_skipped": True}, replay="harmless"
+        lambda seeded: {"unit": seeded.home, "step": "mentor", "is_skipped": True},
+        replay="harmless",
     ),
     "mail POST /unsubscribe": Example(replay="harmless"),
 }

@@ -18,7 +18,7 @@ from pathlib import Path
 from bench import report
 from bench.report import PARTS
 from bench.results import IS_SMOKE_RUN, Results
-from infra import clock
+from infra.localisation import clock
 from tests.support.machine_lock import machine_lock
 from tests.support.process import PROJECT
 

@@ -17,8 +17,8 @@ import psycopg2
 from bench.load import new_conversation
 from bench.results import Results, Row, interleave, limit_row, median_ratio, size
 from bench.system import BRANCHES, System, start_system, wait_until
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from services.training.courses.models import INTRODUCTION_ID
 
 BATCH_SIZE = size(500, smoke=20)

@@ -34,8 +34,8 @@ from bench.system import (
     start_system,
     wait_until,
 )
-from infra import clock
-from infra.domain.programme.vocabulary import ARENAS
+from infra.localisation import clock
+from infra.programme.vocabulary import ARENAS
 
 EVENTS = size(40_000, smoke=1000)
 UNBATCHED_EVENTS = size(1500, smoke=300)

@@ -16,9 +16,9 @@ from bench import register
 from bench.results import size
 from bench.screens import CHAIRS, LARGEST_BRANCH
 from bench.system import BRANCHES, DISTRICT_OF, PARENTS, System, start_system
-from infra import clock
 from infra.config import SERVICES
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.member_details.events import MemberJoined, MemberLeft
 from services.membership.roles.models import REQUIRED_ROLES
 from tests.servers import PostgresServer

@@ -10,8 +10,8 @@ from uuid import uuid4
 import orjson
 
 from bench.system import BRANCHES
-from infra import clock
-from infra.domain.programme.vocabulary import ARENAS
+from infra.localisation import clock
+from infra.programme.vocabulary import ARENAS
 
 CONTENT_LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
 

@@ -11,9 +11,9 @@ from playwright.sync_api import Browser
 
 from bench.load import CONTENT_LENGTH
 from bench.results import Results, Row, limit_row, size
-from infra import clock
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
 from tests.support import browser, process
 from tests.support.process import ServiceProcess
 

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 
 from bench.screens import LARGEST_BRANCH
 from bench.system import BRANCHES, DISTRICT_OF
-from infra import clock
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
 from infra.database import Database
 from infra.database.bulk import insert_all
 from infra.database.changes import CHANGED
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.identities import index_names
 from services.membership.member_details.member import Member, personal_values

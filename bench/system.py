@@ -10,7 +10,7 @@ from functools import cache, partial
 from pathlib import Path
 
 from infra.config import SERVICES
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import process
 from tests.support.process import PROJECT, ServiceProcess, eventually

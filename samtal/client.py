@@ -12,9 +12,9 @@ import orjson
 import requests
 
 from infra.config import Config
-from infra.domain.tree import ROOT
-from infra.errors import describe_errors
+from infra.core.errors import describe_errors
 from infra.observability.remedies import start_command
+from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 

@@ -9,7 +9,7 @@ from logging.handlers import BufferingHandler
 
 import click
 
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
 from samtal.installation.extras import require_extras
 
 # eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
@@ -128,7 +128,7 @@ def main() -> None:
     try:
         if sys.argv[1:2] == ["run"]:
             # eventlet's monkey patch visits every object that exists, so it is quickest first.
-            import_module("infra.startup.runner")
+            import_module("samtal.installation.runner")
         cli(prog_name="samtal")
     except ConfigError as error:
         click.echo(f"samtal: {error}", err=True)

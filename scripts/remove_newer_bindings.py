@@ -4,7 +4,7 @@ The events stay in the feeds. Run this file with the version that you have gone 
 """
 
 from infra import config
-from infra.rabbitmq.topology import exchange_of, queue_of
+from infra.transport.rabbitmq.topology import exchange_of, queue_of
 from samtal.broker.management_api import ManagementApi
 from samtal.feeds.catalogue import all_event_classes
 from samtal.feeds.subscriptions import subscriptions

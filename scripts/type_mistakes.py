@@ -8,7 +8,7 @@ from typing import Any
 
 from nameko.extensions import DependencyProvider
 
-from infra.domain.correspondence import recipients
+from infra.contracts import recipients
 from infra.service import Provider
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase

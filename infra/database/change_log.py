@@ -14,11 +14,11 @@ from uuid import UUID
 from sqlalchemy import Connection, String, Text, event
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.ids import new_id
 from infra.database.bulk import insert_all, insert_ignore
 from infra.database.columns import Base, UtcDateTime
 from infra.database.engine import WriteSession
-from infra.ids import new_id
+from infra.localisation import clock
 
 LOGS_READS = "logs_reads"
 """The `Table.info` key for a table that reading writes to, so that its rows are no changes."""

@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.change_log import ChangeEntry
 from infra.database.job_records import take_batch
 from infra.database.paging import page
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from infra.validation.fields import QueryBool, Text
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes

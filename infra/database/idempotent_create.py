@@ -10,9 +10,9 @@ from uuid import UUID
 import orjson
 from sqlalchemy.orm import Mapped, Session
 
-from infra import context
+from infra.core.errors import Conflict, Problem
 from infra.database import Base, insert_ignore
-from infra.errors import Conflict, Problem
+from infra.security import context
 
 ID_IN_USE = "The id is taken by something else."
 

@@ -14,8 +14,8 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import OperationalError
 
+from infra.core.errors import ObsoleteData
 from infra.database.locks import AdvisoryLock
-from infra.errors import ObsoleteData
 
 PROJECT = Path(__file__).resolve().parents[2]
 PARTS = ("infra", "service")

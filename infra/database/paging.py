@@ -10,8 +10,8 @@ import orjson
 from sqlalchemy import ColumnElement, Row, Select, inspect, tuple_
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra import context
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.security import context
 from infra.validation.query_strings import Paging
 
 Item = TypeVar("Item")

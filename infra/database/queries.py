@@ -16,9 +16,9 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from infra.core.errors import NotFound
 from infra.database import Base
-from infra.domain.tree import ROOT, Tree
-from infra.errors import NotFound
+from infra.programme.tree import ROOT, Tree
 
 Row = TypeVar("Row", bound=Base)
 

@@ -12,9 +12,9 @@ from sqlalchemy import Text, delete, func, select, update
 from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.config import Config
 from infra.database import Base, Database, UtcDateTime
+from infra.localisation import clock
 
 MIN_CRASHES = 3
 MAX_GAP = timedelta(hours=1)

@@ -1,1 +1,1 @@
-"""The concepts of a political party that several services share. See infra/README.md."""
+"""The party's concepts that several services store or apply, such as units and roles."""

@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from infra import clock
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.localisation import clock
 
 
 def check_not_future(field: str, day: date | None) -> None:

@@ -12,9 +12,9 @@ from prometheus_client import Counter
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Invalid, invalid
 from infra.database import Base, UtcDateTime
-from infra.errors import Invalid, invalid
+from infra.localisation import clock
 from infra.validation.text_fields import PatternText
 
 POSSIBLE_CODES = 10**12

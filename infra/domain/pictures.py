@@ -9,8 +9,8 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.core.errors import NotFound, invalid
 from infra.database import Base, upsert_all
-from infra.errors import NotFound, invalid
 from infra.validation.fields import Text
 
 SIZES = ((1200, 630), (600, 315))

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from infra.domain.texts import CATALOGUES, TEXTS
-from infra.errors import Conflict, invalid
+from infra.core.errors import Conflict, invalid
+from infra.localisation.texts import CATALOGUES, TEXTS
 
 CHAIR_SCOPE = "membership:appoint"
 

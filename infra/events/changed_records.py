@@ -12,7 +12,7 @@ from uuid import UUID
 from sqlalchemy import event, inspect, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
 from infra.database.bulk import STATEMENT_ROWS
 from infra.database.changes import CHANGED, track_changes
 from infra.database.engine import WriteSession

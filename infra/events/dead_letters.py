@@ -19,13 +19,13 @@ from uuid import UUID, uuid5
 from sqlalchemy import ColumnElement, LargeBinary, String, Text, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, defer, mapped_column
 
-from infra import clock
+from infra.core.errors import DecodeError, NotFound
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.paging import Page, page
-from infra.errors import DecodeError, NotFound
 from infra.events import inbox
 from infra.events.event import Event, decode
 from infra.events.feed_table import Entry
+from infra.localisation import clock
 from infra.observability.correlation_ids import trace_fields
 from infra.observability.error_text import summary
 from infra.validation.fields import UNSTORABLE

@@ -11,8 +11,8 @@ from uuid import UUID
 
 import msgspec
 
-from infra import clock
-from infra.errors import DecodeError
+from infra.core.errors import DecodeError
+from infra.localisation import clock
 
 CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")
 

@@ -9,8 +9,8 @@ from uuid import UUID
 import orjson
 import requests
 
+from infra.core.errors import Forbidden
 from infra.database import Database
-from infra.errors import Forbidden
 from infra.events import feed_table
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page

@@ -10,13 +10,13 @@ from itertools import islice
 
 import orjson
 
-from infra import clock
 from infra.events import dead_letters, losses
 from infra.events.cursor import CheckedPage, Cursor, cursor_of, pages_after
 from infra.events.feed import Feed
 from infra.events.feed_table import Entry, Page
 from infra.events.losses import Loss
 from infra.events.subscription import Subscription
+from infra.localisation import clock
 
 BATCH_SIZE = 1000
 MAX_PAGES = 10

@@ -14,12 +14,12 @@ import structlog
 from sqlalchemy import BigInteger, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.events import inbox
 from infra.events.cursor import Cursor
 from infra.events.feed import END_OF_FEED, Feed
 from infra.events.subscription import Subscription
+from infra.localisation import clock
 
 log = structlog.get_logger(__name__)
 

@@ -16,16 +16,17 @@ from sqlalchemy import String, Table, Text, delete, func, insert, select, text, 
 from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 
-from infra import clock, context
-from infra.context import NOTHING, Context
-from infra.database import Base, BigKey, UtcDateTime, insert_all
+from infra.core.ids import new_id
+from infra.database import Base, BigKey, UtcDateTime, insert_all, partitions
 from infra.database.changes import CHANGED
-from infra.events import epochs, partitions
+from infra.events import epochs
 from infra.events.event import DomainEvent, Event
 from infra.events.feed_table import FEED, HEAD
 from infra.formats import json
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.observability.correlation_ids import split_into_lines
+from infra.security import context
+from infra.security.context import NOTHING, Context
 
 log = structlog.get_logger(__name__)
 

@@ -14,8 +14,8 @@ import structlog
 from amqp import AMQPError
 from sqlalchemy.exc import SQLAlchemyError
 
+from infra.core.errors import DeclarationConflict, PublishRejected
 from infra.database import BACKGROUND, UNCHANGED, Database
-from infra.errors import DeclarationConflict, PublishRejected
 from infra.events import outbox
 from infra.observability import outages, telemetry
 

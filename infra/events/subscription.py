@@ -18,14 +18,14 @@ import structlog
 from marshmallow import ValidationError
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import DecodeError
 from infra.database import BACKGROUND, DATABASE_ERRORS, Database
-from infra.errors import DecodeError
-from infra.events import dead_letters, inbox
+from infra.events import dead_letters, inbox, spans
 from infra.events.event import Event, decode, routing_key, type_of
 from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
-from infra.observability import telemetry, tracing
+from infra.localisation import clock
+from infra.observability import telemetry
 from infra.observability.correlation_ids import split_into_lines
 from infra.observability.error_text import summary
 
@@ -160,7 +160,7 @@ class Subscription:
         started = time.perf_counter()
         try:
             with (
-                tracing.handling(self.name, events) as traced,
+                spans.handling(self.name, events) as traced,
                 self.database.transaction() as session,
             ):
                 session.info[BACKGROUND] = True

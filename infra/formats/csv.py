@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any
 
-from infra import clock
+from infra.localisation import clock
 
 CONTENT_TYPE = "text/csv; charset=utf-8"
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from icalendar import STATUS, TRANSP, Calendar, Event, Timezone
 
-from infra import clock
+from infra.localisation import clock
 
 CONTENT_TYPE = "text/calendar; charset=utf-8"
 PRODUCT = "-//Samtal//EN"

@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from infra.errors import Malformed
+from infra.core.errors import Malformed
 
 SURROGATE_PREFIX = re.compile(rb"\\u[dD][89a-fA-F]")
 

@@ -11,7 +11,7 @@ from markdown_it.common.utils import escapeHtml
 from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 
-from infra.green_threads import cooperative_yield
+from infra.core.green_threads import cooperative_yield
 
 BARE_URL = re.compile(
     r"""

@@ -7,7 +7,7 @@ from typing import Any
 
 from xlsxwriter import Workbook
 
-from infra import clock
+from infra.localisation import clock
 
 FORMATS = {"text": "@", "day": "yyyy-mm-dd", "instant": "yyyy-mm-dd hh:mm:ss"}
 COLUMN_CHARACTERS = 20

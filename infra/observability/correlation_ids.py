@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from infra.context import REQUEST_ID
+from infra.security.context import REQUEST_ID
 
 IDS_PER_LINE = 100
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import structlog
 
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
 
 ERRORS_ONLY = ("nameko", "eventlet", "amqp", "kombu", "alembic", "sqlalchemy", "urllib3")
 MAX_MESSAGE_LENGTH = 500

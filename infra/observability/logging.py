@@ -15,10 +15,11 @@ import structlog
 from structlog.dev import ConsoleRenderer
 from structlog.processors import ExceptionRenderer, JSONRenderer
 
-from infra import clock, context
+from infra.localisation import clock
 from infra.observability import library_output, telemetry
 from infra.observability.error_text import format_traceback
 from infra.observability.log_dedup import LogDeduplicator
+from infra.security import context
 
 DEDUPLICATOR = LogDeduplicator()
 

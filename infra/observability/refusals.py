@@ -5,7 +5,7 @@ from typing import Any
 
 from marshmallow import Schema, fields
 
-from infra.errors import Problem
+from infra.core.errors import Problem
 from infra.validation.schema import schema_of
 
 WHOLE_PART_FIELDS = ("body", "query", "headers")

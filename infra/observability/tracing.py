@@ -5,16 +5,11 @@ events carry a W3C `traceparent`, which links the spans. Spans hold only names, 
 """
 
 import time
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from importlib import import_module
 from typing import Any
 
-import orjson
-
-from infra.errors import ConfigError
-from infra.events.event import Event
-from infra.events.feed_table import Entry
+from infra.core.errors import ConfigError
 
 Span = Any
 """An OpenTelemetry span, or None if tracing is off. The dependency is optional."""
@@ -84,46 +79,3 @@ def finish(span: Span, attributes: Mapping[str, object] | None = None) -> None:
     if span is not None:
         span.set_attributes(attributes or {})
         span.end()
-
-
-@contextmanager
-def publishing(service: str, entries: Sequence[Entry]) -> Iterator[None]:
-    """Record a span for each event that the block publishes."""
-    spans = [_publishing_span(service, entry) for entry in entries] if is_enabled() else []
-    with _finishing(spans):
-        yield
-
-
-@contextmanager
-def handling(subscription: str, events: list[Event[Any]]) -> Iterator[list[Event[Any]]]:
-    """Record a span for each event that the block handles.
-
-    Yields copies of the events whose `traceparent` points to the new spans.
-    """
-    if subscription not in _tracers:
-        yield events
-        return
-    spans = [start(subscription, f"handle {e.type}", "CONSUMER", e.traceparent) for e in events]
-    with _finishing(spans):
-        yield [
-            event._replace(traceparent=header(span))
-            for event, span in zip(events, spans, strict=True)
-        ]
-
-
-def _publishing_span(service: str, entry: Entry) -> Span:
-    parent = orjson.loads(entry.body).get("traceparent")
-    return start(service, f"publish {entry.name}", "PRODUCER", parent)
-
-
-@contextmanager
-def _finishing(spans: Sequence[Span]) -> Iterator[None]:
-    try:
-        yield
-    except BaseException as error:
-        for span in spans:
-            span.set_attribute("error.type", type(error).__name__)
-        raise
-    finally:
-        for span in spans:
-            span.end()

@@ -7,9 +7,9 @@ from typing import Any
 
 import jwt
 
-from infra.domain.tree import ROOT
-from infra.errors import ConfigError, Forbidden, Unauthorized
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
+from infra.core.errors import ConfigError, Forbidden, Unauthorized
+from infra.programme.tree import ROOT
 from infra.security.caller import Caller, LinkSession, Person
 from infra.security.public_keys import MAX_AGE_SECONDS, SERVICE_PREFIX, PublicKeys
 from infra.security.scopes import CALLING_SCOPES, INCLUDED_SCOPES

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from infra import clock
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, retry_if_stale
+from infra.core.errors import Forbidden, retry_if_stale
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 
 NO_UNIT = ""
 """The `unit` value of a token that gives access only to a member's own pages."""

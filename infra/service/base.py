@@ -9,6 +9,8 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.config import SERVICES, Config
+from infra.contracts.call import Call
+from infra.core.errors import Forbidden, Unavailable
 from infra.database import Database, migrate
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import (
@@ -18,15 +20,11 @@ from infra.database.change_queries import (
     list_changes,
 )
 from infra.database.queries import is_within
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT
-from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
-from infra.http import RawResponse, Route, not_found, openapi, route
-from infra.rpc.call import Call
-from infra.rpc.internal import internal
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
@@ -44,6 +42,8 @@ from infra.service.job import job
 from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
+from infra.transport.http import RawResponse, Route, not_found, openapi, route
+from infra.transport.rpc.internal import internal
 from infra.validation.fields import QueryInt, QueryNames
 
 OVERRIDABLE = (

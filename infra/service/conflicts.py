@@ -2,8 +2,8 @@
 
 from collections.abc import Collection
 
-from infra.api.declaration import PATH_VARIABLE
-from infra.http.openapi import list_routes
+from infra.transport.api.declaration import PATH_VARIABLE
+from infra.transport.http.openapi import list_routes
 
 
 def check_overrides(service_cls: type, overridable: Collection[str]) -> None:

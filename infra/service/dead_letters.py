@@ -14,9 +14,9 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.events import dead_letters
 from infra.events.dead_letters import DeadLetter, Selection
-from infra.http import route
 from infra.observability.correlation_ids import split_into_lines
 from infra.service.subscribe import SubscriptionRunner
+from infra.transport.http import route
 from infra.validation.fields import QueryBool
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields

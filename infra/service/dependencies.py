@@ -8,18 +8,18 @@ from typing import Any, Generic, TypeVar
 import eventlet
 from nameko.extensions import DependencyProvider, SharedExtension
 
-from infra import context
-from infra.api.event_wait import EventWait
-from infra.context import Context
+from infra.core.errors import ConfigError, Unavailable
 from infra.database import DATABASE_ERRORS, Database, migrate, restarts
 from infra.domain.organisation.units import TREE_CHANGED, Units
-from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
 from infra.events.relay import Relay
-from infra.rabbitmq.publisher import Publisher
+from infra.security import context
 from infra.security.caller import Caller
+from infra.security.context import Context
 from infra.service.subscribe import SubscriptionRunner
-from infra.workers import Resources, spawn_thread
+from infra.transport.api.event_wait import EventWait
+from infra.transport.rabbitmq.publisher import Publisher
+from infra.transport.workers import Resources, spawn_thread
 
 PREPARE_RETRY_SECONDS = 1.0
 RECORD_STOP_SECONDS = 2.0

@@ -9,14 +9,14 @@ from eventlet.greenthread import GreenThread
 from nameko.extensions import DependencyProvider
 from prometheus_client import generate_latest
 
-from infra import context
 from infra.database import DATABASE_ERRORS, Database
 from infra.events import dead_letters
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Subscription
 from infra.observability import outages, telemetry
-from infra.rabbitmq.unpublished import unpublished
+from infra.security import context
 from infra.service.job_monitor import JobMonitor
+from infra.transport.rabbitmq.unpublished import unpublished
 
 READ_TIMEOUT_SECONDS = 3.0
 """How long a scrape waits for fresh values. Prometheus times out after ten seconds."""

@@ -11,13 +11,13 @@ import structlog
 from nameko.extensions import register_entrypoint
 from nameko.timer import Timer
 
-from infra import clock
+from infra.core.errors import Unavailable
 from infra.database import DATABASE_ERRORS
 from infra.database.job_records import RETRY_SECONDS, JobRecords
-from infra.errors import Unavailable
+from infra.localisation import clock
 from infra.observability import outages
 from infra.observability.error_text import summary
-from infra.workers import Resources, run_worker
+from infra.transport.workers import Resources, run_worker
 
 log = structlog.get_logger(__name__)
 

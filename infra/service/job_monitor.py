@@ -17,11 +17,11 @@ from sqlalchemy import Text, delete, select
 from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, job_records, upsert_all
+from infra.localisation import clock
 from infra.service.dependencies import Provider
 from infra.service.job import Job, JobState
-from infra.workers import spawn_thread
+from infra.transport.workers import spawn_thread
 
 RENEW_SECONDS = 5.0
 RESTING_SECONDS = 60.0

@@ -8,16 +8,16 @@ from sqlalchemy import Select
 from sqlalchemy.exc import TimeoutError as WaitTimeout
 from sqlalchemy.orm import Session
 
-from infra.api.admission import AT_CAPACITY, HEAVY_WAIT_SECONDS
-from infra.api.declaration import SMALL_BODY
-from infra.api.results import RawResponse
+from infra.core.errors import Unavailable, invalid
 from infra.database import Database
 from infra.database.fair_semaphore import FairSemaphore
 from infra.domain import pictures
 from infra.domain.pictures import Owner, PictureRequest, PictureResponse
 from infra.domain.takedowns import check_not_removed
-from infra.errors import Unavailable, invalid
 from infra.formats.images import ImageError, convert_image
+from infra.transport.api.admission import AT_CAPACITY, HEAVY_WAIT_SECONDS
+from infra.transport.api.declaration import SMALL_BODY
+from infra.transport.api.results import RawResponse
 
 MAX_PICTURE_BODY = pictures.MAX_IMAGE_LENGTH + SMALL_BODY
 

@@ -20,8 +20,8 @@ from infra.events.feed_repair import FeedRepair
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handle, Handler, Subscription
 from infra.observability import outages
-from infra.rabbitmq.consumer import Consumer
-from infra.workers import Resources, run_worker, spawn_thread
+from infra.transport.rabbitmq.consumer import Consumer
+from infra.transport.workers import Resources, run_worker, spawn_thread
 
 PROBE_INTERVAL_SECONDS = 2.0
 

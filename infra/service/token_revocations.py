@@ -8,10 +8,10 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Unauthorized
 from infra.database import AdvisoryLock, Base, Database, UtcDateTime, advisory_lock
-from infra.errors import Unauthorized
 from infra.events.event import Event
+from infra.localisation import clock
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest
 from infra.security.scopes import PUBLIC_ONLY

@@ -10,9 +10,9 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.organisation.units import Units
-from infra.domain.tree import Tree
-from infra.http import exports
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
+from infra.transport.http import exports
 
 
 class HasUnit(Protocol):

@@ -12,7 +12,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, validate
 
-from infra.ids import new_id
+from infra.core.ids import new_id
 
 CODE = re.compile(r"^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?\Z")
 CODE_PATTERN = CODE.pattern.replace(r"\Z", "$")

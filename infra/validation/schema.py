@@ -32,8 +32,8 @@ from marshmallow import (
     validate,
 )
 
-from infra.errors import Invalid
-from infra.green_threads import cooperative_yield
+from infra.core.errors import Invalid
+from infra.core.green_threads import cooperative_yield
 from infra.validation.fields import (
     ChoiceField,
     Id,

@@ -16,8 +16,8 @@ import click
 from packaging.version import Version
 
 from infra.config import SERVICES
+from infra.core.errors import ObsoleteData
 from infra.database import migrate
-from infra.errors import ObsoleteData
 from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
 from samtal.backup import encryption

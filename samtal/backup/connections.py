@@ -8,7 +8,7 @@ from hashlib import sha256
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.localisation import clock
 from services.access.connections.models import Connection
 from services.access.webhooks.models import Webhook
 

@@ -7,8 +7,7 @@ import click
 from cryptography.fernet import InvalidToken
 from sqlalchemy import Connection, select
 
-from infra import secrets
-from infra.config import DEFAULT_HOME, Config
+from infra.config import DEFAULT_HOME, Config, secrets
 from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header

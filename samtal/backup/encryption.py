@@ -17,7 +17,7 @@ import click
 from cryptography.cobblestone import Cobblestone128Decryptor, Cobblestone128Encryptor
 from cryptography.exceptions import InvalidTag
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.encryption import Cipher, KeyData
 
 MAX_HEADER_BYTES = 2**16

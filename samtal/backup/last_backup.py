@@ -6,9 +6,9 @@ from pathlib import Path
 import click
 from sqlalchemy import select, text, update
 
-from infra import clock
 from infra.config import Config
 from infra.events.feed_table import FeedHead, FeedRow
+from infra.localisation import clock
 from infra.observability.remedies import is_compose, start_command
 from samtal.doctor.finding import COPY, Finding
 from samtal.installation.migrate import open_database

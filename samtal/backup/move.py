@@ -14,10 +14,9 @@ from sqlalchemy import Connection, column, insert, select, table, text, update
 from sqlalchemy.exc import DataError, IntegrityError
 
 from infra.config import Config
-from infra.database import migrate
-from infra.events import partitions
+from infra.database import migrate, partitions
 from infra.events.feed_table import FeedHead
-from infra.rabbitmq.publisher import Published
+from infra.transport.rabbitmq.publisher import Published
 from samtal.installation.migrate import open_database
 
 BATCH_SIZE = 1000

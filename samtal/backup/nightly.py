@@ -8,9 +8,9 @@ from pathlib import Path
 import click
 import structlog
 
-from infra import clock
 from infra.config import Config
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from samtal.backup.take import FILE_NAME, REPLACED_FILE_NAME, take
 
 log = structlog.get_logger(__name__)

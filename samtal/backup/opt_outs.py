@@ -6,8 +6,8 @@ from uuid import UUID
 import click
 from sqlalchemy import select
 
-from infra.chunks import in_chunks
 from infra.config import Config
+from infra.core.chunks import in_chunks
 from infra.domain.organisation.merges import with_duplicates
 from samtal.installation.migrate import open_database
 from services.mail.choices.preferences import (

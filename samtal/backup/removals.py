@@ -14,12 +14,12 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import Config
 from infra.database import insert_ignore
 from infra.domain.organisation.units import load_tree
 from infra.domain.pictures import Picture
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.backup import connections, opt_outs
 from samtal.backup.archive import move

@@ -12,9 +12,10 @@ import click
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES, Config
 from infra.database import migrate
+from infra.localisation import clock
 from infra.observability.remedies import is_compose, start_command
 from infra.security.encryption import Cipher
 from samtal.backup import (

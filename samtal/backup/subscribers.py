@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from infra.config import SERVICES
-from infra.rabbitmq import topology, users
 from infra.security.system_names import RESERVED_NAMES
-from samtal.broker import rabbitmq_subscribers
+from infra.transport.rabbitmq import topology
+from samtal.broker import rabbitmq_subscribers, users
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import POLICY_PREFIX, Grant
 

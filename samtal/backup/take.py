@@ -12,9 +12,10 @@ from zipfile import ZipFile
 import click
 from sqlalchemy.exc import SQLAlchemyError
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers
 from samtal.backup.archive import Manifest

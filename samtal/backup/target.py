@@ -4,7 +4,7 @@ import click
 from sqlalchemy import inspect, literal, select, table
 
 from infra.config import SERVICES, Config
-from infra.rabbitmq.topology import queue_of
+from infra.transport.rabbitmq.topology import queue_of
 from samtal.backup import postgres, sqlite
 from samtal.broker.amqp import connect, queue_counts
 from samtal.broker.management_api import ManagementApi

@@ -10,8 +10,8 @@ import pika
 from pika.exceptions import AMQPError, ChannelClosedByBroker
 
 from infra.config import Config
+from infra.config.server_trust import CERTIFICATE_ADVICE, tls_context
 from infra.observability.remedies import explain_outage
-from infra.server_trust import CERTIFICATE_ADVICE, tls_context
 
 # AMQP's reply codes.
 ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406

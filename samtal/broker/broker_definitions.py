@@ -5,8 +5,8 @@ import click
 import orjson
 
 from infra.config import SERVICES
-from infra.rabbitmq import users
-from infra.rabbitmq.users import User
+from samtal.broker import users
+from samtal.broker.users import User
 
 
 @click.command("broker-definitions")

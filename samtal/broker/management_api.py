@@ -7,8 +7,8 @@ import click
 import requests
 
 from infra.config import Config
+from infra.config.server_trust import CERTIFICATE_ADVICE, authorities_file
 from infra.observability.remedies import explain_outage
-from infra.server_trust import CERTIFICATE_ADVICE, authorities_file
 
 TIMEOUT_SECONDS = 60.0
 

@@ -13,8 +13,9 @@ import click
 
 from infra.config import SERVICES
 from infra.events.event import routing_key
-from infra.rabbitmq import topology, users
 from infra.security.system_names import STANDALONE
+from infra.transport.rabbitmq import topology
+from samtal.broker import users
 from samtal.broker.amqp import queue_counts
 from samtal.broker.management_api import ManagementApi
 

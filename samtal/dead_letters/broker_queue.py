@@ -13,7 +13,7 @@ from pika.exceptions import ChannelClosedByBroker, NackError, UnroutableError
 
 from infra import config
 from infra.config import SERVICES, Config
-from infra.rabbitmq.topology import dead_letter_queue_of, queue_of
+from infra.transport.rabbitmq.topology import dead_letter_queue_of, queue_of
 from samtal.broker.amqp import ACCESS_REFUSED, connect, queue_counts
 from samtal.dead_letters.confirmation import YES, confirm_discard
 from samtal.dead_letters.sanitize import sanitize

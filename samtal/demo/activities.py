@@ -7,8 +7,8 @@ from math import sqrt
 from random import Random
 from typing import NamedTuple
 
-from infra import clock
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from samtal.demo import annual_plan, people
 from samtal.demo.conversations import canvass_day, earlier_canvass_day
 from samtal.demo.members import Member

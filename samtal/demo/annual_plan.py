@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from datetime import date
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import Template
-from infra.domain.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Template
+from infra.programme.tree import ROOT
 from samtal.demo.plan import Plan
 from samtal.demo.story_events import Request, StoryEvent
 from samtal.installation.first_annual_plan import material_of

@@ -7,9 +7,9 @@ from datetime import timedelta
 from itertools import product
 from typing import NamedTuple
 
-from infra import clock
 from infra.domain.organisation.commitments import CATALOGUE
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from samtal.client import Client
 from samtal.demo.conversations import ARENAS
 from samtal.demo.filler import wait_for_events

@@ -5,9 +5,10 @@ from importlib import import_module
 
 import click
 
-from infra import clock, config
+from infra import config
 from infra.config import DEMO_CALLER, SERVICES, Config
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from samtal.client import Client, Refused
 from samtal.demo import separation, state
 from samtal.demo.progress import Progress

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 from random import Random
 
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent

@@ -7,7 +7,7 @@ from typing import Any
 
 import orjson
 
-from infra import clock
+from infra.localisation import clock
 from samtal.demo.conversations import (
     canvass_day,
     count_conversations,

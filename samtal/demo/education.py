@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
 
-from infra import clock
-from infra.clock import add_months
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.localisation.clock import add_months
+from infra.programme.tree import ROOT
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.roles import HeldRole, last_day_of_terms

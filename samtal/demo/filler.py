@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import click
 
-from infra.errors import describe_errors
+from infra.core.errors import describe_errors
 from samtal.client import Client, Refused
 from samtal.demo.progress import Progress
 from samtal.demo.story_events import BatchItem, Stage, Step

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from random import Random
 
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from samtal.demo import people
 from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year

@@ -8,7 +8,7 @@ from itertools import product
 
 from infra.domain.organisation.apportion import apportion
 from infra.domain.organisation.commitments import CATALOGUE
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.client import Client
 from samtal.demo import activities
 from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS

@@ -10,9 +10,9 @@ from random import Random
 from uuid import UUID, uuid5
 
 from infra.domain.organisation.apportion import apportion
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import Unit
-from infra.domain.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Unit
+from infra.programme.tree import ROOT
 from samtal.demo.profiles import FEATURED, OTHERS, Profile
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 

@@ -11,7 +11,7 @@ from uuid import UUID, uuid4
 
 import click
 
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.client import Client
 from samtal.demo.filler import POLL_SECONDS, STALLED_SECONDS
 from samtal.demo.members import Member

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT
 from samtal.demo.members import ASSOCIATIONS, Member
 from samtal.demo.people import INTERESTS
 from samtal.demo.plan import Branch, Path, Plan

@@ -10,10 +10,10 @@ from shlex import quote
 import click
 
 from infra.config import Config
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.loader import DEFAULT, SHIPPED
-from infra.domain.tree import ROOT
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
+from infra.programme.current import PROGRAMME
+from infra.programme.loader import DEFAULT, SHIPPED
+from infra.programme.tree import ROOT
 from samtal.client import Client, Refused, Unreachable
 
 

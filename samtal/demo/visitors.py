@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from infra.config import DEMO_CALLER
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.client import Client, Json
 
 COUNTED_SERVICES = ("membership", "campaign", "training")

@@ -6,9 +6,9 @@ from functools import cache, partial
 from http import HTTPStatus
 from uuid import UUID, uuid4
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client, Refused

@@ -8,10 +8,10 @@ import click
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES, Config
-from infra.errors import DeclarationConflict
+from infra.core.errors import DeclarationConflict
 from infra.observability.remedies import start_command
-from infra.rabbitmq import topology
-from infra.rabbitmq.topology import Queue
+from infra.transport.rabbitmq import topology
+from infra.transport.rabbitmq.topology import Queue
 from samtal.broker.amqp import ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED, connect, queue_counts
 from samtal.doctor import management, permissions
 from samtal.doctor.finding import Finding, check

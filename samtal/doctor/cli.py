@@ -6,7 +6,7 @@ import click
 
 from infra import config
 from infra.config import Config
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
 from samtal.doctor.checks import DoctorRun

@@ -2,8 +2,8 @@
 
 import click
 
-from infra import clock
 from infra.config import Config
+from infra.localisation import clock
 from samtal.installation.migrate import open_database
 from services.metrics.counting.counters import Verification
 

@@ -11,10 +11,10 @@ from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Session
 
 from infra.config import SERVICES, Config
+from infra.config.server_trust import CERTIFICATE_ADVICE
 from infra.database import Database, migrate
 from infra.observability.remedies import explain_outage
-from infra.rabbitmq.unpublished import unpublished
-from infra.server_trust import CERTIFICATE_ADVICE
+from infra.transport.rabbitmq.unpublished import unpublished
 from samtal.broker.amqp import advice_for
 from samtal.doctor.finding import Finding, about, check
 from samtal.doctor.machine import check_clock, check_disk

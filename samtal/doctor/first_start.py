@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra.config import SERVICES, Config
 from infra.database import migrate
 from infra.observability.remedies import is_compose, start_command
-from infra.rabbitmq.topology import queue_of
+from infra.transport.rabbitmq.topology import queue_of
 from samtal.broker.amqp import connect, queue_counts
 from samtal.doctor.finding import Finding
 from samtal.installation.migrate import open_database

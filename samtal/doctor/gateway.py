@@ -13,8 +13,8 @@ import requests
 from cryptography import x509
 from urllib3.exceptions import InsecureRequestWarning
 
-from infra import clock
 from infra.config import Config
+from infra.localisation import clock
 from infra.observability.remedies import is_compose, start_command
 from samtal.client import SINGLE_TRY_TIMEOUTS
 from samtal.doctor.finding import Finding

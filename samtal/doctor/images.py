@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from infra import clock
+from infra.localisation import clock
 from infra.observability.remedies import is_compose
 from samtal.doctor.finding import UPDATES, Finding
 

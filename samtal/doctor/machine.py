@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from infra import clock
+from infra.localisation import clock
 from infra.observability.remedies import is_compose
 
 MAX_CLOCK_DIFFERENCE = timedelta(seconds=5)

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 import click
 
 from infra.config import SERVICES, Config
-from infra.rabbitmq.topology import dead_letter_queue_of, exchange_of, queue_of
+from infra.transport.rabbitmq.topology import dead_letter_queue_of, exchange_of, queue_of
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi

@@ -6,8 +6,8 @@ from typing import Any
 import click
 
 from infra.config import SERVICES, Config
-from infra.rabbitmq import users
-from infra.rabbitmq.topology import SPARE_RPC_EXCHANGE
+from infra.transport.rabbitmq.topology import SPARE_RPC_EXCHANGE
+from samtal.broker import users
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.finding import Finding
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 
 import click
 
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from samtal.client import Client
 from samtal.doctor.finding import Finding
 

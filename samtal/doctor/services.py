@@ -6,9 +6,9 @@ from datetime import datetime, timedelta
 
 import click
 
-from infra import clock
 from infra.config import Config
 from infra.database.restarts import count_crashes
+from infra.localisation import clock
 from infra.observability.remedies import start_command
 from samtal.client import Client, Json
 from samtal.doctor.finding import Finding

@@ -2,11 +2,12 @@ import click
 from sqlalchemy import update
 from sqlalchemy.orm import Session
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES
 from infra.events import epochs
 from infra.events.cursor import Cursor
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
 

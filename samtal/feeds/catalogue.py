@@ -8,9 +8,9 @@ from pkgutil import walk_packages
 from typing import Any
 
 from infra.config import SERVICES
+from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.events.event import DomainEvent, as_published
-from infra.events.public import PUBLIC_EVENTS
-from infra.rabbitmq.topology import exchange_of
+from infra.transport.rabbitmq.topology import exchange_of
 
 TYPE_NAMES = {"str": "text", "int": "whole number", "bool": "true or false", "date": "day"}
 

@@ -7,11 +7,7 @@ from uuid import UUID
 import click
 
 from infra import config
-from infra.domain.tree import ROOT
-from infra.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
-from infra.spreadsheets.errors import TableError
-from infra.spreadsheets.fields import types_of
-from infra.spreadsheets.tables import Layout, Table, read
+from infra.programme.tree import ROOT
 from infra.validation.schema import schema_of
 from samtal.client import Client, Json
 from samtal.demo.separation import check_not_demo
@@ -43,6 +39,10 @@ from services.membership.importing.files.columns import (
 )
 from services.membership.importing.files.items import RowRules
 from services.membership.importing.files.unit_names import UnitNames
+from services.membership.importing.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.fields import types_of
+from services.membership.importing.spreadsheets.tables import Layout, Table, read
 from services.membership.member_details.member import HOME_KINDS
 from services.training.enrolments.completions import SessionCompletionRequest
 

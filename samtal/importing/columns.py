@@ -9,7 +9,6 @@ import click
 import orjson
 from rich.table import Table as RichTable
 
-from infra.spreadsheets.tables import Table
 from samtal.terminal import stdout_console
 from services.membership.importing.files.columns import (
     Columns,
@@ -18,6 +17,7 @@ from services.membership.importing.files.columns import (
     propose_columns,
     with_name_parts,
 )
+from services.membership.importing.spreadsheets.tables import Table
 
 PREVIEW_ROWS = 10
 

@@ -7,15 +7,15 @@ from typing import BinaryIO
 import click
 import orjson
 
-from infra.domain.tree import ROOT
-from infra.errors import describe_errors, invalid
-from infra.spreadsheets.fields import BodyFields
-from infra.spreadsheets.rejects import header_line, rejected_line
-from infra.spreadsheets.tables import Row, Table
+from infra.core.errors import describe_errors, invalid
+from infra.programme.tree import ROOT
 from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
 from samtal.importing.summary import Summary
 from services.membership.importing.files.columns import Columns
 from services.membership.importing.files.items import PURPOSE, Item, Items, RowRules
+from services.membership.importing.spreadsheets.fields import BodyFields
+from services.membership.importing.spreadsheets.rejects import header_line, rejected_line
+from services.membership.importing.spreadsheets.tables import Row, Table
 
 MAX_BATCH_BYTES = 4_000_000
 """The batch size limit, kept below the services' request limit of 5 MB."""

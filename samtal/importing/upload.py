@@ -8,13 +8,13 @@ from pathlib import Path
 
 import click
 
-from infra.domain.programme.current import PROGRAMME
-from infra.ids import new_id
-from infra.spreadsheets.errors import TableError
-from infra.spreadsheets.tables import Layout
+from infra.core.ids import new_id
+from infra.programme.current import PROGRAMME
 from samtal.client import Client, Json, Refused, Unreachable
 from samtal.importing.summary import Summary
 from samtal.terminal import progress
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.tables import Layout
 
 POLL_SECONDS = 0.2
 PURPOSE = {"X-Purpose": "Import of a register"}

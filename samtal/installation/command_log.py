@@ -5,7 +5,7 @@ from typing import Literal
 from sqlalchemy.orm import Session
 
 from infra.database.change_log import Action, ChangeEntry
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.client import CALLER
 
 Command = Literal["acknowledge_loss", "begin_epoch", "migrate", "restore_backup", "rotate_keys"]

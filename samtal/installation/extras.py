@@ -6,7 +6,7 @@ from importlib.util import find_spec
 
 from packaging.requirements import Requirement
 
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
 
 
 def require_services(names: Sequence[str]) -> None:

@@ -3,10 +3,10 @@
 from datetime import date, timedelta
 from uuid import UUID, uuid5
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import Template
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Template
+from infra.programme.tree import ROOT
 from samtal.client import Client, Json
 
 NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")

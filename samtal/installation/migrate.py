@@ -10,10 +10,10 @@ from sqlalchemy.exc import OperationalError, SQLAlchemyError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.faults import ProgrammeError
-from infra.domain.programme.model import Programme
 from infra.observability.remedies import explain_outage
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
+from infra.programme.model import Programme
 from samtal.installation.command_log import record_command
 from samtal.installation.extras import require_services
 

@@ -9,9 +9,9 @@ from sqlalchemy import NullPool, create_engine
 from sqlalchemy.exc import DatabaseError
 
 from infra.config import Config
+from infra.core.errors import ConfigError, ObsoleteData
 from infra.database import migrate
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import ConfigError, ObsoleteData
+from infra.programme.current import PROGRAMME
 from samtal.installation.migrate import check_data
 
 MIN_FREE_MB = 100

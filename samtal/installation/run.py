@@ -39,7 +39,7 @@ def command(services: tuple[str, ...]) -> None:
             restarts.record_start(database, settings)
     # Import the runner before the services, because it monkey-patches the standard library for
     # eventlet.
-    runner_module: Any = import_module("infra.startup.runner")
+    runner_module: Any = import_module("samtal.installation.runner")
     runner = runner_module.Runner([service_class(name) for name in names], settings)
     if "access" in names and sys.stderr.isatty():
         click.echo(f"Open Samtal: {settings.site}", err=True)

@@ -4,14 +4,14 @@ import time
 
 import click
 
-from infra import clock, config
+from infra import config
+from infra.core.ids import new_id
 from infra.domain.organisation.roles import FIRST_LEADER
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import Programme
-from infra.domain.programme.names import fill_names
-from infra.domain.tree import ROOT
-from infra.ids import new_id
-from infra.spreadsheets.cells import restore_unit_code
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Programme
+from infra.programme.names import fill_names
+from infra.programme.tree import ROOT
 from samtal.client import Client, Json
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
@@ -19,6 +19,7 @@ from samtal.installation.first_annual_plan import create_first_annual_plan
 from samtal.keys.data_key import exposure_warning
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
+from services.membership.importing.spreadsheets.cells import restore_unit_code
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import HOME_KINDS
 

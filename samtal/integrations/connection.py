@@ -7,9 +7,10 @@ from time import sleep
 import click
 from rich.table import Table
 
-from infra import clock, config
+from infra import config
 from infra.config import Config
-from infra.domain.tree import ROOT
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from infra.security.scopes import CONNECTION_SCOPES
 from samtal.client import Client, Json, Refused
 from samtal.integrations import event_types

@@ -5,7 +5,7 @@ from typing import Any
 
 import click
 
-from infra.events.public import PUBLIC_EVENTS
+from infra.contracts.public_events import PUBLIC_EVENTS
 
 
 def option(purpose: str, *, required: bool = False) -> Callable[[Any], Any]:

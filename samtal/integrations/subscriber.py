@@ -11,9 +11,9 @@ from rich.table import Table
 
 from infra import config
 from infra.config import Config
-from infra.domain.tree import ROOT
-from infra.rabbitmq import topology, users
-from samtal.broker import rabbitmq_subscribers
+from infra.programme.tree import ROOT
+from infra.transport.rabbitmq import topology
+from samtal.broker import rabbitmq_subscribers, users
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import TRUSTED_SCOPE, Grant

@@ -1,7 +1,7 @@
 import click
 
 from infra import config
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.scopes import FIXED_ORDER, SCOPES
 from samtal.client import CALLER, TOKEN_LIFE_SECONDS

@@ -6,8 +6,9 @@ from urllib.parse import quote
 import click
 from rich.table import Table
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES, Config
+from infra.localisation import clock
 from samtal.client import Client, Json, Refused
 from samtal.integrations import event_types
 from samtal.terminal import stdout_console

@@ -14,8 +14,9 @@ from urllib.parse import urlsplit
 import click
 from cryptography import x509
 
-from infra import clock, config
+from infra import config
 from infra.config import Config
+from infra.localisation import clock
 
 FOLDER = Path("/var/lib/certificate")
 TIMEOUT_SECONDS = 300

@@ -8,7 +8,7 @@ import click
 
 from infra import config
 from infra.config import Config
-from infra.secrets import new_data_key, remove_data_keys, stored_data_keys
+from infra.config.secrets import new_data_key, remove_data_keys, stored_data_keys
 
 
 @click.command("data-key")

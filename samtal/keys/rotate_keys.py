@@ -6,13 +6,13 @@ from sqlalchemy import inspect, select, update
 
 from infra import config
 from infra.config import Config
+from infra.config.secrets import TOKEN_FILE, derive_webhook_keys
+from infra.core.errors import Unavailable
 from infra.database import Database
-from infra.errors import Unavailable
-from infra.rabbitmq.users import hashed
-from infra.secrets import TOKEN_FILE, derive_webhook_keys
 from infra.security.encryption import Cipher
 from samtal.backup.target import check_stopped
 from samtal.broker.management_api import ManagementApi
+from samtal.broker.users import hashed
 from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
 from samtal.integrations.subscriber import find_outdated

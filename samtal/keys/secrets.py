@@ -22,11 +22,11 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from infra.config import DEMO_DATABASE, SERVICES
-from infra.errors import ConfigError, ObsoleteData
-from infra.rabbitmq import users
-from infra.secrets import Secrets, derive_webhook_keys
+from infra.config.secrets import Secrets, derive_webhook_keys
+from infra.config.server_trust import MOUNTED_FILE
+from infra.core.errors import ConfigError, ObsoleteData
 from infra.security.public_keys import key_set
-from infra.server_trust import MOUNTED_FILE
+from samtal.broker import users
 from samtal.keys import servers
 
 INSTALLED_COPY = "operator/samtal.env"

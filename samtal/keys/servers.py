@@ -12,8 +12,8 @@ import psycopg2
 import requests
 
 from infra.config import SERVICES, with_authorities
-from infra.errors import ConfigError
-from infra.server_trust import CERTIFICATE_ADVICE, authorities_file, tls_context
+from infra.config.server_trust import CERTIFICATE_ADVICE, authorities_file, tls_context
+from infra.core.errors import ConfigError
 
 DATABASE_ADMIN, BROKER_ADMIN = "SAMTAL_DATABASE_ADMIN", "SAMTAL_BROKER_ADMIN"
 ROLES = ("operator", *SERVICES)

@@ -5,8 +5,9 @@ from email.message import EmailMessage
 
 import click
 
-from infra import clock, config
-from infra.mail_settings import ASCII_ADDRESS
+from infra import config
+from infra.config.mail_settings import ASCII_ADDRESS
+from infra.localisation import clock
 from services.mail.sending.smtp import (
     RELAYED,
     Envelope,

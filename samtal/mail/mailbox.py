@@ -1,6 +1,7 @@
 import click
 
-from infra import clock, config
+from infra import config
+from infra.localisation import clock
 from services.mail.sending.local_mailbox import newest_messages
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import click
 import orjson
 
-from infra import clock
+from infra.localisation import clock
 from samtal.monitoring.log_events import LOG_EVENTS
 from samtal.terminal import progress
 

@@ -18,15 +18,16 @@ import structlog
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock, config
+from infra import config
 from infra.config import Config
 from infra.database import migrate, upsert_all
 from infra.domain.organisation.units import Unit
-from infra.domain.tree import ROOT
 from infra.events import feed_table, inbox
 from infra.events.cursor import Cursor
 from infra.events.event import Event, decode, routing_key
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from samtal.backup.nightly import last_night
 from samtal.backup.snapshots import begin_snapshot
 from samtal.doctor.counters import REMEDY, read_verification

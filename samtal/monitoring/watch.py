@@ -17,8 +17,9 @@ from threading import Thread
 import click
 import structlog
 
-from infra import clock, config
+from infra import config
 from infra.config import Config
+from infra.localisation import clock
 from infra.observability import logging
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json

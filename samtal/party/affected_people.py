@@ -5,10 +5,11 @@ from pathlib import Path
 
 import click
 
-from infra import clock, config
-from infra.chunks import in_chunks
-from infra.domain.retention import RETENTION
+from infra import config
+from infra.core.chunks import in_chunks
 from infra.formats import csv, xlsx
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from infra.security.encryption import Cipher
 from samtal.client import CALLER
 from samtal.installation.migrate import open_database

@@ -4,7 +4,7 @@ import click
 from rich.table import Column, Table
 
 from infra import config
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.client import Client, sign_token
 from samtal.terminal import stdout_console
 

@@ -3,7 +3,7 @@ from datetime import datetime
 import click
 
 from infra import config
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from samtal.client import Client
 from samtal.terminal import progress
 from services.training.obligations.deadlines import INTRODUCTION

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import click
 
-from infra.domain.programme.loader import DEFAULT, find_folder, load_programme
-from infra.domain.programme.model import Programme
+from infra.programme.loader import DEFAULT, find_folder, load_programme
+from infra.programme.model import Programme
 
 
 @click.group("programme")
@@ -32,7 +32,7 @@ def check(folder: str) -> None:
     click.echo(_summarise(programme))
     os.environ["SAMTAL_PROGRAMME"] = str(programme.folder)
     module = programme.country.personal_number
-    rules = import_module("infra.domain.country.personal_numbers").rules_of(module)
+    rules = import_module("infra.localisation.country.personal_numbers").rules_of(module)
     if module and not rules.has_birth_date:
         click.echo(
             f'Warning: Samtal cannot read a date of birth from the personal numbers of "{module}". '

@@ -10,10 +10,10 @@ from typing import Any
 
 from marshmallow import fields
 
-from infra.api.declaration import Route
 from infra.config import SERVICES
-from infra.domain.correspondence.languages import LANGUAGES
-from infra.rabbitmq.topology import INTERNAL_PREFIX
+from infra.contracts.languages import LANGUAGES
+from infra.transport.api.declaration import Route
+from infra.transport.rabbitmq.topology import INTERNAL_PREFIX
 from infra.validation.schema import schema_of
 from samtal.installation.run import service_class
 from scripts.published.compatibility import ANNOTATIONS

@@ -7,7 +7,7 @@ from importlib import metadata
 from pathlib import Path
 from typing import Any
 
-from infra.events.public import PUBLIC_EVENTS
+from infra.contracts.public_events import PUBLIC_EVENTS
 from samtal.feeds.catalogue import all_event_classes, public_event_classes, summary
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import asyncapi, events_markdown, guides, log_events, metric_names, schema

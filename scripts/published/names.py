@@ -9,9 +9,9 @@ from typing import Any
 import click
 
 from infra.config import SERVICES
+from infra.core.error_codes import ERROR_CODES
 from infra.database import AdvisoryLock
-from infra.error_codes import ERROR_CODES
-from infra.http import openapi
+from infra.transport.http import openapi
 from samtal.installation.run import service_class
 from samtal.main import cli
 from scripts.published import metric_names

@@ -8,10 +8,10 @@ from uuid import UUID
 
 import orjson
 
-from infra.context import Context
 from infra.events.event import DomainEvent, as_published
 from infra.events.feed_table import with_position
 from infra.events.outbox import encode
+from infra.security.context import Context
 from scripts.published import schema
 from scripts.published.schema import MAX_INTEGER, Schema
 

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import exists, select
 
-from infra.domain.correspondence.sign_in import (
+from infra.contracts.sign_in import (
     FIND_ADDRESS_OWNERS,
     FIND_SINGLE_SIGN_ON_MEMBER,
     GET_CODE_STATUS,
@@ -24,11 +24,11 @@ from infra.domain.correspondence.sign_in import (
     SingleSignOnMember,
     SingleSignOnMemberRequest,
 )
-from infra.errors import Unavailable
+from infra.core.errors import Unavailable
 from infra.events import losses
 from infra.events.dead_letters import DeadLetter
-from infra.rpc.client import RpcClient
 from infra.service import Service
+from infra.transport.rpc.client import RpcClient
 
 ROLE_AND_DEPARTURE_EVENTS = (
     "membership.role_started.v1",

@@ -4,8 +4,8 @@ import re
 
 from phonenumbers import Leniency, PhoneNumberMatcher
 
-from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
-from infra.domain.country.phones import REGION
+from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
+from infra.localisation.country.phones import REGION
 
 # Matching only one character before the @ keeps the search linear in long texts.
 EMAIL = re.compile(r"[^\s@]@[^\s@]+\.[^\s@]")

@@ -5,7 +5,7 @@ from typing import Annotated, Any
 
 from marshmallow import ValidationError, validate
 
-from infra.clock import TIME_ZONE
+from infra.localisation.clock import TIME_ZONE
 from infra.validation.fields import Text
 from services.campaign.contact_detection import find_contact_details
 

@@ -12,7 +12,7 @@ from uuid import UUID
 from sqlalchemy import String, bindparam, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Forbidden, retry_if_stale, unknown_member
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore, upsert_all
 from infra.domain.organisation.departures import (
     Changes,
@@ -25,10 +25,10 @@ from infra.domain.organisation.departures import (
     store_departures,
 )
 from infra.domain.organisation.merges import follow_merges, with_duplicates
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
-from infra.errors import Forbidden, retry_if_stale, unknown_member
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 
 Data = TypeVar("Data", bound=MemberData)

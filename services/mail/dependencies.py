@@ -1,7 +1,7 @@
 """The dependencies that only mail needs."""
 
-from infra.rpc.client import RpcClient
 from infra.service import Service
+from infra.transport.rpc.client import RpcClient
 from services.mail.lookups import Lookups
 
 

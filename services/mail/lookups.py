@@ -7,10 +7,11 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from infra.chunks import in_chunks
-from infra.domain.correspondence import occasions, recipients, weeks
-from infra.domain.correspondence.party import GET_PARTY, PartyRequest
-from infra.domain.correspondence.recipients import (
+from infra.contracts import occasions, recipients, weeks
+from infra.contracts.call import Call, CallFailed, Request, Response
+from infra.contracts.leaders import GET_BYLINE, BylineRequest
+from infra.contracts.party import GET_PARTY, PartyRequest
+from infra.contracts.recipients import (
     MAX_IDS,
     AnswerLinksRequest,
     AudiencePage,
@@ -26,10 +27,9 @@ from infra.domain.correspondence.recipients import (
     SignerLetter,
     SignersRequest,
 )
-from infra.domain.privacy.leaders import GET_BYLINE, BylineRequest
-from infra.errors import Unavailable
-from infra.rpc.call import Call, CallFailed, Request, Response
-from infra.rpc.client import Name, Rpc, gather
+from infra.core.chunks import in_chunks
+from infra.core.errors import Unavailable
+from infra.transport.rpc.client import Name, Rpc, gather
 
 WeekCall = Call[weeks.WeekRequest, Any]
 

@@ -6,17 +6,17 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from infra import context
 from infra.config import Config
+from infra.core.errors import Unavailable
 from infra.domain.organisation.units import VersionCache, load_tree
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import Unavailable
-from infra.http import Route
-from infra.rpc.client import RpcClient
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
+from infra.security import context
 from infra.security.encryption import Cipher
 from infra.service import Service, Shared
-from infra.workers import Resources
+from infra.transport.http import Route
+from infra.transport.rpc.client import RpcClient
+from infra.transport.workers import Resources
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Duplicate
 from services.membership.member_details.permissions import PERSONAL_SCOPE

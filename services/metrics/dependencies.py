@@ -10,7 +10,7 @@ from nameko.extensions import DependencyProvider
 from infra.database import DATABASE_ERRORS
 from infra.service import Provider, Service
 from infra.service.subscribe import SubscriptionRunner
-from infra.workers import spawn_thread
+from infra.transport.workers import spawn_thread
 from services.metrics.goals.lag import LagMonitor
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.rebuilds.use_cases import Rebuilds

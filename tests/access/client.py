@@ -10,7 +10,7 @@ from uuid import uuid4
 import jwt
 import requests
 
-from infra.clock import today
+from infra.localisation.clock import today
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 from tests.access.authenticator import Authenticator
 from tests.conftest import System

@@ -5,8 +5,8 @@ from typing import Any
 
 import requests
 
-from infra import clock
-from infra.clock import today
+from infra.localisation import clock
+from infra.localisation.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.answer_links import consultation_link_token

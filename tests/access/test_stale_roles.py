@@ -7,8 +7,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import delete
 
+from infra.core.errors import DecodeError
 from infra.database import Database
-from infra.errors import DecodeError
 from infra.events import dead_letters
 from tests.access.client import ok, signed_in
 from tests.conftest import System

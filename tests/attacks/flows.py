@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import requests
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person as Reporter
 from infra.security.caller import Person as SignedIn
 from tests.access.client import Member, ok

@@ -4,7 +4,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Device, ok
 from tests.attacks.officers import BRANCH, OTHER_BRANCH
 from tests.conftest import System

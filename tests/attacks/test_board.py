@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, EMBEDDED, Officers, send
 from tests.conftest import System

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 

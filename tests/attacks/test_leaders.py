@@ -3,7 +3,7 @@
 from contextlib import closing
 from datetime import timedelta
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, OTHER_BRANCH, Officers, send
 from tests.conftest import System

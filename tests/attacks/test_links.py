@@ -4,7 +4,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Device, ok
 from tests.attacks.links import Phone
 from tests.attacks.officers import BRANCH, EMBEDDED

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import NO_UNIT, Person
 from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, OTHER_BRANCH, Officers, send

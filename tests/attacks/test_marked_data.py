@@ -25,8 +25,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.attacks.flows import (
     WHY,
     ask_a_prospect,

@@ -10,8 +10,8 @@ from datetime import timedelta
 import jwt
 import pytest
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.attacks.links import Phone
 from tests.attacks.officers import OTHER_BRANCH, Officers

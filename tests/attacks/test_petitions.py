@@ -2,7 +2,7 @@
 
 from contextlib import closing
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import ok
 from tests.attacks.links import sign_elsewhere
 from tests.attacks.officers import BRANCH, Officers, new_address, send

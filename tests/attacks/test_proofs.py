@@ -3,7 +3,7 @@
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from services.mail.texts.phrases import PHRASES
 from tests.access.client import Device, ok
 from tests.attacks.officers import OTHER_BRANCH, new_address

@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, Officers, send
 from tests.conftest import System

@@ -13,9 +13,9 @@ from uuid import UUID, uuid4
 import pytest
 from cryptography.fernet import Fernet
 
-from infra import clock
 from infra.config import SERVICES
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from infra.security.caller import Person as SignedIn
 from services.membership.privacy.key_rotation import ENCRYPTED_COLUMNS
 from tests.attacks import flows

@@ -6,7 +6,7 @@ The routes and their scopes are read from the OpenAPI documents.
 import pytest
 
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
+from infra.localisation.texts import ADDRESSES
 from infra.security.scopes import INCLUDED_SCOPES, SCOPES
 from tests.attacks.over_rpc import BOTH_TRANSPORTS, RpcApi
 from tests.attacks.rights import (

@@ -10,8 +10,8 @@ from uuid import uuid4
 import jwt
 import pytest
 
-from infra import clock
 from infra.domain.organisation.roles import OFFICER_ROLES
+from infra.localisation import clock
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok, prolonged
 from tests.attacks.links import Phone, link_request

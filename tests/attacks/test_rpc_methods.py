@@ -6,8 +6,8 @@ import pytest
 
 from infra.config import SERVICES
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
-from infra.rabbitmq.users import CALLING_SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
+from samtal.broker.users import CALLING_SERVICES
 from samtal.installation.run import service_class
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.seeded_data import SeededData

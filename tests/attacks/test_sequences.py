@@ -23,7 +23,7 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Device, Member, ok
 from tests.attacks.links import sign_elsewhere
 from tests.attacks.officers import BRANCH, DISTRICT, OTHER_BRANCH, Officers, new_address, send

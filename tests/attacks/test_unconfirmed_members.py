@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Device, Member, ok
 from tests.attacks.officers import send
 from tests.conftest import System

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person
 from services.access.roles.scopes import scopes_of
 from tests.access.client import ok

@@ -3,7 +3,7 @@
 Two markers adjust them for a test file:
 
 - `sample(function)` fills the databases with that function instead of `add_sample_units`.
-- `frozen(now=instant)` or `frozen(today=day)` fixes that function of `infra.clock`.
+- `frozen(now=instant)` or `frozen(today=day)` fixes that function of `infra.localisation.clock`.
 """
 
 from collections.abc import Iterator
@@ -15,10 +15,10 @@ from nameko.testing.services import worker_factory
 from sqlalchemy import text
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from services.campaign.service import CampaignService
 from tests.campaign.client import Client

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from datetime import datetime, timedelta
 from pathlib import Path
 
-from infra import clock
+from infra.localisation import clock
 
 FILE_VARIABLE = "CHAOS_CLOCK_FILE"
 

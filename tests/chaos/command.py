@@ -20,7 +20,7 @@ from sqlalchemy.orm import Session
 from infra.events import feed_repair, inbox
 from infra.events.event import Event
 from infra.events.subscription import Message
-from infra.rabbitmq.deliveries import Deliveries
+from infra.transport.rabbitmq.deliveries import Deliveries
 from samtal.main import main
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery

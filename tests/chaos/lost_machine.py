@@ -25,9 +25,9 @@ from nameko.exceptions import RemoteError, RpcTimeout, UnknownService
 from nameko.standalone.rpc import ClusterRpcProxy
 
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
-from infra.rabbitmq import users
-from infra.rabbitmq.topology import rpc_exchange_of, rpc_queue_of, spare_queue_of
+from infra.localisation.texts import ADDRESSES
+from infra.transport.rabbitmq.topology import rpc_exchange_of, rpc_queue_of, spare_queue_of
+from samtal.broker import users
 from tests.access.client import Device, ok
 from tests.chaos.faults.broker import rejoin, restart
 from tests.chaos.run import Outcome, verify_counters

@@ -6,7 +6,7 @@ from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
-from infra import clock
+from infra.localisation import clock
 from services.mail.messages.deliveries import MAX_RETRY
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Reporter

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 
 YEARS = range(2025, clock.today().year + 1)
 SPLIT = {

@@ -14,7 +14,7 @@ from uuid import uuid4
 
 import requests
 
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 from tests.servers import free_ports

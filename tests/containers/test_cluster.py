@@ -9,7 +9,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from infra.rabbitmq.topology import queue_of
+from infra.transport.rabbitmq.topology import queue_of
 from tests.containers.stack import BRANCH, CLUSTER, DAY, Caller, Stack
 from tests.support.process import eventually
 

@@ -8,8 +8,8 @@ from uuid import uuid4
 import pytest
 import requests
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually

@@ -10,7 +10,7 @@ import pytest
 import requests
 from pika.exceptions import ProbableAuthenticationError
 
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
 from infra.security.auth import Tokens
 from samtal.backup.nightly import LOGS_FILE_NAME
 from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, report

@@ -10,12 +10,12 @@ from typing import Any
 from urllib.parse import quote, urlencode
 from uuid import uuid4
 
-from infra import clock
-from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
-from infra.http.openapi import is_documented, list_routes
+from infra.localisation import clock
 from infra.security.caller import NO_UNIT, Person
 from infra.security.scopes import SCOPES
+from infra.transport.api.declaration import PATH_VARIABLE
+from infra.transport.http.openapi import is_documented, list_routes
 from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.contract.client import Answer, Client

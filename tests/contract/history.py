@@ -9,8 +9,8 @@ from uuid import UUID
 
 import orjson
 
-from infra import clock
 from infra.events.feed_table import Entry
+from infra.localisation import clock
 from samtal.feeds.catalogue import all_event_classes
 from scripts.published import schema
 from scripts.published.samples import EPOCH, values

@@ -11,8 +11,8 @@ from uuid import uuid4
 import pytest
 
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
-from infra.error_codes import ERROR_CODES
+from infra.core.error_codes import ERROR_CODES
+from infra.localisation.texts import ADDRESSES
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged

@@ -18,16 +18,16 @@ from nameko.testing.services import worker_factory
 from sqlalchemy import event
 from sqlalchemy.engine.interfaces import ExecuteStyle
 
-from infra import clock
 from infra.config import SERVICES
 from infra.database import Database
 from infra.domain.organisation.units import Units, VersionCache, load_tree
-from infra.domain.programme.current import PROGRAMME
 from infra.events import feed_table, outbox
 from infra.events.event import type_of
-from infra.http.batch import Batch
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
+from infra.transport.http.batch import Batch
 from samtal.installation.run import service_class
 from services.membership.member_details.vault import BlindIndex, Vault
 from tests.membership.factories.members import apply_units

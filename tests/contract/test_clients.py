@@ -15,9 +15,9 @@ from uuid import uuid4
 import orjson
 import pytest
 
-from infra import clock
 from infra.config import SERVICES
-from infra.http.openapi_examples import read_examples
+from infra.localisation import clock
+from infra.transport.http.openapi_examples import read_examples
 from tests.conftest import System
 from tests.support.api_documents import full_document
 from tests.support.calling_guide import examples

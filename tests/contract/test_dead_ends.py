@@ -10,8 +10,8 @@ import orjson
 import pytest
 
 from infra.config import SERVICES
-from infra.http import openapi
 from infra.security.scopes import CONNECTION_SCOPES, FIXED_ORDER, PUBLIC_ONLY
+from infra.transport.http import openapi
 from samtal.feeds.catalogue import public_event_classes
 from samtal.installation.run import service_class
 from scripts.published import documents

@@ -22,13 +22,13 @@ from cryptography.fernet import Fernet
 from sqlalchemy import inspect, select, text
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import SERVICES
 from infra.database import Base, Database
 from infra.domain.organisation import units
 from infra.domain.organisation.units import load_tree
 from infra.events.event import type_of
 from infra.events.feed_table import Entry
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.installation.run import service_class
 from services.mail.choices.preferences import save_choices

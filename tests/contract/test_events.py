@@ -16,11 +16,12 @@ import pika
 import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
-from infra import clock, context
 from infra.config import SERVICES
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import TASK_ROLES
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import TASK_ROLES
+from infra.security import context
 from infra.security.caller import Person
 from samtal.feeds.catalogue import all_event_classes
 from scripts.published import documents

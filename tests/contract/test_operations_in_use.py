@@ -5,10 +5,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
-from infra.http.openapi import list_routes
+from infra.localisation.texts import ADDRESSES
+from infra.transport.api.declaration import PATH_VARIABLE
+from infra.transport.http.openapi import list_routes
 from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.samtal.in_process import operate

@@ -29,11 +29,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import SERVICES
+from infra.contracts.export_sections import Section, read_sections
+from infra.contracts.privacy import PersonRequest
 from infra.database import Base, Database
-from infra.domain.privacy.schemas import PersonRequest
-from infra.domain.privacy.sections import Section, read_sections
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.installation.run import service_class
 from services.access.members import changes as access_changes

@@ -11,7 +11,7 @@ import pytest
 import requests
 from click.testing import CliRunner, Result
 
-from infra import clock
+from infra.localisation import clock
 from samtal.keys import certificate
 from tests.servers import free_ports
 from tests.servers.pebble import Pebble, pebble, self_signed

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from infra.error_codes import ERROR_CODES
+from infra.core.error_codes import ERROR_CODES
 from tests.support.process import PROJECT
 
 pytestmark = pytest.mark.servers("node")

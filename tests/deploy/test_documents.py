@@ -13,7 +13,7 @@ from uuid import UUID
 import click
 import pytest
 
-from infra.domain.retention import RETENTION
+from infra.programme.retention import RETENTION
 from samtal.main import cli
 from tests.support.process import PROJECT
 
@@ -32,7 +32,12 @@ MISTAKES = [
     (CONFIGURE, "`SAMTAL_HOME`", "", "the variable SAMTAL_HOME is missing"),
     (CONFIGURE, "`SAMTAL_DATA_KEY_FILE`", "", "the variable SAMTAL_DATA_KEY_FILE is missing"),
     (CONFIGURE, "`SAMTAL_METRICS_ADDRESS`", "", "the variable SAMTAL_METRICS_ADDRESS is missing"),
-    ("infra/config.py", '"SAMTAL_REPLICA"', '"SAMTAL_NAME"', "the variable SAMTAL_NAME is missing"),
+    (
+        "infra/config/__init__.py",
+        '"SAMTAL_REPLICA"',
+        '"SAMTAL_NAME"',
+        "the variable SAMTAL_NAME is missing",
+    ),
     ("docs/architecture.md", "infra/events/relay.py", "infra/really.py", "no infra/really.py"),
     ("docs/architecture.md", "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
     ("docs/subscribing.md", "import sqlite3", "import sqlite", "the listing is not"),

@@ -14,8 +14,8 @@ import requests
 from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
-from infra.domain.texts import CATALOGUES
-from infra.error_codes import ERROR_CODES
+from infra.core.error_codes import ERROR_CODES
+from infra.localisation.texts import CATALOGUES
 from services.access.pages.files import current_version, find_file
 from services.mail.mailings.schemas import MAX_BODY
 from tests.samtal.doctor.web_server import serve

@@ -14,11 +14,12 @@ import psycopg2
 import pytest
 from nameko.standalone.rpc import ClusterRpcProxy
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES
-from infra.errors import ConfigError
-from infra.rabbitmq import connections
-from infra.rabbitmq.consumer_connection import ConsumerConnection
+from infra.core.errors import ConfigError
+from infra.localisation import clock
+from infra.transport.rabbitmq import connections
+from infra.transport.rabbitmq.consumer_connection import ConsumerConnection
 from samtal.broker import amqp
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.database import connection_finding

@@ -17,7 +17,7 @@ from sqlalchemy.exc import OperationalError
 
 from infra import config
 from infra.config import SERVICES, Config
-from infra.errors import ConfigError, Unauthorized
+from infra.core.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.installation.migrate import open_database

@@ -8,7 +8,7 @@ from random import Random
 from typing import Any
 from uuid import UUID
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import Client

@@ -10,8 +10,8 @@ from typing import Any
 import pika
 import pytest
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.e2e.shared_platform import Platform

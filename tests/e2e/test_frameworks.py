@@ -14,7 +14,7 @@ from nameko.containers import ServiceContainer
 from nameko.events import BROADCAST, SERVICE_POOL, SINGLETON, event_handler
 from pika.exceptions import ChannelClosedByBroker
 
-from infra.rabbitmq import users
+from samtal.broker import users
 from tests.servers import RabbitServer
 from tests.support.process import eventually
 

@@ -6,7 +6,7 @@ from contextlib import closing
 import pika
 import psycopg2
 
-from infra.rabbitmq.topology import queues
+from infra.transport.rabbitmq.topology import queues
 from tests.chaos.proxy import Withheld, withheld
 from tests.e2e.shared_platform import Platform
 from tests.support.process import eventually

@@ -11,7 +11,7 @@ import pytest
 import requests
 from nameko.exceptions import RemoteError
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.scopes import PUBLIC_ONLY
 from tests.conftest import System
 from tests.servers import RabbitServer

@@ -111,7 +111,7 @@ def test_broker_outage_shows_and_uses_up_no_codes(platform: Platform) -> None:
 def test_shutdown_does_not_wait_for_unresponsive_database(
     platform: Platform, count_before: int, tmp_path: Path
 ) -> None:
-    script = scripted.with_constant("infra.startup.runner.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
+    script = scripted.with_constant("samtal.installation.runner.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
     ports = {**platform.ports, "campaign": free_ports(1)[0]}
     campaign = scripted.start(script, ["campaign"], tmp_path, platform.env, ports)
     platform.all.append(campaign)

@@ -12,7 +12,7 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES
-from infra.rabbitmq import users
+from samtal.broker import users
 from tests.conftest import System
 from tests.e2e.subscriber_process import Subscriber
 from tests.membership.client import PURPOSE, Client

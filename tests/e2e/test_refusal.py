@@ -13,7 +13,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from infra.rabbitmq.connections import connect
+from infra.transport.rabbitmq.connections import connect
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer
 from tests.support import fork_server, process

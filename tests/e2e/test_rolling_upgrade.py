@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.e2e.shared_platform import Platform
 from tests.support.next_release import write_next_release
 from tests.support.process import ServiceProcess, environment, eventually, launch
@@ -99,7 +99,7 @@ def test_no_request_is_lost_during_rolling_upgrade(
 def add_field_to_calls(folder: Path) -> None:
     """Add an optional field to every class in the modules that declare internal calls."""
     modules = [
-        each for each in folder.glob("infra/domain/**/*.py") if b"Call(" in each.read_bytes()
+        each for each in folder.glob("infra/contracts/*.py") if b"Call(" in each.read_bytes()
     ]
     assert modules
     for module in modules:

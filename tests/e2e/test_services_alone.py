@@ -8,8 +8,8 @@ from pathlib import Path
 import grimp
 import pytest
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from samtal.main import MODULES, SERVICE_COMMANDS
 from tests.conftest import System, own_databases
 from tests.e2e.retries import post_twice
@@ -29,7 +29,7 @@ def imports() -> grimp.ImportGraph:
     """All imports in the source, including those inside functions, which a start would miss."""
     graph = grimp.build_graph(*OUR_PACKAGES, include_external_packages=True, cache_dir=None)
     # This import happens only where the library is installed.
-    graph.remove_import(importer="infra.domain.programme.checks", imported="pyproj")
+    graph.remove_import(importer="infra.programme.checks", imported="pyproj")
     for module in graph.modules:
         if package := module.rpartition(".")[0]:
             graph.add_import(importer=module, imported=package)

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from infra import clock
+from infra.localisation import clock
 from tests.conftest import System
 from tests.e2e.retries import post_twice
 from tests.support.branches import unused_branch

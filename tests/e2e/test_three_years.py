@@ -18,8 +18,8 @@ import orjson
 import pytest
 import time_machine
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.e2e.party_model import (
     EXEMPT_YEAR,
     FIRST_YEAR,

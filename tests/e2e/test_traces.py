@@ -15,7 +15,7 @@ import requests
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from infra.config import SERVICES
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
 from infra.observability import tracing
 from tests.conftest import System
 from tests.e2e import scripted

@@ -8,12 +8,12 @@ from sqlalchemy import select, update
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.events import feed_table
 from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event
 from infra.events.subscription import Handler, Subscription
+from infra.localisation import clock
 from tests.infra.samples import published
 
 TYPE = "sample.thing_happened.v1"

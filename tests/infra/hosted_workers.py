@@ -11,12 +11,13 @@ from nameko.extensions import DependencyProvider
 from nameko.testing.services import dummy, entrypoint_hook
 
 from examples.private_tracer import PrivateTracer
-from infra import clock, config
-from infra.errors import Problem
-from infra.rpc.client import RpcClient
+from infra import config
+from infra.core.errors import Problem
+from infra.localisation import clock
 from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
+from infra.transport.rpc.client import RpcClient
 from services.campaign.service import CampaignService
 from services.membership.register import entrypoints
 from services.membership.service import MembershipService
@@ -141,7 +142,7 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
 
 
 def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
-    monkeypatch.setattr("infra.rpc.entrypoint.log", log := Mock())
+    monkeypatch.setattr("infra.transport.rpc.entrypoint.log", log := Mock())
     for body in ({"unit": "SE", "topic": "skola", "text": "More buses."}, {}):
         hosted.rpc("submit_door_proposal", "campaign", body=body)
     assert log.mock_calls == []

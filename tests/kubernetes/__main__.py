@@ -20,8 +20,8 @@ from threading import Event
 
 import requests
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
 from tests.servers.smtp import SmtpServer
 from tests.support.operating_guide import BLOCK, FOLDER

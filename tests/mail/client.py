@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 import requests
 from sqlalchemy import update
 
-from infra import clock
+from infra.localisation import clock
 from services.mail.messages.deliveries import Delivery
 from tests.conftest import System
 from tests.servers.smtp import Received, SmtpServer

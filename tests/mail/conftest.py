@@ -7,9 +7,10 @@ from pathlib import Path
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES
 from infra.database import Database
+from infra.localisation import clock
 from services.mail.sending.smtp import _tls_context
 from tests.mail.client import MailSystem
 from tests.mail.harness import MailHarness

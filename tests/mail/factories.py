@@ -11,10 +11,10 @@ import orjson
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from infra.security import link_tokens
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK

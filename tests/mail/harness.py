@@ -10,11 +10,10 @@ from uuid import UUID, uuid4
 from environs import Env
 from sqlalchemy import select
 
-from infra import clock
 from infra.config import Config
-from infra.database import Database
-from infra.domain.correspondence.occasions import OccasionDetails, Participants, WelcomeOccasion
-from infra.domain.correspondence.recipients import (
+from infra.config.mail_settings import read_mail_settings
+from infra.contracts.occasions import OccasionDetails, Participants, WelcomeOccasion
+from infra.contracts.recipients import (
     AudiencePage,
     AudienceRequest,
     DebtorPage,
@@ -25,9 +24,10 @@ from infra.domain.correspondence.recipients import (
     RecipientsResponse,
     Unreachable,
 )
-from infra.domain.tree import Node, Tree
-from infra.errors import NotFound, Unavailable
-from infra.mail_settings import read_mail_settings
+from infra.core.errors import NotFound, Unavailable
+from infra.database import Database
+from infra.localisation import clock
+from infra.programme.tree import Node, Tree
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message

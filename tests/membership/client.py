@@ -9,9 +9,10 @@ from uuid import UUID, uuid4
 import requests
 from sqlalchemy import select
 
-from infra import clock, context
+from infra.config.secrets import Secrets
 from infra.domain.organisation.units import load_tree
-from infra.secrets import Secrets
+from infra.localisation import clock
+from infra.security import context
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from infra.security.encryption import Cipher

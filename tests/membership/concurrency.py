@@ -5,10 +5,10 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.api.arguments import PathRow
 from infra.database import Base
 from infra.domain.organisation.units import VersionCache, load_tree
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
+from infra.transport.api.arguments import PathRow
 
 
 def locked_tree(session: Session) -> Tree:

@@ -5,10 +5,11 @@ from dataclasses import replace
 import pytest
 from nameko.testing.services import entrypoint_hook, worker_factory
 
-from infra import clock, config
-from infra.errors import Forbidden
+from infra import config
+from infra.core.errors import Forbidden
+from infra.localisation import clock
 from infra.security.caller import Caller
-from infra.workers import container_config
+from infra.transport.workers import container_config
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.service import MembershipService
 

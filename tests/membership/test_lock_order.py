@@ -8,10 +8,10 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import Tree
-from infra.errors import NotFound
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.joining.applications.schemas import DecisionRequest

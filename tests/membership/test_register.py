@@ -30,12 +30,12 @@ from hypothesis.stateful import (
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database, migrate
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.vocabulary import SOURCES
-from infra.errors import Conflict
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.programme.vocabulary import SOURCES
 from infra.security.encryption import Cipher
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from infra.domain.programme.counters import COUNTERS
-from infra.domain.programme.vocabulary import FIGURES
+from infra.programme.counters import COUNTERS
+from infra.programme.vocabulary import FIGURES
 from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.board import SUMMED_MEASURES
 from services.metrics.goals.programme import GOALS

@@ -5,8 +5,8 @@ from uuid import UUID
 
 from sqlalchemy import select
 
+from infra.contracts.recipients import AnswerLinksRequest
 from infra.database import Database
-from infra.domain.correspondence.recipients import AnswerLinksRequest
 from infra.security.encryption import Cipher
 from services.access.links.consultations import create_links
 from services.membership.joining.personal_links import create_invitation_token

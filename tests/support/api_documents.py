@@ -4,7 +4,7 @@ from typing import Any
 
 import orjson
 
-from infra.http import openapi
+from infra.transport.http import openapi
 from samtal.installation.run import service_class
 
 

@@ -5,7 +5,7 @@ import sys
 from collections.abc import Iterator
 from functools import cache
 
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from tests.support.process import PROJECT
 
 SHORTEST_NAME = 5

@@ -11,13 +11,13 @@ from datetime import UTC, date, datetime
 from itertools import accumulate
 from uuid import UUID
 
-from infra import clock
-from infra.database import Database
-from infra.domain.programme.vocabulary import ARENAS
-from infra.events import outbox, partitions
+from infra.database import Database, partitions
+from infra.events import outbox
 from infra.events.event import DomainEvent
 from infra.events.feed_table import FeedHead
 from infra.events.inbox import BLOCK_POSITIONS
+from infra.localisation import clock
+from infra.programme.vocabulary import ARENAS
 from services.campaign.conversations.events import ConversationLogged
 from tests.servers import PostgresServer
 

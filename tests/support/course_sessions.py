@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from infra import clock
+from infra.localisation import clock
 from tests.conftest import System
 
 

@@ -9,8 +9,7 @@ from sqlalchemy import Connection, Dialect, Engine, event
 from sqlalchemy.engine.interfaces import CompiledCacheType
 
 from infra.config import SERVICES
-from infra.database import Database, migrate
-from infra.events import partitions
+from infra.database import Database, migrate, partitions
 from tests.servers import PostgresServer
 
 SQLITE = "sqlite:///"

@@ -192,7 +192,7 @@ def _whole(file: int) -> str:
 def _import_all(kind: str) -> None:
     main, run = import_module("samtal.main"), import_module("samtal.installation.run")
     if kind == "green":
-        import_module("infra.startup.runner")
+        import_module("samtal.installation.runner")
         import_module("tests.support.job_control")
     for service in SERVICES:
         run.service_class(service)

@@ -11,7 +11,7 @@ from importlib import import_module
 
 if __name__ == "__main__":
     # This import applies the patch, so it must come first.
-    import_module("infra.startup.runner")
+    import_module("samtal.installation.runner")
 
 from pathlib import Path
 

@@ -52,7 +52,7 @@ REQUIRED_ON_RABBITMQ = (
     "tests/e2e/test_smoke.py",
     "tests/e2e/test_three_events.py",
     "tests/infra/events/",
-    "tests/infra/rabbitmq/test_deliveries.py",
+    "tests/infra/transport/rabbitmq/test_deliveries.py",
 )
 """The tests with RabbitMQ that every change must pass. The others are `extended`."""
 

@@ -16,7 +16,7 @@ PORT_VARIABLE, START_VARIABLE = "TEST_CLOCK_PORT", "TEST_CLOCK_START"
 
 def main() -> None:
     # This import applies eventlet's monkey patch, so it must come first.
-    eventlet = import_module("infra.startup.runner").eventlet
+    eventlet = import_module("samtal.installation.runner").eventlet
     traveller = import_module("time_machine").travel(float(os.environ[START_VARIABLE])).start()
     jobs: list[Any] = []
 

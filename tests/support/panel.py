@@ -4,7 +4,7 @@ import time
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from services.membership.panel.schemas import MAX_DRAW_SIZE
 from tests.conftest import System
 from tests.support.answer_links import panel_tokens

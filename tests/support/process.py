@@ -13,7 +13,7 @@ from typing import Any
 import requests
 
 from infra.config import SERVICES
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.caller import LinkSession, Person
 from infra.security.scopes import SCOPES

@@ -3,7 +3,7 @@
 import shutil
 from pathlib import Path
 
-from infra.domain.programme.loader import SHIPPED
+from infra.programme.loader import SHIPPED
 
 
 def copy_programme(name: str, folder: Path) -> Path:

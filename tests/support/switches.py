@@ -8,5 +8,5 @@ from unittest.mock import Mock, patch
 @contextmanager
 def count_switches() -> Iterator[Mock]:
     """Yield a mock that counts how often `in_chunks` pauses to let other requests run."""
-    with patch("infra.chunks.time") as time:
+    with patch("infra.core.chunks.time") as time:
         yield time.sleep

@@ -3,7 +3,7 @@
 Usage: `python -m tests.support.traced FILE run membership`
 """
 
-import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import samtal.installation.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import json
 import sys

@@ -7,10 +7,10 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.courses.models import Course
 from tests.servers import PostgresServer
 from tests.support import fork_server

@@ -18,8 +18,8 @@ from infra.domain.organisation.departures import LeftData, MemberData
 from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData
-from infra.domain.tree import Tree
 from infra.events.event import Event
+from infra.programme.tree import Tree
 from services.training.courses.catalogue import CourseRequest, create_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionRequest, plan_session

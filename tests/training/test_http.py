@@ -6,9 +6,9 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from tests.support.process import eventually
 from tests.training.client import Client
 from tests.training.factories import EDUCATION, INTRODUCTION, course, deliver, joined, left

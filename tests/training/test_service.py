@@ -7,9 +7,9 @@ from uuid import uuid4
 import pytest
 from nameko.testing.services import worker_factory
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import Units
+from infra.localisation import clock
 from services.training.service import TrainingService
 from tests.training.factories import (
     INTRODUCTION,

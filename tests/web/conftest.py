@@ -21,7 +21,7 @@ from playwright.sync_api import (
 )
 
 from infra.config import SERVICES
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from tests.access.client import Device, Member, ok, signed_in
 from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System

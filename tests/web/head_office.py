@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from playwright.sync_api import Page, expect
 
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS, MIN_PEOPLE
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS, MIN_PEOPLE
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.panel import GRADED

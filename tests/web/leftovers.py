@@ -5,7 +5,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from playwright.sync_api import Page
 
-from infra.domain.programme.loader import find_folder, load_programme
+from infra.programme.loader import find_folder, load_programme
 from tests.web.pictures import IS_DRAWN
 
 SWEDEN = load_programme(find_folder("sweden"))

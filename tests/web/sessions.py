@@ -5,8 +5,8 @@ from uuid import UUID
 
 from sqlalchemy import update
 
-from infra.clock import now
 from infra.database import Database
+from infra.localisation.clock import now
 from infra.security.caller import CONFIRMATION_PERIOD
 from services.access.sessions.models import PersonSession
 from tests.access.client import Member

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch

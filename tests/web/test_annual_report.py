@@ -5,7 +5,7 @@ from uuid import uuid4
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in

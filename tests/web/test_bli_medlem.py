@@ -11,7 +11,7 @@ import zxingcpp
 from PIL import Image
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import now, rfc3339
+from infra.localisation.clock import now, rfc3339
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.membership.factories.mail import flag_address

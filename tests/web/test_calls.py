@@ -11,7 +11,7 @@ from uuid import UUID, uuid4
 import pytest
 from playwright.sync_api import Page, Playwright, Route, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import Vaults
 from tests.attacks.marks import Person, Search, word

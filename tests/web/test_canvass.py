@@ -8,8 +8,8 @@ import pytest
 import time_machine
 from playwright.sync_api import Browser, Page, expect
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server, process

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Page, expect
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch

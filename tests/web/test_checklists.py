@@ -4,8 +4,8 @@ from datetime import timedelta
 
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
 from infra.config import SERVICES
+from infra.localisation.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import now, rfc3339
 from infra.config import SERVICES
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.cell_suppression import MIN_PEOPLE
+from infra.localisation.clock import now, rfc3339
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support import fork_server

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Page, expect
 
-from infra.clock import add_months, today
+from infra.localisation.clock import add_months, today
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session

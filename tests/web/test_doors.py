@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of

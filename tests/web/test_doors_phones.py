@@ -5,7 +5,7 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of

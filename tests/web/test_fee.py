@@ -10,9 +10,9 @@ import zxingcpp
 from PIL import Image
 from playwright.sync_api import Browser, Page, expect
 
-from infra import clock
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support import fork_server

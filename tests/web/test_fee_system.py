@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch

@@ -9,7 +9,7 @@ from marionette_driver import By, Wait
 from marionette_driver.errors import ElementNotInteractableException, StaleElementException
 from marionette_driver.marionette import Marionette
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import signed_in
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 from xlsxwriter import Workbook
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.membership.factories.uploads import REGISTER
 from tests.support import fork_server

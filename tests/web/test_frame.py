@@ -8,9 +8,9 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import now, rfc3339, today
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
+from infra.localisation.clock import now, rfc3339, today
+from infra.localisation.texts import ADDRESSES
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch

@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 from playwright.sync_api import Page, Route, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.support.panel import answered_wave
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
-from infra.clock import today
 from infra.config import SERVICES
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.support import fork_server
 from tests.web.conftest import check_accessibility, expect_on_board, new_page, sign_in

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
 from infra.config import SERVICES
+from infra.localisation.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support import fork_server

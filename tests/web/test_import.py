@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.membership.factories.exports import EXAMPLES, Export

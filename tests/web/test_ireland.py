@@ -16,8 +16,8 @@ import zxingcpp
 from PIL import Image
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
 from infra.config import SERVICES
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.support import process
 from tests.support.secret_mail import (

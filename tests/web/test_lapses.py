@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import Page, Route, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch

@@ -4,7 +4,7 @@ from datetime import datetime, time, timedelta
 
 from playwright.sync_api import Page, Route, expect
 
-from infra.clock import TIME_ZONE, today
+from infra.localisation.clock import TIME_ZONE, today
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.mailbox import recipients

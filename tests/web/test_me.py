@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Page, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import address_code_sent_to, code_sent_to

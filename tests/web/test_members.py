@@ -5,7 +5,7 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.workbooks import cells

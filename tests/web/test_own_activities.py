@@ -7,7 +7,7 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from playwright.sync_api import Page, expect
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, signed_in
 from tests.conftest import System
 from tests.web.conftest import (

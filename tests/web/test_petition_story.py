@@ -5,7 +5,7 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch

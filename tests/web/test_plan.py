@@ -4,7 +4,7 @@ from typing import Any
 
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import press_last

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import now, rfc3339
+from infra.localisation.clock import now, rfc3339
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, join_canvass, new_page, sign_in

@@ -6,7 +6,7 @@ from datetime import timedelta
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from infra.clock import now, rfc3339
+from infra.localisation.clock import now, rfc3339
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.images import SVG, as_file, plain_file

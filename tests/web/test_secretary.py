@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, expect_on_board, sign_in

@@ -6,7 +6,7 @@ from typing import Any
 
 from playwright.sync_api import Browser, Page, Route, expect
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.access.factories import UNIT, Respondent
 from tests.conftest import System

@@ -5,8 +5,8 @@ from uuid import uuid4
 
 from playwright.sync_api import Browser, Page, Route, expect
 
-from infra import clock
-from infra.clock import today
+from infra.localisation import clock
+from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.access.factories import UNIT, Respondent
 from tests.conftest import System

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.menus import choose_more

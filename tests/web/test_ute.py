@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Route, expect
 
-from infra import clock
+from infra.localisation import clock
 from tests.access.client import ok
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System

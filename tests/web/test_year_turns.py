@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support import fork_server

@@ -12,7 +12,7 @@ type Success<Responses> = Json<Responses[keyof Responses & (200 | 201 | 202)]>;
 type Body<O> = O extends { requestBody: infer Part } ? { body: Json<Part> } : { body?: never };
 type Values<O> = O extends { parameters: infer All } ? Pick<All, keyof All & ("path" | "query")> : never;
 
-/** The cause of a refusal. `infra/error_codes.py` declares the codes for all services. */
+/** The cause of a refusal. `infra/core/error_codes.py` declares the codes for all services. */
 export type ErrorCode = Access["ErrorCode"];
 
 /** The paths that have the method. */

@@ -39,7 +39,7 @@ function nameOf(subject, form) {
 
 /**
  * Replaces `{branch.the}` with a form of the programme's name for that level, and `{role.fees}` with the role that has
- * the responsibility. `{Branch.the}` begins with a capital. `infra/domain/programme/names.py` does the same for mail.
+ * the responsibility. `{Branch.the}` begins with a capital. `infra/programme/names.py` does the same for mail.
  * @param {string} text
  * @param {string} textLanguage
  */

@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.texts import Texts
-from infra.errors import NotFound
+from infra.core.errors import NotFound
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import Texts
 
 LEVELS = ("party", "district", "branch")
 """The kinds of units that can have commitments (tasks that the party's programme requires)."""

@@ -12,8 +12,8 @@ from uuid import UUID
 from sqlalchemy import JSON
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.domain.programme.vocabulary import ELECTED_OFFICE
 from infra.events.event import Event
+from infra.programme.vocabulary import ELECTED_OFFICE
 from infra.validation.fields import Text, UnitCode
 
 VOIDED_EVENT = "membership.role_voided.v1"

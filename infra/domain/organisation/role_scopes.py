@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import LEADERSHIP
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import LEADERSHIP
 
 _EVERY_ROLE = "membership:read membership:names metrics:read history:read"
 # The menu shows only what a token's scopes name, so each responsibility also lists the scopes that

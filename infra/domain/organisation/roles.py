@@ -1,7 +1,7 @@
 """The officer roles, such as chair, that grant permissions in a unit and the units below it."""
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import LEADERSHIP
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import LEADERSHIP
 from infra.security.caller import Caller
 
 OFFICER_ROLES = tuple(key for key, role in PROGRAMME.roles.items() if role.responsibilities)

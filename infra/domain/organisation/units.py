@@ -16,8 +16,8 @@ from sqlalchemy import BigInteger, String, Table, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import STARTED_AT, Base, upsert_all
-from infra.domain.tree import Node, Tree
 from infra.events.event import Event
+from infra.programme.tree import Node, Tree
 from infra.validation.fields import Text, UnitCode, Version
 
 TREE_CHANGED = "tree_changed"

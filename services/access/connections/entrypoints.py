@@ -2,10 +2,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.formats import json
-from infra.http import Created, RawResponse, route
+from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.service.job import job
+from infra.transport.http import Created, RawResponse, route
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection

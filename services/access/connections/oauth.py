@@ -10,7 +10,7 @@ from sqlalchemy import update
 from sqlalchemy.orm import Session
 from werkzeug.datastructures import Authorization
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.auth import Tokens
 from infra.security.link_tokens import digest
 from infra.security.scopes import PUBLIC_ONLY

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow.validate import Length, NoneOf, OneOf, Regexp
 
-from infra.events.public import PUBLIC_EVENTS
+from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.security.scopes import CONNECTION_SCOPES
 from infra.security.system_names import NAME, RESERVED_NAMES
 from infra.validation.fields import ChoiceField, Text, UnitCode

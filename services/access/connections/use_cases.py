@@ -3,12 +3,12 @@ from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, NotFound, invalid
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest, new_token
 from infra.security.scopes import OPERATOR_SCOPES

@@ -3,14 +3,14 @@ from uuid import UUID, uuid4
 from sqlalchemy import exists, select, update
 from sqlalchemy.orm import Session
 
+from infra.contracts.sign_in import AddressOwner, SecretMessage
+from infra.core.errors import Conflict, NotFound, invalid, retry_if_stale
 from infra.database.paging import Page
-from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.domain.organisation.roles import FIRST_LEADER
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, NotFound, invalid, retry_if_stale
-from infra.http import RawResponse, route
+from infra.programme.tree import ROOT, Tree
 from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
+from infra.transport.http import RawResponse, route
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.invitations import schemas, use_cases

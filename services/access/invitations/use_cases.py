@@ -6,17 +6,17 @@ from uuid import UUID, uuid4
 from sqlalchemy import ColumnElement, delete, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database.job_records import take_first
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.organisation.held_roles import RoleData
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
-from infra.domain.tree import Tree
-from infra.errors import NotFound
 from infra.events import outbox
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued, State

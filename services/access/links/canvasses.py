@@ -9,16 +9,16 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, LargeBinary, Select, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.error_codes import ConflictCode
+from infra.core.errors import Conflict, NotFound, invalid
+from infra.core.ids import new_id
 from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, is_within
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
-from infra.error_codes import ConflictCode
-from infra.errors import Conflict, NotFound, invalid
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import NewId, QueryBool, StrictInt, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery

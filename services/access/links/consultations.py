@@ -9,11 +9,11 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, delete, insert, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.contracts.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
+from infra.core.errors import Forbidden, NotFound
 from infra.database import Base, UtcDateTime
-from infra.domain.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
-from infra.domain.texts import ADDRESSES
-from infra.errors import Forbidden, NotFound
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text
 

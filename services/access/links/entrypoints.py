@@ -3,19 +3,19 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database.paging import Page
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     CREATE_ANSWER_LINKS,
     AnswerLinks,
     AnswerLinksRequest,
 )
-from infra.domain.correspondence.sign_in import Identity
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, NotFound
-from infra.http import Created, RawResponse, route
-from infra.rpc.internal import internal
+from infra.contracts.sign_in import Identity
+from infra.core.errors import Forbidden, NotFound
+from infra.database.paging import Page
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import LinkSession
+from infra.transport.http import Created, RawResponse, route
+from infra.transport.rpc.internal import internal
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.links import canvasses, consultations, phones

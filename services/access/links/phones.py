@@ -9,13 +9,13 @@ from uuid import UUID, uuid4
 from sqlalchemy import LargeBinary, String, case, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, NotFound, Unauthorized
+from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import get_row, is_within
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import ChoiceField, Text
 from infra.validation.query_strings import UnitPageQuery

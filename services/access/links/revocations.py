@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import is_within
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
-from infra.domain.tree import Tree
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from services.access.events import AccessEvent
 from services.access.links.canvasses import CanvassLink, expire_links_of

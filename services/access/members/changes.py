@@ -12,8 +12,8 @@ from sqlalchemy import delete, select, union
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.erasures import store_erasures
-from infra.domain.tree import Tree
 from infra.events.event import Event
+from infra.programme.tree import Tree
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import erase_creators
 from services.access.links.consultations import revoke_links

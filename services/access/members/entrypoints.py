@@ -2,14 +2,14 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
+from infra.contracts.export_sections import read_sections
+from infra.contracts.privacy import EXPORT_PERSON, PersonExport, PersonRequest
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.held_roles import EndedData, RoleData
-from infra.domain.privacy.schemas import EXPORT_PERSON, PersonExport, PersonRequest
-from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
-from infra.rpc.internal import internal
 from infra.service import Service, subscribe
+from infra.transport.rpc.internal import internal
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
 from services.access.links.revocations import revoke_tokens

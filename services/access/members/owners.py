@@ -13,9 +13,9 @@ from prometheus_client import Gauge
 from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.job_records import take_unless_failed
+from infra.localisation import clock
 from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
     list_chair_ids,

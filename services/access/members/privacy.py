@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from infra.domain.privacy.sections import Section
+from infra.contracts.export_sections import Section
 from services.access.connections.models import Connection
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import CanvassLink

@@ -10,9 +10,9 @@ from sqlalchemy import String, types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import Programme
-from infra.domain.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Programme
+from infra.programme.tree import ROOT
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 

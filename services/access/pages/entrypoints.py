@@ -4,16 +4,16 @@ from operator import attrgetter
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.api.results import as_json
 from infra.config import Config
+from infra.contracts.party import GET_PARTY, Party, PartyRequest
+from infra.core.errors import Forbidden, NotFound, Unavailable
 from infra.database import upsert_all
 from infra.database.paging import Page
-from infra.domain.correspondence.party import GET_PARTY, Party, PartyRequest
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, NotFound, Unavailable
-from infra.http import RawResponse, route
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT, Tree
 from infra.service import Service
+from infra.transport.api.results import as_json
+from infra.transport.http import RawResponse, route
+from infra.transport.rpc.internal import internal
 from services.access.pages import covers, files, status, unit_search
 from services.access.pages.branding import (
     DATA_URL,

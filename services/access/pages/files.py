@@ -9,11 +9,11 @@ from html import escape
 from pathlib import Path
 from typing import cast
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
-from infra.errors import NotFound
-from infra.http import RawResponse
-from infra.map_tiles import MapTiles
+from infra.config.map_tiles import MapTiles
+from infra.core.errors import NotFound
+from infra.localisation.texts import ADDRESSES, CATALOGUES, TEXTS
+from infra.programme.current import PROGRAMME
+from infra.transport.http import RawResponse
 from services.access.pages.preloads import find_screen, list_modules, list_styles
 from services.access.pages.programme import MAP, programme_tag
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from functools import cache
 
-from infra.domain.texts import ADDRESSES
+from infra.localisation.texts import ADDRESSES
 
 STATIC_IMPORT = re.compile(r'(?<!@)\b(?:import|export)[\w\s{},*$]*"(\.[^"]+)";')
 """A static import or re-export. Dynamic imports, and type imports in comments, do not match."""

@@ -5,10 +5,10 @@ from dataclasses import asdict
 
 import orjson
 
-from infra.domain.country.countries import COUNTRIES
-from infra.domain.country.phones import describe_formats
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
+from infra.localisation.country.countries import COUNTRIES
+from infra.localisation.country.phones import describe_formats
+from infra.localisation.texts import ADDRESSES, CATALOGUES, TEXTS
+from infra.programme.current import PROGRAMME
 
 MAP = PROGRAMME.folder / "map.json"
 BASICS = ("languages", "country", "features", "levels", "topics")

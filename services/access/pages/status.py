@@ -8,10 +8,10 @@ from marshmallow.validate import Length
 from sqlalchemy import JSON, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, UtcDateTime, upsert_all
-from infra.domain.tree import ROOT
 from infra.formats import json
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from infra.validation.fields import Text
 from infra.validation.schema import dump, schema_of
 

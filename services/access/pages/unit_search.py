@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.domain.texts.sorting import name_key
-from infra.domain.tree import KINDS, ROOT, Tree
-from infra.errors import NotFound, retry_if_stale
+from infra.core.errors import NotFound, retry_if_stale
+from infra.localisation.texts.sorting import name_key
+from infra.programme.tree import KINDS, ROOT, Tree
 from infra.validation.fields import ChoiceField, Text, UnitCode
 
 

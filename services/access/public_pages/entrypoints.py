@@ -7,16 +7,16 @@ from functools import partial
 from hashlib import sha256
 from typing import Annotated
 
-from infra.domain.public_pages import (
+from infra.contracts.call import Call, Request, Response
+from infra.contracts.public_pages import (
     GET_PUBLIC_DETAILS,
     LIST_PUBLIC_ACTIVITIES,
 )
-from infra.domain.texts import ADDRESSES
-from infra.errors import NotFound, Problem
-from infra.http import RawResponse, route
-from infra.rpc.call import Call, Request, Response
-from infra.rpc.client import RpcClient
+from infra.core.errors import NotFound, Problem
+from infra.localisation.texts import ADDRESSES
 from infra.service import Service, Shared
+from infra.transport.http import RawResponse, route
+from infra.transport.rpc.client import RpcClient
 from infra.validation.fields import Text
 from services.access.pages import files
 from services.access.pages.branding import read_organisation

@@ -8,23 +8,23 @@ from uuid import UUID
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from infra import clock
-from infra.domain.correspondence.occasions import public_path_of
-from infra.domain.country.phones import describe_formats
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.public_pages import (
+from infra.contracts.occasions import public_path_of
+from infra.contracts.public_pages import (
     PublicActivities,
     PublicActivitiesRequest,
     PublicActivity,
     PublicDetails,
     PublicDetailsRequest,
 )
-from infra.domain.retention import RETENTION
-from infra.domain.texts import ADDRESSES, CATALOGUES
-from infra.domain.texts.sorting import name_key
-from infra.domain.tree import ROOT, Node, Tree
-from infra.errors import NotFound
+from infra.core.errors import NotFound
 from infra.formats.markdown import format_links
+from infra.localisation import clock
+from infra.localisation.country.phones import describe_formats
+from infra.localisation.texts import ADDRESSES, CATALOGUES
+from infra.localisation.texts.sorting import name_key
+from infra.programme.current import PROGRAMME
+from infra.programme.retention import RETENTION
+from infra.programme.tree import ROOT, Node, Tree
 from services.access.pages import covers, files
 from services.access.pages.branding import OrganisationResponse
 from services.access.pages.tints import text_colour_on

@@ -12,13 +12,13 @@ from markupsafe import Markup, escape
 from werkzeug.datastructures import LanguageAccept
 from werkzeug.http import parse_accept_header
 
-from infra import clock
-from infra.domain.country.countries import COUNTRIES
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.names import fill_names
 from infra.domain.takedowns import REMOVED
-from infra.domain.texts import CATALOGUES
-from infra.domain.texts.sorting import name_key
+from infra.localisation import clock
+from infra.localisation.country.countries import COUNTRIES
+from infra.localisation.texts import CATALOGUES
+from infra.localisation.texts.sorting import name_key
+from infra.programme.current import PROGRAMME
+from infra.programme.names import fill_names
 from services.access.pages.files import FOLDER
 
 
@@ -41,7 +41,7 @@ def choose_preview_language(chosen: str | None) -> str:
 
 
 class Wording:
-    """Words a page in one language. The texts are `[public_pages]` in `infra/domain/texts`."""
+    """Words a page in one language, with `[public_pages]` in `infra/localisation/texts`."""
 
     def __init__(self, language: str, *, is_demo: bool) -> None:
         self.language = language

@@ -7,13 +7,13 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, UtcDateTime
 from infra.domain.organisation.held_roles import VOIDED_EVENT, RoleData, RolePeriod
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.programme.vocabulary import BUILT_IN_ROLES
-from infra.domain.tree import Tree
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import BUILT_IN_ROLES
 
 
 class KnownRole(RolePeriod, Base):

@@ -6,11 +6,11 @@ from typing import Annotated, Literal
 
 from werkzeug.http import dump_cookie, parse_cookie
 
-from infra import clock
-from infra.api.results import as_json
 from infra.config import Config
-from infra.errors import Forbidden
-from infra.http import RawResponse
+from infra.core.errors import Forbidden
+from infra.localisation import clock
+from infra.transport.api.results import as_json
+from infra.transport.http import RawResponse
 from infra.validation.fields import Text
 
 

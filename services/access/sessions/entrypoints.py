@@ -3,15 +3,15 @@ from uuid import UUID
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database.paging import Page
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.tree import ROOT, Tree
-from infra.errors import NotFound
-from infra.http import RawResponse, route
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.http import RawResponse, route
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import delete_expired_labels

@@ -8,10 +8,11 @@ from datetime import datetime, timedelta
 from sqlalchemy import LargeBinary, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context
 from infra.config import Config
+from infra.core.errors import TooManyRequests
 from infra.database import Base, BigKey, Database, UtcDateTime, advisory_lock_by_hash
-from infra.errors import TooManyRequests
+from infra.localisation import clock
+from infra.security import context
 
 
 class Attempt(Base):

@@ -6,7 +6,7 @@ from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, UtcDateTime
-from infra.domain.retention import RETENTION
+from infra.programme.retention import RETENTION
 
 Method = Literal["code", "passkey", "single_sign_on", "demo"]
 

@@ -4,7 +4,7 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.tree import KINDS
+from infra.programme.tree import KINDS
 from infra.validation.fields import ChoiceField, Text, UnitCode
 from services.access.sessions.models import Method
 

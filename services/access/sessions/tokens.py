@@ -1,7 +1,7 @@
 """Tokens that the access service signs for users."""
 
-from infra.errors import Unavailable
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
+from infra.core.errors import Unavailable
 
 TOKEN_SECONDS = 600
 """The lifetime of an access token obtained with a door-knocking link or a consultation link."""

@@ -6,12 +6,12 @@ from uuid import UUID, uuid4
 from sqlalchemy import ColumnElement, delete, exists, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra import clock
 from infra.config import Config
+from infra.core.errors import Forbidden, Unauthorized
 from infra.database import advisory_lock_by_hash
-from infra.domain.tree import Tree
-from infra.errors import Forbidden, Unauthorized
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest, new_token
 from services.access.roles.holders import KnownRole, grant_covers_unit

@@ -9,11 +9,11 @@ from uuid import UUID, uuid4
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.config import Config
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.domain.correspondence.sign_in import AddressOwners, SecretMessage
+from infra.contracts.languages import DEFAULT_LANGUAGE, Language
+from infra.contracts.sign_in import AddressOwners, SecretMessage
 from infra.domain.mailed_codes import LIFETIME, MailedCode, TypedCode, clean_address, try_code
+from infra.localisation import clock
 from infra.security.link_tokens import digest
 from infra.validation.text_fields import PatternText
 from services.access.sessions.browsers import Cookie

@@ -8,10 +8,10 @@ from typing import Annotated
 import orjson
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import DEMO_FILE
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS, OFFICER_ROLES
-from infra.domain.tree import ROOT, Tree
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.loopback import HostHeader
 from infra.validation.fields import ChoiceField
 from services.access.roles.holders import holder_ids

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from infra import clock
-from infra.domain.tree import ROOT
-from infra.events.public import CORE_EVENTS
+from infra.contracts.public_events import CORE_EVENTS
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
 from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
 

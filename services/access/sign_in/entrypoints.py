@@ -5,18 +5,18 @@ import structlog
 from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import OpenIdClient
+from infra.contracts.sign_in import JoinerRequest, MailStatus
+from infra.core.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.database.paging import Page
-from infra.domain.correspondence.sign_in import JoinerRequest, MailStatus
 from infra.domain.mailed_codes import wrong_code
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events import outbox
-from infra.http import RawResponse, route
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Person
 from infra.security.link_tokens import new_token
 from infra.security.loopback import is_local_demo
+from infra.transport.http import RawResponse, route
 from infra.validation.schema import from_attributes, not_none
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed

@@ -20,10 +20,10 @@ from webauthn import helpers
 from webauthn.helpers import structs
 from webauthn.registration.verify_registration_response import VerifiedRegistration
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Base, UtcDateTime, insert_ignore
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
 from infra.validation.fields import Text, UnitCode
 from services.access.events import AccessEvent
 from services.access.roles.holders import KnownRole

@@ -23,10 +23,10 @@ from sqlalchemy import LargeBinary, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 from urllib3.exceptions import HTTPError
 
-from infra import clock
 from infra.config import OpenIdClient
+from infra.contracts.sign_in import MAX_CLAIM_LENGTH
 from infra.database import Base, UtcDateTime
-from infra.domain.correspondence.sign_in import MAX_CLAIM_LENGTH
+from infra.localisation import clock
 from infra.security.link_tokens import digest, new_token
 from infra.security.public_keys import ALGORITHMS
 from infra.validation.fields import Text

@@ -13,12 +13,12 @@ import structlog
 from cryptography.fernet import InvalidToken
 from sqlalchemy import ColumnElement, and_, or_, select, update
 
-from infra import clock
+from infra.core.ids import new_id
 from infra.database import DATABASE_ERRORS, Database
 from infra.events.event import type_of
 from infra.events.feed import Feed
 from infra.events.feed_table import Entry, Page
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.observability import outages
 from infra.observability.correlation_ids import trace_fields
 from infra.security.encryption import Cipher

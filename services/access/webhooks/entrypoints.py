@@ -5,15 +5,15 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import ConfigError, Unavailable, invalid
+from infra.config.secrets import derive_webhook_keys
+from infra.core.errors import ConfigError, Unavailable, invalid
 from infra.events.feed import END_OF_FEED
 from infra.events.feed_table import Page
-from infra.http import route
-from infra.secrets import derive_webhook_keys
 from infra.security.encryption import Cipher
 from infra.service.dependencies import Provider
 from infra.service.subscribe import SubscriptionRunner
-from infra.workers import spawn_thread
+from infra.transport.http import route
+from infra.transport.workers import spawn_thread
 from services.access.connections.use_cases import check_manager
 from services.access.dependencies import AccessBase
 from services.access.sessions.browsers import EmptyRequest

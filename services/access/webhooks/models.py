@@ -4,8 +4,8 @@ from datetime import datetime
 from sqlalchemy import JSON, BigInteger, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
+from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.database import Base, UtcDateTime
-from infra.events.public import PUBLIC_EVENTS
 from services.access.connections.models import Connection, Owned
 
 OPERATOR_EVENTS = (

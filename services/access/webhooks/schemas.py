@@ -9,8 +9,8 @@ from marshmallow import ValidationError
 from marshmallow.validate import Length, OneOf, Regexp
 
 from infra.config import SERVICES
+from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.events.feed import END_OF_FEED
-from infra.events.public import PUBLIC_EVENTS
 from infra.validation.fields import ChoiceField, StrictInt, Text
 from infra.validation.schema import UNSET
 

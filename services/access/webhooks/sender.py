@@ -13,8 +13,8 @@ import eventlet
 from urllib3 import BaseHTTPResponse, HTTPConnectionPool, HTTPSConnectionPool, Retry, Timeout
 from urllib3.exceptions import InvalidHeader
 
-from infra import clock
 from infra.events.feed_table import Entry
+from infra.localisation import clock
 from services.access.webhooks.signing_secrets import PREFIX, SigningSecrets, header_for, valid_at
 from services.access.webhooks.url_policy import Network, UrlRefused, parse, resolve
 

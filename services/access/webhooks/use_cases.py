@@ -5,10 +5,10 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import ROOT
-from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
+from infra.core.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events.feed_table import Page
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.validation.schema import UNSET, from_attributes

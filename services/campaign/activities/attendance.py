@@ -8,12 +8,12 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, ForeignKey, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import invalid
 from infra.database import Base, insert_ignore
 from infra.database.changes import track_changes
 from infra.domain.organisation.departures import departed
-from infra.errors import invalid
 from infra.events import outbox
+from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
 from services.campaign.activities.models import Activity

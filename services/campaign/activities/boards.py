@@ -8,13 +8,13 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.domain.organisation import held_roles
 from infra.domain.organisation.roles import BOARD_ROLES
-from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
 from infra.validation.fields import Text
 from services.campaign.activities.models import Activity
 from services.campaign.known_members import resolve_member_ids, with_merged_ids

@@ -5,11 +5,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.api.arguments import UNLOCKED
-from infra.database import Database
-from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.domain.correspondence.occasions import (
+from infra.contracts.occasions import (
     GET_OCCASION,
     GET_WELCOME_OCCASION,
     LIST_OCCASIONS,
@@ -22,23 +18,27 @@ from infra.domain.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.domain.correspondence.weeks import GET_CAMPAIGN_WEEK, Calendars, WeekRequest
-from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.faults import ProgrammeError
-from infra.domain.public_pages import (
+from infra.contracts.public_pages import (
     LIST_PUBLIC_ACTIVITIES,
     PublicActivities,
     PublicActivitiesRequest,
 )
+from infra.contracts.weeks import GET_CAMPAIGN_WEEK, Calendars, WeekRequest
+from infra.core.errors import Forbidden, retry_if_stale, unknown_member
+from infra.database import Database
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.takedowns import CHAIR_SCOPE
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, retry_if_stale, unknown_member
 from infra.events.event import Event
-from infra.http import Created, RawResponse, exports, route
-from infra.rpc.internal import internal
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
+from infra.programme.tree import ROOT, Tree
 from infra.security.encryption import Cipher
 from infra.service import Service, subscribe
+from infra.transport.api.arguments import UNLOCKED
+from infra.transport.http import Created, RawResponse, exports, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
 from services.campaign.activities import (

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import validate
 
-from infra.domain.correspondence.occasions import Mode
+from infra.contracts.occasions import Mode
 from infra.validation.fields import StrictInt, Text, UnitCode, Version
 from services.campaign.events import CampaignEvent
 

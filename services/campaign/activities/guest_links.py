@@ -13,9 +13,9 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.texts import ADDRESSES
-from infra.errors import Conflict, NotFound
+from infra.core.errors import Conflict, NotFound
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
 from infra.security.encryption import Cipher
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes

@@ -6,12 +6,12 @@ from typing import Annotated
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, invalid
 from infra.database import insert_ignore
 from infra.database.paging import Page, page_of_items
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.faults import Fault
-from infra.domain.programme.model import Programme
-from infra.errors import Conflict, invalid
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import Fault
+from infra.programme.model import Programme
 from infra.validation.query_strings import Paging
 from services.campaign.activities.models import Activity, ActivityKind
 from services.campaign.activities.schemas import KindWord

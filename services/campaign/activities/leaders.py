@@ -9,11 +9,11 @@ from marshmallow.validate import Length
 from sqlalchemy import JSON, ColumnElement, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.contracts.leaders import Leader, LeadersRequest, Offer
+from infra.core.errors import Forbidden, invalid, retry_if_stale
 from infra.database import Base, upsert_all
-from infra.domain.privacy.leaders import Leader, LeadersRequest, Offer
-from infra.domain.tree import Tree
-from infra.errors import Forbidden, invalid, retry_if_stale
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import announce

@@ -7,19 +7,19 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database.queries import is_within
-from infra.domain.correspondence.occasions import OccasionDetails, Participants, SeriesDate
-from infra.domain.correspondence.weeks import (
+from infra.contracts.occasions import OccasionDetails, Participants, SeriesDate
+from infra.contracts.weeks import (
     AnnualMeeting,
     Calendar,
     Calendars,
     Group,
     year_turn_ends_on,
 )
+from infra.database.queries import is_within
 from infra.domain.organisation.units import Unit
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.signups import is_participant

@@ -4,15 +4,15 @@ from uuid import UUID
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text, false
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.contracts.occasions import Mode
+from infra.core.errors import Conflict, invalid
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
-from infra.domain.correspondence.occasions import Mode
 from infra.domain.date_checks import check_not_future
 from infra.domain.pictures import Owner
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import ActivityKind as ProgrammeKind
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.model import ActivityKind as ProgrammeKind
 from services.campaign.activities.events import (
     MAX_KIND_LENGTH,
 )

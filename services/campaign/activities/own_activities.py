@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.occasions import Mode, public_path_of
+from infra.core.errors import Conflict, NotFound
 from infra.database.paging import Page, page
-from infra.domain.correspondence.occasions import Mode, public_path_of
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

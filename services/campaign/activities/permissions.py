@@ -2,10 +2,10 @@
 
 from typing import Annotated
 
+from infra.core.errors import NotFound, invalid
 from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import NotFound, invalid
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from services.campaign.activities.models import PLAIN_KIND, Activity
 from services.campaign.activities.schemas import ActivityRequest

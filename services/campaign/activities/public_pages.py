@@ -7,10 +7,10 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.public_pages import PublicActivitiesRequest, PublicActivity, PublicDate
 from infra.domain.pictures import PublicPicture, find_pictures
-from infra.domain.public_pages import PublicActivitiesRequest, PublicActivity, PublicDate
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import is_open_near_unit

@@ -9,12 +9,12 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, extract, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, get_row, is_within
 from infra.domain.pictures import find_pictures
-from infra.domain.tree import Tree
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.boards import is_visible_to_boards
 from services.campaign.activities.models import Activity

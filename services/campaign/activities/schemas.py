@@ -6,13 +6,13 @@ from uuid import UUID
 from marshmallow import validate
 from marshmallow.validate import Length
 
+from infra.contracts.occasions import Mode
+from infra.core.ids import new_id
 from infra.database.changes import track_changes
-from infra.domain.correspondence.occasions import Mode
 from infra.domain.pictures import PublicPicture
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT
 from infra.events.changed_records import announce_changes
-from infra.ids import new_id
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT
 from infra.validation.fields import (
     ChoiceField,
     Id,

@@ -11,12 +11,12 @@ from uuid import UUID, uuid5
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database.idempotent_create import ID_IN_USE
 from infra.domain.pictures import delete_picture
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import StrictInt
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.announcements import grouped_announcements

@@ -10,12 +10,12 @@ from marshmallow import ValidationError
 from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
+from infra.core.ids import new_id
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
-from infra.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.validation.fields import ChoiceField, NewId, StrictInt
 from infra.validation.query_strings import Paging
 from services.campaign.activities.announcements import announce, grouped_announcements

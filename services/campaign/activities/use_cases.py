@@ -8,13 +8,13 @@ from uuid import UUID
 from sqlalchemy import String, cast, delete, exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.takedowns import check_not_removed, check_not_reserved
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.announcements import announce
 from services.campaign.activities.events import (

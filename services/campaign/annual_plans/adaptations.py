@@ -10,9 +10,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
+from infra.core.errors import Conflict, NotFound, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
 from services.campaign.annual_plans.queries import (

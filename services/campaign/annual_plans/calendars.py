@@ -9,17 +9,17 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.contracts.occasions import public_path_of
+from infra.core.errors import Unauthorized
+from infra.core.ids import new_id
 from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.correspondence.occasions import public_path_of
-from infra.domain.texts import TEXTS
-from infra.domain.tree import Tree
-from infra.errors import Unauthorized
 from infra.formats.ical import Occasion, period
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.localisation.texts import TEXTS
+from infra.programme.tree import Tree
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery

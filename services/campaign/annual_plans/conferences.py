@@ -10,11 +10,11 @@ from marshmallow.validate import Length
 from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Base, insert_ignore
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, UnitCode
 from services.campaign.activities.models import STATUSES, Activity, ConferenceYear
 from services.campaign.activities.queries import get_activity

@@ -4,17 +4,17 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.api.arguments import UNLOCKED
+from infra.core.errors import invalid, retry_if_stale
 from infra.database.paging import Page
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
-from infra.domain.tree import ROOT, Tree
-from infra.errors import invalid, retry_if_stale
 from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, RawResponse, route
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.token_revocations import check_may_create_link_token
+from infra.transport.api.arguments import UNLOCKED
+from infra.transport.http import Created, RawResponse, route
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.annual_plans import (

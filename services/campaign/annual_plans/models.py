@@ -4,10 +4,10 @@ from uuid import UUID
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from infra.core.errors import invalid
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.programme.tree import Tree
 
 
 class AnnualPlan(Replayable):

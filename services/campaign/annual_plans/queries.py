@@ -8,10 +8,10 @@ from uuid import UUID
 from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound, invalid
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
-from infra.domain.tree import Tree
-from infra.errors import NotFound, invalid
+from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity

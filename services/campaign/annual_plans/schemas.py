@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.ids import new_id
+from infra.core.ids import new_id
 from infra.validation.fields import (
     ChoiceField,
     IsoDate,

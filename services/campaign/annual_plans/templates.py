@@ -22,17 +22,17 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale
+from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import bool_filter, equality_filters, is_related
 from infra.domain.date_checks import check_not_future
-from infra.domain.programme.current import PROGRAMME
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import (
     IsoDate,
     NewId,

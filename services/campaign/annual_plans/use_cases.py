@@ -11,12 +11,12 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid, retry_if_stale
+from infra.core.ids import new_id
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, digest_of
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid, retry_if_stale
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
 from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry

@@ -7,12 +7,12 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid, retry_if_stale
 from infra.database.idempotent_create import create_one
 from infra.database.job_records import take_batch
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import from_attributes
 from services.campaign.areas.events import AreaAssigned, AreaReleased

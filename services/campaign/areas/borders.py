@@ -9,9 +9,9 @@ from marshmallow import ValidationError, fields
 from pyproj import Transformer
 from shapely import Polygon
 
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import invalid
-from infra.green_threads import cooperative_yield
+from infra.core.errors import invalid
+from infra.core.green_threads import cooperative_yield
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField
 from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
 from services.campaign.areas.schemas import GeoPolygon

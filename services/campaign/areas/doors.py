@@ -21,8 +21,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import insert_ignore
-from infra.errors import Conflict, NotFound, invalid
 from services.campaign.areas.models import RETURN_LATER, Area, Door, Visit
 from services.campaign.areas.queries import current_assignment
 from services.campaign.areas.schemas import MAX_DOOR_COUNT, MAX_LISTED_DOORS, Entrance

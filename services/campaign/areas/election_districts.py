@@ -10,10 +10,10 @@ from marshmallow.validate import Length
 from sqlalchemy import JSON, String, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Invalid, invalid
 from infra.database import Base
-from infra.domain.tree import Tree
-from infra.errors import Invalid, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import StrictInt, UnitCode
 from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.models import Area

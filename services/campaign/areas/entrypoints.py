@@ -2,14 +2,14 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.tree import Tree
-from infra.http import MAX_BODY, Created, route
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.api.arguments import UNLOCKED
+from infra.transport.http import MAX_BODY, Created, route
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.use_cases import unlist_area

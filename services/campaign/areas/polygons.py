@@ -8,8 +8,8 @@ from shapely import Polygon
 from shapely.affinity import scale
 from shapely.validation import explain_validity
 
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.programme.current import PROGRAMME
 
 MAX_POINTS = 500
 """Maximum number of points in a polygon, across all its rings."""

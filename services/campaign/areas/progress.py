@@ -9,10 +9,10 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, ForeignKey, case, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, increment_all
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.areas import schemas
 from services.campaign.areas.models import STATUSES, Area, AreaAssignment
 

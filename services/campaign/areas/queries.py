@@ -5,11 +5,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_within, rows_by_id
-from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment

@@ -8,7 +8,7 @@ from uuid import UUID
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length, Regexp
 
-from infra.ids import new_id
+from infra.core.ids import new_id
 from infra.validation.fields import (
     ChoiceField,
     NewId,

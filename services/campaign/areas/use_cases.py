@@ -6,11 +6,11 @@ from shapely import Polygon, prepare
 from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import Unit
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
 from services.campaign.areas.doors import (
     add_doors,

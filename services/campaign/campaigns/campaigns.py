@@ -10,16 +10,16 @@ from marshmallow import validate
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, invalid, retry_if_stale
+from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_related
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.programme.vocabulary import CAMPAIGN_METHODS
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid, retry_if_stale
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import CAMPAIGN_METHODS
 from infra.validation.fields import ChoiceField, IsoDate, NewId, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, provided_fields

@@ -2,11 +2,11 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
-from infra.api.arguments import UNLOCKED, check_related
 from infra.database.paging import Page
-from infra.domain.tree import ROOT, Tree
-from infra.http import Created, route
+from infra.programme.tree import ROOT, Tree
 from infra.service import Service
+from infra.transport.api.arguments import UNLOCKED, check_related
+from infra.transport.http import Created, route
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns import campaigns, topics

@@ -7,13 +7,13 @@ from typing import Annotated
 from sqlalchemy import JSON, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.paging import Page, page_of_items
-from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.texts import check_languages
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.programme.content_checks import MAX_TEXT_LENGTH
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import check_languages
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 

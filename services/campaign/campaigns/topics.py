@@ -10,12 +10,12 @@ from marshmallow.validate import Length
 from sqlalchemy import String, delete, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Invalid, NotFound
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.paging import Page, page_of_items
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Invalid, NotFound
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text
 from infra.validation.query_strings import Paging
 from services.campaign.events import CampaignEvent

@@ -13,8 +13,8 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import ForeignKey, LargeBinary, bindparam, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.core.errors import Conflict, Unavailable, invalid
 from infra.database import Base, insert_ignore
-from infra.errors import Conflict, Unavailable, invalid
 from infra.security.encryption import Cipher
 from services.campaign.consultations.models import MIN_ANSWERS, Consultation, Statement
 from services.campaign.consultations.opinion_groups import AGREE, DISAGREE, PASS, Sums

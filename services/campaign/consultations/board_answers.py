@@ -6,13 +6,13 @@ from datetime import date
 from sqlalchemy import and_, exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.weeks import Group
+from infra.core.errors import Conflict
 from infra.database.queries import is_within
-from infra.domain.correspondence.weeks import Group
 from infra.domain.takedowns import check_not_reserved
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from services.campaign.consultations.events import BoardAnswerPublished
 from services.campaign.consultations.models import AskedUnit, Consultation
 from services.campaign.consultations.schemas import LatestBoardAnswer

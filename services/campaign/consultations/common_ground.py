@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from math import hypot, sqrt
 from uuid import UUID
 
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.cell_suppression import MIN_PEOPLE
 from services.campaign.consultations.opinion_groups import Sums, Tally
 from services.campaign.consultations.schemas import StatementResult, StatementShares
 

@@ -5,9 +5,9 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound, invalid
+from infra.core.ids import new_id
 from infra.database.idempotent_create import create_one
-from infra.errors import NotFound, invalid
-from infra.ids import new_id
 from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.consultations.schemas import MAX_STATEMENTS
 

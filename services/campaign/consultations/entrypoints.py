@@ -3,18 +3,18 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.contracts.recipients import GET_QUESTION, Question, QuestionRequest
+from infra.core.errors import Forbidden, NotFound, retry_if_stale
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.correspondence.recipients import GET_QUESTION, Question, QuestionRequest
 from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, NotFound, retry_if_stale
-from infra.http import Created, RawResponse, exports, route
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.http import Created, RawResponse, exports, route
+from infra.transport.rpc.internal import internal
 from infra.validation.schema import from_attributes
 from services.campaign.consultations import board_answers, drafts, schemas, use_cases
 from services.campaign.consultations.models import Consultation

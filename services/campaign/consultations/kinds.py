@@ -6,8 +6,8 @@ from uuid import UUID
 import orjson
 from sqlalchemy.orm import Session
 
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.domain.cell_suppression import MIN_PEOPLE
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import (
     BallotBox,

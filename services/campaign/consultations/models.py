@@ -5,11 +5,11 @@ from uuid import UUID
 from sqlalchemy import JSON, TEXT, ForeignKey, String, false
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.consultations.schemas import BoardAnswer, Kind, Origin
 
 MAX_DURATION = timedelta(days=366)

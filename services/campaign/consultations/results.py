@@ -8,10 +8,10 @@ from uuid import UUID
 from sqlalchemy import Text, cast, exists, func, or_, select
 from sqlalchemy.orm import Session, selectinload
 
-from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, is_related, is_within
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
 from services.campaign.consultations.board_answers import IS_UNANSWERED, answering_unit

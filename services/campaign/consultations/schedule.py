@@ -6,12 +6,12 @@ from typing import Any
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database.job_records import take_first
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import Conflict
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.ballots import delete_ballots

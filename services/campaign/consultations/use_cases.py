@@ -4,14 +4,14 @@ from uuid import UUID
 from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_member
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.domain.organisation.units import load_tree
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_member
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import delete_ballots
 from services.campaign.consultations.drafts import add_statement

@@ -9,11 +9,11 @@ from uuid import UUID
 from sqlalchemy import Select, delete, exists, func, or_, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database.queries import is_within
 from infra.domain.organisation.units import Unit
-from infra.domain.tree import Node, Tree
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.tree import Node, Tree
 from infra.validation.fields import QueryInt, StrictInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes

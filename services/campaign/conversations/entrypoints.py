@@ -4,16 +4,16 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.api.arguments import UNLOCKED, check_related
 from infra.database.idempotent_create import CreateResult
 from infra.database.job_records import take_unless_failed
 from infra.database.paging import Page
-from infra.domain.tree import Tree
-from infra.http import Created, RawResponse, batch, exports, route
-from infra.http.batch import Batch, BatchItems, LoadedItems
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.api.arguments import UNLOCKED, check_related
+from infra.transport.http import Created, RawResponse, batch, exports, route
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns.campaigns import Campaign

@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.programme.vocabulary import ARENAS
+from infra.programme.vocabulary import ARENAS
 from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from services.campaign.events import CampaignEvent
 

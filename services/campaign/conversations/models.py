@@ -4,10 +4,10 @@ from uuid import UUID
 from sqlalchemy import JSON, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict
+from infra.localisation import clock
 
 VOID_REASONS = ("mistake", "duplicate", "withdrawn")
 UNNAMED = ""

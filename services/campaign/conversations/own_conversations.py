@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, invalid
+from infra.core.ids import new_id
 from infra.database.paging import Page, page
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import IsoDate, NewId, StrictInt
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

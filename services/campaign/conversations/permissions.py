@@ -5,9 +5,9 @@ from hashlib import sha256
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Forbidden, invalid
 from infra.database import advisory_lock_by_hash
-from infra.errors import Forbidden, invalid
+from infra.localisation import clock
 from infra.security.caller import Caller, LinkSession
 
 

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import equality_filters, is_within
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationsQuery
 

@@ -4,10 +4,10 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from infra.core.ids import new_id
 from infra.database.idempotent_create import CreateResult
-from infra.domain.programme.vocabulary import ARENAS
 from infra.events.changed_records import announce_changes
-from infra.ids import new_id
+from infra.programme.vocabulary import ARENAS
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import (
     ChoiceField,

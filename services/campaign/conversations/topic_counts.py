@@ -9,12 +9,12 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select, true
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import increment_all
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.fields import IsoDate
 from infra.validation.query_strings import DaysQuery, UnitPageQuery
 from services.campaign.conversations.models import Conversation, TopicCount

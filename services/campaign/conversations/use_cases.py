@@ -10,14 +10,14 @@ from uuid import UUID, uuid5
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database import increment_all, insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_future
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
 from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.progress import RoundProgress, add_progress

@@ -9,13 +9,13 @@ from sqlalchemy import ColumnElement, String, UniqueConstraint, and_, exists, fu
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
+from infra.core.ids import new_id
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
-from infra.domain.tree import Tree
-from infra.errors import Conflict
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, NewId, QueryInt, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes

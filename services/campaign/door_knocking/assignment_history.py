@@ -8,9 +8,9 @@ from uuid import UUID, uuid5
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.schemas import DoorConversations

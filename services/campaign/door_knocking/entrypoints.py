@@ -6,15 +6,15 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import invalid
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
-from infra.domain.tree import Tree
-from infra.errors import invalid
-from infra.http import Created, batch, route
-from infra.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.http import Created, batch, route
+from infra.transport.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.areas.doors import AreaSummary, area_summaries, get_area_summary

@@ -9,11 +9,11 @@ from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database.idempotent_create import ID_IN_USE, was_created_by_caller
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import (
     ChoiceField,
     StrictInt,

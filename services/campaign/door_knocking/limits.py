@@ -11,9 +11,9 @@ from uuid import UUID
 from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, invalid
 from infra.database.idempotent_create import HasId
-from infra.errors import Conflict, Forbidden, invalid
+from infra.localisation import clock
 from infra.security.caller import Caller
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import AreaRound

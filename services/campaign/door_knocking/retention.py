@@ -8,7 +8,7 @@ from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.database.job_records import take_batch
-from infra.domain.retention import RETENTION
+from infra.programme.retention import RETENTION
 from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.progress import AreaRound

@@ -5,8 +5,8 @@ from uuid import UUID
 
 from marshmallow import ValidationError, validate
 
-from infra import clock
-from infra.ids import new_id
+from infra.core.ids import new_id
+from infra.localisation import clock
 from infra.validation.fields import ChoiceField, IsoDate, IsoDateTime, NewId, StrictInt, UnitCode
 from services.campaign.areas.models import OUTCOMES
 from services.campaign.areas.schemas import MAX_REFERENCE_LENGTH

@@ -7,13 +7,13 @@ from uuid import UUID
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Invalid, invalid
 from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one
 from infra.domain.date_checks import check_not_future
-from infra.domain.tree import Tree
-from infra.errors import Invalid, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.areas.doors import AreaSummary
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment

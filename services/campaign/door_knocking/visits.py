@@ -12,13 +12,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Problem, invalid
 from infra.database import insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
 from infra.database.queries import rows_by_id
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.areas.doors import (
     TOO_MANY_DOORS,
     AreaSummary,

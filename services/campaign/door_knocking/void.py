@@ -9,10 +9,10 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row, is_within
-from infra.domain.tree import Tree
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.areas.doors import AreaSummary, area_summaries
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit

@@ -4,12 +4,12 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound, invalid
 from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.tree import Tree
-from infra.errors import NotFound, invalid
-from infra.http import Created, route
+from infra.programme.tree import Tree
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.http import Created, route
 from infra.validation.fields import Text
 from infra.validation.query_strings import UnitQuery
 from services.campaign.hosting import offers, queries

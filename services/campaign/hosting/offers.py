@@ -8,15 +8,15 @@ from uuid import UUID
 from sqlalchemy import Select, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
+from infra.core.ids import new_id
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.database.idempotent_create import create_one, digest_of, matches_request
 from infra.database.job_records import take_batch
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.validation.fields import NewId, NoticeVersion
 from infra.validation.schema import from_attributes, not_none
 from services.campaign.activities.events import HostAccepted, HostDeclined

@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.activities.boards import BoardSeat, is_visible_to_boards
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import stage_conditions

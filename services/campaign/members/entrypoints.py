@@ -3,22 +3,22 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.departures import LeftData
-from infra.domain.organisation.merges import MergeData
-from infra.domain.organisation.units import UnitMergeData, resolve_merge
-from infra.domain.privacy.schemas import (
+from infra.contracts.export_sections import read_sections
+from infra.contracts.privacy import (
     EXPORT_PERSON,
     GET_HISTORY,
     History,
     PersonExport,
     PersonRequest,
 )
-from infra.domain.privacy.sections import read_sections
+from infra.domain.organisation.departures import LeftData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.events.event import Event
-from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
 from infra.service import subscribe
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
+from infra.transport.rpc.internal import internal
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.annual_plans.calendars import revoke_tokens_of
 from services.campaign.known_members import (

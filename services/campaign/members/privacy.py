@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import case, null, select, union
 from sqlalchemy.orm import Session
 
-from infra.domain.privacy.schemas import HistoryEntry
-from infra.domain.privacy.sections import Section
+from infra.contracts.export_sections import Section
+from infra.contracts.privacy import HistoryEntry
 from services.campaign.activities.attendance import Attendance, ProspectAttendance
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.leaders import LeaderOffer

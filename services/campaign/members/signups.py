@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
+from infra.localisation import clock
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.boards import SeatData, store_seats
 from services.campaign.activities.models import Activity, Signup

@@ -15,7 +15,7 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
-from infra.errors import Unavailable
+from infra.core.errors import Unavailable
 from infra.security.encryption import Cipher
 from services.campaign.known_members import own_ids, resolve_member_ids, with_merged_ids
 from services.campaign.proposals.models import Proposal, lock_proposals

@@ -3,15 +3,15 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.api.arguments import UNLOCKED
+from infra.contracts.recipients import GET_AUTHORS, Authors, AuthorsRequest
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import GET_AUTHORS, Authors, AuthorsRequest
-from infra.domain.tree import ROOT, Tree
-from infra.http import Created, route
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT, Tree
 from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.api.arguments import UNLOCKED
+from infra.transport.http import Created, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import Paging, UnitQuery
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import check_organiser

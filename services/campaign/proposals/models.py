@@ -4,8 +4,8 @@ from uuid import UUID
 from sqlalchemy import TEXT, ColumnElement, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import AdvisoryLock, Base, advisory_lock
+from infra.localisation import clock
 
 
 class Proposal(Base):

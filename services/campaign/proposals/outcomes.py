@@ -10,13 +10,13 @@ from uuid import UUID
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict, invalid, retry_if_stale
 from infra.database.job_records import take_batch, take_first, take_unless_failed
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.board_answers import answering_unit

@@ -4,11 +4,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
+from infra.contracts.privacy import Rows
+from infra.contracts.weeks import Group
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_within, rows_by_id
-from infra.domain.correspondence.weeks import Group
-from infra.domain.privacy.schemas import Rows
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

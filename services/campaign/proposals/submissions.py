@@ -8,14 +8,14 @@ from uuid import UUID
 from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database.idempotent_create import ID_IN_USE, create_one
 from infra.database.job_records import take_batch
-from infra.domain.retention import RETENTION
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import known_topics

@@ -1,13 +1,13 @@
 from sqlalchemy.orm import Session
 
+from infra.contracts.sign_in import SEND_SECRET, Accepted, SecretMessage
 from infra.database.job_records import take_unless_failed
-from infra.domain.correspondence.sign_in import SEND_SECRET, Accepted, SecretMessage
-from infra.domain.tree import ROOT
 from infra.events.event import Event
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT
 from infra.security.encryption import Cipher
 from infra.service import subscribe
 from infra.service.job import job
+from infra.transport.rpc.internal import internal
 from services.mail.automatic import schemas
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (

@@ -4,8 +4,8 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
+from infra.contracts.sign_in import AddressOwner, SecretMessage
 from infra.database import insert_ignore
-from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.security.encryption import Cipher
 from services.mail.messages.deliveries import StoredSecret, add_deliveries
 from services.mail.messages.models import Message, new_message

@@ -9,14 +9,14 @@ import structlog
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.recipients import AudienceRequest
+from infra.contracts.weeks import Officer
 from infra.database import insert_ignore
-from infra.domain.correspondence.recipients import AudienceRequest
-from infra.domain.correspondence.weeks import Officer
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import follow_merges
-from infra.domain.tree import ROOT
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.tree import ROOT
 from services.mail.automatic.schemas import (
     ActivityData,
     ActivityReleaseData,

@@ -4,9 +4,9 @@ from urllib.parse import quote
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.merges import follow_merges
-from infra.domain.texts import ADDRESSES
-from infra.http import RawResponse, route
+from infra.localisation.texts import ADDRESSES
 from infra.service import Service
+from infra.transport.http import RawResponse, route
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (

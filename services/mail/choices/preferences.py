@@ -10,10 +10,10 @@ from uuid import UUID
 from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.domain.organisation.merges import Merge, follow_merges
 from infra.events import outbox
+from infra.localisation import clock
 from infra.validation.fields import Text, Version
 from infra.validation.schema import UNSET, from_attributes
 from services.mail.events import MailEvent

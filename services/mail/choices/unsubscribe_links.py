@@ -8,8 +8,8 @@ from marshmallow.validate import Regexp
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound
 from infra.domain.organisation.merges import follow_merges
-from infra.errors import NotFound
 from infra.events import outbox
 from infra.security import link_tokens
 from infra.validation.fields import Text

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from sqlalchemy import select
 
-from infra.chunks import in_chunks
+from infra.contracts.recipients import COUNT_AUDIENCE, MAX_IDS, AudienceRequest
+from infra.core.chunks import in_chunks
+from infra.core.errors import invalid
 from infra.database import Database
-from infra.domain.correspondence.recipients import COUNT_AUDIENCE, MAX_IDS, AudienceRequest
-from infra.errors import invalid
 from services.mail.choices.preferences import Choice
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Addressees

@@ -3,12 +3,8 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database.idempotent_create import digest_of
-from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, LANGUAGES
-from infra.domain.correspondence.recipients import (
+from infra.contracts.languages import DEFAULT_LANGUAGE, LANGUAGES
+from infra.contracts.recipients import (
     GET_PAPER_COPY,
     LIST_SENDERS,
     PaperRequest,
@@ -16,18 +12,22 @@ from infra.domain.correspondence.recipients import (
     RecipientsRequest,
     SendersRequest,
 )
-from infra.domain.correspondence.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
+from infra.contracts.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
+from infra.core.errors import Conflict
+from infra.database.idempotent_create import digest_of
+from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.takedowns import CHAIR_SCOPE
-from infra.domain.tree import Tree
-from infra.errors import Conflict
 from infra.events.event import Event
 from infra.formats.markdown import format_text
-from infra.http import Created, route
-from infra.rpc.internal import internal
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.service import subscribe
 from infra.service.job import job
+from infra.transport.http import Created, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import Paging, UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, fee_reminders, missed, news, schemas, use_cases

@@ -3,8 +3,8 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from infra import clock
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.localisation import clock
 from services.mail.mailings.files import read_files
 from services.mail.mailings.schemas import InvitationRequest, MailingRequest
 from services.mail.sending.composing import encode_files

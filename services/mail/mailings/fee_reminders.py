@@ -7,12 +7,12 @@ from typing import Annotated
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.languages import DEFAULT_LANGUAGE
+from infra.contracts.recipients import AudienceRequest, DebtorPage
+from infra.core.ids import new_id
 from infra.database import Database
 from infra.database.idempotent_create import digest_of
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
-from infra.domain.correspondence.recipients import AudienceRequest, DebtorPage
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.validation.fields import MAX_LINE_LENGTH, NewId, Text, UnitCode
 from services.mail.choices.preferences import unsubscribed
 from services.mail.lookups import Lookups

@@ -13,8 +13,8 @@ from collections.abc import Sequence
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
 
-from infra.errors import Invalid, invalid
-from infra.green_threads import cooperative_yield
+from infra.core.errors import Invalid, invalid
+from infra.core.green_threads import cooperative_yield
 from services.mail.mailings.schemas import FileRequest
 from services.mail.sending.composing import File
 

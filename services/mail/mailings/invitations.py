@@ -4,11 +4,11 @@ from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database.idempotent_create import digest_of
 from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import MAX_LINE_LENGTH
 from services.mail.lookups import Lookups

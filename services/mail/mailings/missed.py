@@ -7,14 +7,15 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
-from infra.chunks import in_chunks
+from infra.contracts.languages import DEFAULT_LANGUAGE
+from infra.contracts.recipients import MAX_IDS, PaperCopy
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.database.paging import Page, page
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
-from infra.domain.correspondence.recipients import MAX_IDS, PaperCopy
 from infra.domain.takedowns import check_not_removed
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import unsubscribed

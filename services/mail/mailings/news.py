@@ -10,8 +10,8 @@ from marshmallow import fields
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
 from infra.formats.markdown import format_text
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
 from services.mail.messages.models import Message
 

@@ -6,9 +6,9 @@ from uuid import UUID
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
-from infra.domain.correspondence.recipients import MAX_IDS, MailList, Selection
-from infra.domain.programme.current import PROGRAMME
-from infra.ids import new_id
+from infra.contracts.recipients import MAX_IDS, MailList, Selection
+from infra.core.ids import new_id
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NewId, QueryBool, Text, UnitCode, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from services.mail.messages.deliveries import REASONS, STATES

@@ -4,17 +4,17 @@ from uuid import uuid4
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import Config
+from infra.contracts.recipients import Recipient
+from infra.core.errors import Conflict, NotFound, Unavailable
 from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter
-from infra.domain.correspondence.recipients import Recipient
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, Unavailable
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes, not_none
 from services.mail.lookups import Lookups

@@ -3,20 +3,20 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.erasures import store_erasures
-from infra.domain.organisation.merges import MergeData
-from infra.domain.privacy.schemas import (
+from infra.contracts.export_sections import read_sections
+from infra.contracts.privacy import (
     EXPORT_PERSON,
     GET_HISTORY,
     History,
     PersonExport,
     PersonRequest,
 )
-from infra.domain.privacy.sections import read_sections
+from infra.domain.organisation.erasures import store_erasures
+from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
-from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
+from infra.transport.rpc.internal import internal
 from services.mail.choices.preferences import OptOutData, apply_opt_outs
 from services.mail.members.changes import (
     ErasedData,

@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import case, null, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.privacy.schemas import HistoryEntry
-from infra.domain.privacy.sections import Section
+from infra.contracts.export_sections import Section
+from infra.contracts.privacy import HistoryEntry
+from infra.localisation import clock
 from services.mail.choices.preferences import Choice
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import SharedCopy

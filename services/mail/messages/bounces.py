@@ -8,8 +8,8 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.events import outbox
+from infra.localisation import clock
 from services.mail.events import MailEvent
 from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publish_offer, settle
 from services.mail.messages.households import share_bounce

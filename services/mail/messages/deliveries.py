@@ -21,10 +21,10 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.job_records import take_batch
 from infra.events import outbox
+from infra.localisation import clock
 from services.mail.events import MailEvent
 from services.mail.messages.kinds import CODE, KINDS, OTHER_SECRET
 from services.mail.messages.models import Message

@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.contracts.recipients import Recipient
 from infra.database import Base, insert_ignore
-from infra.domain.correspondence.recipients import Recipient
+from infra.localisation import clock
 from services.mail.messages.deliveries import SENDING, Delivery, settle
 
 CHECK_INTERVAL = timedelta(seconds=2)

@@ -6,11 +6,12 @@ import orjson
 from sqlalchemy import JSON, LargeBinary, String, Text, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context
+from infra.contracts.recipients import AudienceRequest
 from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable
-from infra.domain.correspondence.recipients import AudienceRequest
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
+from infra.security import context
 
 
 class Message(Replayable):

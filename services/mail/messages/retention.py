@@ -3,9 +3,9 @@
 from sqlalchemy import delete, exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.job_records import take_batch
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.models import Message
 

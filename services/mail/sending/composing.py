@@ -15,13 +15,13 @@ from uuid import UUID, uuid4
 import idna
 from jinja2.utils import urlize
 
-from infra import clock
 from infra.config import Config
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.domain.texts import ADDRESSES, CATALOGUES
+from infra.contracts.languages import DEFAULT_LANGUAGE, Language
+from infra.core.green_threads import cooperative_yield
 from infra.formats import ical
 from infra.formats.markdown import Formatted, format_text
-from infra.green_threads import cooperative_yield
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES, CATALOGUES
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content

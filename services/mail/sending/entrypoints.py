@@ -3,16 +3,16 @@ from functools import cache, partial
 
 from sqlalchemy.orm import Session
 
+from infra.contracts.sign_in import GET_CODE_STATUS, MailStatus, MailStatusRequest
+from infra.core.errors import NotFound
 from infra.database.job_records import job_has_failed_records, take_unless_failed
-from infra.domain.correspondence.sign_in import GET_CODE_STATUS, MailStatus, MailStatusRequest
-from infra.domain.tree import ROOT
-from infra.errors import NotFound
-from infra.http import route
 from infra.observability import outages
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT
 from infra.security.loopback import HostHeader, is_local_demo
 from infra.service import Shared
 from infra.service.job import job
+from infra.transport.http import route
+from infra.transport.rpc.internal import internal
 from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
 from services.mail.messages import deliveries

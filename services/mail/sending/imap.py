@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from infra.mail_settings import MailServer
+from infra.config.mail_settings import MailServer
 
 TIMEOUT_SECONDS = 20
 BATCH_SIZE = 20

@@ -16,8 +16,8 @@ from typing import Annotated
 
 from marshmallow import fields
 
-from infra.chunks import in_chunks
-from infra.errors import invalid
+from infra.core.chunks import in_chunks
+from infra.core.errors import invalid
 from infra.validation.fields import Text
 from infra.validation.query_strings import Paging
 

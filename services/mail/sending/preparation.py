@@ -7,11 +7,11 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.recipients import AudiencePage, AudienceRequest
+from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
 from infra.database.job_records import is_not_skipped, take_unless_failed
-from infra.domain.correspondence.recipients import AudiencePage, AudienceRequest
-from infra.errors import NotFound, Unavailable
+from infra.localisation import clock
 from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed
 from services.mail.lookups import Lookups

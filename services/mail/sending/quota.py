@@ -6,9 +6,9 @@ from uuid import UUID, uuid4
 from sqlalchemy import delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.config.mail_settings import Quota
 from infra.database import Base, UtcDateTime
-from infra.mail_settings import Quota
+from infra.localisation import clock
 from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY, URGENT
 
 PERCENT = {CODE: 100, OTHER_SECRET: 90, URGENT: 90, TIMELY: 80, BULK: 80}

@@ -14,9 +14,9 @@ from uuid import UUID
 from sqlalchemy import JSON, ColumnElement, String, case, func, select, true, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.config.mail_settings import Quota
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
-from infra.mail_settings import Quota
+from infra.localisation import clock
 from infra.observability import outages
 from services.mail.messages import deliveries
 from services.mail.messages.bounces import reason_of, record_bounce

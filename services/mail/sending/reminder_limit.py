@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.merges import follow_merges, with_duplicates
+from infra.localisation import clock
 from services.mail.choices.preferences import MergedPerson
 from services.mail.messages.deliveries import ADDRESS_FAULTS, BEGUN, Delivery, settle_waiting
 from services.mail.messages.models import Message

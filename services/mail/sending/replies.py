@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 from uuid import UUID
 
-from infra.domain.correspondence.recipients import Recipient
-from infra.errors import NotFound
+from infra.contracts.recipients import Recipient
+from infra.core.errors import NotFound
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import Message

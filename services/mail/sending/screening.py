@@ -9,9 +9,8 @@ from uuid import UUID
 import structlog
 from cryptography.fernet import InvalidToken
 
-from infra import clock
-from infra.domain.correspondence.languages import known_language
-from infra.domain.correspondence.recipients import (
+from infra.contracts.languages import known_language
+from infra.contracts.recipients import (
     GET_ADDRESS_CODE,
     GET_APPLICANT_LETTER,
     GET_NOTICE_LETTERS,
@@ -23,10 +22,11 @@ from infra.domain.correspondence.recipients import (
     RecipientsResponse,
     Unreachable,
 )
+from infra.core.errors import NotFound
 from infra.domain.mailed_codes import clean_code
-from infra.domain.texts import ADDRESSES
-from infra.domain.tree import ROOT
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
+from infra.programme.tree import ROOT
 from infra.security.encryption import Cipher
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import MAX_WAIT, StoredSecret

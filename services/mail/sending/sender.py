@@ -13,11 +13,11 @@ import structlog
 from sqlalchemy.orm import Session
 
 from infra.config import Config
+from infra.contracts.languages import LANGUAGES, Language
+from infra.contracts.recipients import Recipient
+from infra.core.errors import Unavailable
 from infra.database import Database
 from infra.database.job_records import take
-from infra.domain.correspondence.languages import LANGUAGES, Language
-from infra.domain.correspondence.recipients import Recipient
-from infra.errors import Unavailable
 from infra.observability import outages
 from infra.security.encryption import Cipher
 from infra.security.link_tokens import digest, new_token

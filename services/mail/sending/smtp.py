@@ -15,7 +15,7 @@ from typing import NamedTuple, Protocol
 import eventlet
 
 from infra.config import Config
-from infra.mail_settings import MailServer
+from infra.config.mail_settings import MailServer
 from services.mail.sending.refusals import Refusal, redact
 
 TIMEOUT_SECONDS = 60.0

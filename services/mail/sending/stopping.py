@@ -6,10 +6,11 @@ Authority is checked before every batch, and by a job so that a chair is told in
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.contracts.recipients import GET_AUTHORITY, Authority, AuthorityRequest
 from infra.database import Database, insert_ignore
 from infra.database.job_records import take_unless_failed
-from infra.domain.correspondence.recipients import GET_AUTHORITY, Authority, AuthorityRequest
+from infra.localisation import clock
+from infra.security import context
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.kinds import SENT_BY_OFFICERS

@@ -7,16 +7,16 @@ from functools import partial
 from urllib.parse import quote
 from uuid import UUID
 
-from infra import clock
+from infra.contracts.languages import DEFAULT_LANGUAGE
+from infra.contracts.occasions import OccasionDetails, public_path_of
+from infra.contracts.recipients import Question, Recipient
+from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
-from infra.domain.correspondence.occasions import OccasionDetails, public_path_of
-from infra.domain.correspondence.recipients import Question, Recipient
-from infra.domain.texts import ADDRESSES
-from infra.domain.tree import Tree
-from infra.errors import NotFound, Unavailable
 from infra.formats import ical
 from infra.formats.ical import Occasion
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
+from infra.programme.tree import Tree
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import CANCELLATIONS, KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import Message

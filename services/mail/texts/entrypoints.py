@@ -1,8 +1,8 @@
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import ROOT
-from infra.http import route
+from infra.programme.tree import ROOT
 from infra.service import Service
+from infra.transport.http import route
 from services.mail.texts import templates
 from services.mail.texts.templates import REPLACEABLE
 

@@ -7,8 +7,8 @@ from importlib.resources import files
 from typing import Any
 from urllib.parse import quote
 
-from infra.domain.correspondence.languages import LANGUAGES
-from infra.domain.programme.current import PROGRAMME
+from infra.contracts.languages import LANGUAGES
+from infra.programme.current import PROGRAMME
 from services.mail.texts.phrases import Phrases
 from services.mail.this_week.rules import Thing
 

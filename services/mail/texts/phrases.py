@@ -4,12 +4,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from infra import clock
-from infra.domain.correspondence.languages import Language
-from infra.domain.correspondence.occasions import OccasionDetails
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import CATALOGUES
-from infra.domain.tree import Node
+from infra.contracts.languages import Language
+from infra.contracts.occasions import OccasionDetails
+from infra.localisation import clock
+from infra.localisation.texts import CATALOGUES
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Node
 
 
 @dataclass(frozen=True, kw_only=True)

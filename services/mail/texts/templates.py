@@ -18,12 +18,12 @@ from jinja2.sandbox import ImmutableSandboxedEnvironment
 from sqlalchemy import String, delete, types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.contracts.languages import DEFAULT_LANGUAGE, LANGUAGES, Language
+from infra.core.errors import Invalid, NotFound
 from infra.database import Base, upsert_all
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, LANGUAGES, Language
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.names import fill_names
-from infra.domain.texts import ADDRESSES, CATALOGUES
-from infra.errors import Invalid, NotFound
+from infra.localisation.texts import ADDRESSES, CATALOGUES
+from infra.programme.current import PROGRAMME
+from infra.programme.names import fill_names
 from infra.validation.fields import ChoiceField, Text
 
 _LINKS = {

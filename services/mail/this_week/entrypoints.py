@@ -2,8 +2,8 @@ from functools import partial
 
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import KINDS, Tree, check_open_unit
-from infra.http import route
+from infra.programme.tree import KINDS, Tree, check_open_unit
+from infra.transport.http import route
 from infra.validation.query_strings import UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.mailings.fee_reminders import suggest_reminder

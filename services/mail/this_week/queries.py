@@ -4,12 +4,12 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
-from infra import clock
-from infra.domain.correspondence import weeks
-from infra.domain.correspondence.weeks import Calendar, Calendars, WeekRequest
+from infra.contracts import weeks
+from infra.contracts.weeks import Calendar, Calendars, WeekRequest
 from infra.domain.organisation.role_scopes import scopes_of_roles
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.mail.lookups import Lookups, WeekCall, gather_week
 from services.mail.this_week.rules import (
     MAILED_ABOVE_BRANCHES,

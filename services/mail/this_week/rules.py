@@ -7,7 +7,7 @@ from math import ceil
 from typing import Literal, get_args
 from uuid import UUID
 
-from infra.domain.correspondence.weeks import (
+from infra.contracts.weeks import (
     WEEKLY_COUNTERS,
     Calendar,
     GoalPace,
@@ -17,7 +17,7 @@ from infra.domain.correspondence.weeks import (
     Remedy,
     Seats,
 )
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import UnitCode
 
 Kind = Literal[

@@ -6,8 +6,8 @@ from typing import Annotated
 from sqlalchemy import Text, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, insert_ignore
+from infra.localisation import clock
 from infra.validation.fields import ChoiceField, UnitCode
 
 STEPS = (

@@ -4,8 +4,8 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, timedelta
 
-from infra.domain.correspondence.weeks import Calendars, GoalPaces, PeopleOfUnits, year_turn_ends_on
-from infra.domain.programme.current import PROGRAMME
+from infra.contracts.weeks import Calendars, GoalPaces, PeopleOfUnits, year_turn_ends_on
+from infra.programme.current import PROGRAMME
 from services.mail.this_week.rules import Facts, State, Thing, end_lapses, report_activities
 
 RUNNING_TERM = timedelta(days=183)

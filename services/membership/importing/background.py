@@ -10,13 +10,14 @@ from typing import Any
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.core.errors import Forbidden, Unavailable
 from infra.database import DATABASE_ERRORS, Database
 from infra.database.change_log import on_behalf_of
 from infra.database.job_records import take_first
 from infra.domain.organisation.units import VersionCache
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, Unavailable
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.reader import NO_TABLE, Describe, Task, Validate
 from services.membership.importing.files.reader_process import run_reader

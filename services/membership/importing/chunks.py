@@ -15,13 +15,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Problem, describe_errors
 from infra.database import insert_all, update_all
 from infra.database.idempotent_create import CreateResult
 from infra.database.queries import is_among
 from infra.domain.organisation.units import Unit
-from infra.domain.tree import ROOT, Node, Tree
-from infra.errors import Problem, describe_errors
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Node, Tree
 from services.membership.importing.comparison import Comparison, count_absent
 from services.membership.importing.erasure import index_row
 from services.membership.importing.files.findings import SKIP, Finding, Rejected

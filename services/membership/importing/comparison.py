@@ -7,10 +7,10 @@ from typing import Any
 from sqlalchemy import ColumnElement, CompoundSelect, case, exists, func, select, union, update
 from sqlalchemy.orm import Session, aliased
 
-from infra import clock
 from infra.database.changes import UNWATCHED
 from infra.database.queries import is_within
-from infra.domain.tree import ROOT, Tree
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from services.membership.importing.files.findings import SKIP
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow

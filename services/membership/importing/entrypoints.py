@@ -4,14 +4,14 @@ from typing import Annotated, Any
 from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Forbidden
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.tree import ROOT, Tree, check_open_unit
-from infra.errors import Forbidden
 from infra.formats import csv
-from infra.http import Created, RawResponse, exports, route
+from infra.programme.tree import ROOT, Tree, check_open_unit
 from infra.security.caller import Caller
 from infra.service.job import job
+from infra.transport.http import Created, RawResponse, exports, route
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.importing import column_mappings, queries, sample, schemas, use_cases

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import ROOT, Tree
+from infra.programme.tree import ROOT, Tree
 from services.membership.importing.models import Import, ImportRow
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.identities import (

@@ -6,9 +6,9 @@ from datetime import date
 from typing import Any, NotRequired, TypedDict
 
 from infra.domain.organisation.roles import FIRST_LEADER
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import CATALOGUES
-from infra.domain.tree import Tree
+from infra.localisation.texts import CATALOGUES
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from services.membership.importing import schemas
 from services.membership.importing.files.fee_days import last_paid_day
 from services.membership.importing.files.findings import MAX_DETAIL_CHARACTERS, Finding

@@ -11,14 +11,14 @@ from sqlalchemy import select, true
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_among, is_within
-from infra.domain.tree import Tree
-from infra.spreadsheets.tables import Row
+from infra.programme.tree import Tree
 from services.membership.importing.comparison import is_absent
 from services.membership.importing.files.columns import fields_of_row
 from services.membership.importing.files.findings import Finding, ask
 from services.membership.importing.findings import add_row, id_of
 from services.membership.importing.models import Import, ImportRow
 from services.membership.importing.queries import chosen_columns
+from services.membership.importing.spreadsheets.tables import Row
 from services.membership.member_details.formats import fold_name, other_paddings, typed_words
 from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member

@@ -6,12 +6,12 @@ from uuid import UUID
 from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, Text, literal
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden
 from infra.database import Base, BigKey, UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller, Person
 from services.membership.importing.files.findings import Finding
 from services.membership.importing.findings import Totals

@@ -6,11 +6,9 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.texts import TEXTS
-from infra.domain.tree import Tree
+from infra.localisation.texts import TEXTS
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from infra.spreadsheets.rejects import PROBLEM_COLUMN, header_line, rejected_line
-from infra.spreadsheets.tables import Row
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
@@ -33,6 +31,12 @@ from services.membership.importing.models import (
 )
 from services.membership.importing.rows.roles import ROLE_QUESTIONS
 from services.membership.importing.rows.schemas import KEY_COLUMNS
+from services.membership.importing.spreadsheets.rejects import (
+    PROBLEM_COLUMN,
+    header_line,
+    rejected_line,
+)
+from services.membership.importing.spreadsheets.tables import Row
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.vault import Vault
 

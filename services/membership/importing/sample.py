@@ -4,10 +4,10 @@ import csv
 import io
 from base64 import b64encode
 
-from infra.domain.country.phones import example_phone
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import TEXTS
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.localisation.country.phones import example_phone
+from infra.localisation.texts import TEXTS
+from infra.programme.current import PROGRAMME
 
 
 def _read_sample() -> bytes:

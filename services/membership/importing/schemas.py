@@ -5,12 +5,12 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.domain.programme.current import PROGRAMME
-from infra.ids import new_id
-from infra.spreadsheets.errors import ProblemKind
+from infra.core.ids import new_id
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from services.membership.importing.files.reader import MAX_COLUMNS
+from services.membership.importing.spreadsheets.errors import ProblemKind
 
 MAX_FILE_BYTES = 30_000_000
 PART_BYTES = 1_500_000

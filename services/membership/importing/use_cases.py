@@ -5,16 +5,15 @@ from uuid import UUID, uuid5
 from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, TooLarge, invalid
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.queries import is_within
-from infra.domain.retention import RETENTION
-from infra.domain.texts import TEXTS
-from infra.domain.tree import Tree
-from infra.errors import Conflict, TooLarge, invalid
+from infra.localisation import clock
+from infra.localisation.texts import TEXTS
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from infra.spreadsheets.errors import TableError
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
 from services.membership.importing.files.reader import NO_TABLE
@@ -31,6 +30,7 @@ from services.membership.importing.models import (
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES, Status
+from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

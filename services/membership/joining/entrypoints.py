@@ -4,22 +4,23 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
-from infra import clock, context
-from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     GET_APPLICANT_LETTER,
     ApplicantLetter,
     ApplicantRequest,
 )
-from infra.domain.correspondence.sign_in import IDENTIFY_JOINER, Joiner, JoinerRequest
+from infra.contracts.sign_in import IDENTIFY_JOINER, Joiner, JoinerRequest
+from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.domain.mailed_codes import wrong_code
-from infra.domain.retention import RETENTION
-from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
-from infra.http import Created, route
-from infra.rpc.internal import internal
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from infra.service.job import job
+from infra.transport.http import Created, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase

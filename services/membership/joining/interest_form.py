@@ -14,15 +14,15 @@ from marshmallow import ValidationError
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.languages import DEFAULT_LANGUAGE, Language
+from infra.core.errors import Conflict, NotFound, TooManyRequests
+from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import get_row
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import LIFETIME
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
 from infra.validation.fields import ChoiceField, NewId, NoticeVersion, Text, UnitCode
 from infra.validation.schema import from_attributes, not_none

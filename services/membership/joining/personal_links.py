@@ -11,9 +11,9 @@ from uuid import UUID
 from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap, aes_key_wrap
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
-from infra.errors import NotFound
+from infra.core.errors import NotFound
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import Text
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.schemas import ProspectRequest

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from typing import Annotated, NamedTuple
 from uuid import UUID
 
-from infra import clock
 from infra.domain.mailed_codes import LIFETIME, TypedCode
+from infra.localisation import clock
 from infra.validation.fields import Text
 from services.membership.member_details.vault import Vault
 

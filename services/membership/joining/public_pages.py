@@ -6,13 +6,13 @@ from uuid import NAMESPACE_URL, uuid5
 from sqlalchemy import String, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database import Base, upsert_all
 from infra.database.queries import is_related, is_within
 from infra.domain.pictures import Owner, Picture, PublicPicture, describe_picture
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree, check_open_unit
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.petitions.schemas import PetitionResponse
 from services.membership.joining.petitions.use_cases import list_open

@@ -7,10 +7,11 @@ from uuid import UUID
 from sqlalchemy import String, Text, false, func, insert, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context
 from infra.database import Base, BigKey, UtcDateTime, insert_all
 from infra.database.change_log import LOGS_READS, ActorMixin
 from infra.database.paging import Page, page
+from infra.localisation import clock
+from infra.security import context
 from infra.validation.query_strings import Paging
 
 ACCESS_KINDS = (

@@ -5,9 +5,9 @@ from datetime import datetime
 from sqlalchemy import LargeBinary, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, BigKey, UtcDateTime
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.member_details.vault import Vault
 
 GMAIL_DOMAINS = ("gmail.com", "googlemail.com")

@@ -10,14 +10,15 @@ from sqlalchemy import String, inspect, or_, select, update
 from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context
+from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.change_log import ActorMixin, ChangeEntry, record_effects
 from infra.database.engine import WriteSession
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.tree import ROOT
 from infra.events.event import Event
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import ROOT
+from infra.security import context
 from infra.validation.fields import Text, UnitCode
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member

@@ -2,8 +2,8 @@
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.events import outbox
+from infra.localisation import clock
 from services.membership.member_details.events import MemberConfirmed
 from services.membership.member_details.member import Member
 

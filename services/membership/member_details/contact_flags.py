@@ -19,12 +19,13 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapped_column
 
-from infra import clock, context
+from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.changes import note_changed
 from infra.database.queries import is_among
-from infra.errors import Conflict
 from infra.events import outbox
+from infra.localisation import clock
+from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.schema import UNSET
 from services.membership.events import MembershipEvent

@@ -4,10 +4,10 @@ from operator import attrgetter
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.domain.tree import ROOT, Tree
 from infra.events.event import Event
-from infra.http import Created, route
+from infra.programme.tree import ROOT, Tree
 from infra.service import subscribe
+from infra.transport.http import Created, route
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details import privacy_notice, queries, vocabulary
 from services.membership.member_details.member import Member

@@ -3,7 +3,7 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.programme.vocabulary import SOURCES
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from infra.validation.partial_dates import PartialDate
 from services.membership.events import MembershipEvent

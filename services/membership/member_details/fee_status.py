@@ -11,13 +11,13 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, case, false, func, null, select
 from sqlalchemy.orm import Session, aliased
 
-from infra import clock
+from infra.core.errors import invalid
 from infra.database.queries import is_within
 from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.units import Unit
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
 

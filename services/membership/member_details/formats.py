@@ -10,15 +10,14 @@ from typing import Annotated, Any
 from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
 
-from infra import clock
-from infra.domain.country.countries import COUNTRIES, HOME_COUNTRY
-from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
-from infra.domain.country.phones import normalise_phone
-from infra.domain.country.postal_codes import normalise_postal_code
+from infra.core.errors import invalid
 from infra.domain.mailed_codes import clean_address
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts.sorting import PLAIN_LETTERS
-from infra.errors import invalid
+from infra.localisation import clock
+from infra.localisation.country.countries import COUNTRIES, HOME_COUNTRY
+from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
+from infra.localisation.country.phones import normalise_phone
+from infra.localisation.texts.sorting import PLAIN_LETTERS
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, Text, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,
@@ -29,6 +28,7 @@ from infra.validation.partial_dates import (
     with_precision,
 )
 from infra.validation.text_fields import PatternText
+from services.membership.member_details.postal_codes import normalise_postal_code
 from services.membership.member_details.vault import PersonalData
 
 MAX_PADDED_DIGITS = 12

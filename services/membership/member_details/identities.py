@@ -9,14 +9,15 @@ from uuid import UUID, uuid4
 from sqlalchemy import LargeBinary, String, delete, or_, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
 
-from infra import clock, context
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert_ignore
 from infra.database.changes import UNWATCHED
 from infra.database.queries import get_row, is_among
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from services.membership.member_details.formats import (
     birth_date_of,
     fold_name,

@@ -19,12 +19,13 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, mapped_column, validates
 
-from infra import clock, context
+from infra.core.errors import Conflict, invalid
 from infra.database import Base, BigKey, UtcDateTime
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree, check_open_unit
+from infra.security import context
 from infra.validation.partial_dates import (
     LENGTHS,
     PartialDate,

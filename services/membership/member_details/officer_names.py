@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, upsert_all
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault

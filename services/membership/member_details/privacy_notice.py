@@ -9,14 +9,14 @@ from marshmallow import ValidationError, fields
 from sqlalchemy import JSON, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import NotFound, invalid
 from infra.database import AdvisoryLock, Base, advisory_lock
-from infra.domain.programme.content_checks import MAX_NOTICE_LENGTH, find_notice_fault
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.texts import check_languages
-from infra.domain.retention import RETENTION
-from infra.domain.texts import CATALOGUES
-from infra.errors import NotFound, invalid
+from infra.localisation import clock
+from infra.localisation.texts import CATALOGUES
+from infra.programme.content_checks import MAX_NOTICE_LENGTH, find_notice_fault
+from infra.programme.current import PROGRAMME
+from infra.programme.retention import RETENTION
+from infra.programme.texts import check_languages
 from infra.validation.fields import QueryInt, Text
 from infra.validation.schema import from_attributes
 

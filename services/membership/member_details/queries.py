@@ -9,12 +9,12 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, String, cast, select, true
 from sqlalchemy.orm import Session
 
-from infra import context
+from infra.core.errors import Forbidden, invalid
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.tree import Tree
-from infra.errors import Forbidden, invalid
+from infra.programme.tree import Tree
+from infra.security import context
 from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.member_details.member import (

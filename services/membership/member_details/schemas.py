@@ -10,13 +10,14 @@ import orjson
 from marshmallow import ValidationError
 from marshmallow.validate import Length
 
-from infra import clock, context
-from infra.domain.correspondence.languages import LANGUAGES
+from infra.contracts.languages import LANGUAGES
+from infra.core.errors import Conflict
 from infra.domain.date_checks import check_not_future
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import SOURCES
-from infra.errors import Conflict
 from infra.events.changed_records import announce_changes
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import SOURCES
+from infra.security import context
 from infra.validation.fields import ChoiceField, Text, UnitCode, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,

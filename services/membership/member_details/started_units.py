@@ -4,9 +4,9 @@ from datetime import date
 
 from sqlalchemy import Exists, case, exists, or_
 
-from infra import clock
 from infra.domain.organisation.units import Unit
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 
 

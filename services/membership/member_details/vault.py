@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives.hmac import HMAC
 from sqlalchemy import LargeBinary, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.core.errors import Unavailable
 from infra.database import Base, Database, insert_ignore
-from infra.errors import Unavailable
 from infra.security.encryption import Cipher, Kind, Record
 
 INDEX_BYTES = 32

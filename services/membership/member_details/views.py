@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.contracts.languages import LANGUAGES
 from infra.database.change_log import ActorMixin
-from infra.domain.correspondence.languages import LANGUAGES
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, IsoDateTime
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes

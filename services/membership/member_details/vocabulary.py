@@ -12,10 +12,10 @@ from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, Enum, String, cast, or_, select, true
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
+from infra.core.errors import Conflict, Invalid, unknown_reference
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_items
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Conflict, Invalid, unknown_reference
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, QueryBool, Text
 from infra.validation.query_strings import Paging
 from services.membership.member_details.formats import current_word

@@ -14,10 +14,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all
 from infra.domain.organisation.units import Unit
-from infra.domain.programme.counters import is_divisible
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT
 from infra.events.event import Event
+from infra.programme.counters import is_divisible
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT
 from infra.validation.fields import StrictInt, Text, UnitCode
 from services.membership.commitment_queue import ONE_TIME_YEAR, note_changes
 from services.membership.welcome.onboarding import CourseData

@@ -10,6 +10,7 @@ from marshmallow import fields, validate
 from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select, tuple_
 from sqlalchemy.orm import Bundle, Mapped, Session, mapped_column
 
+from infra.core.errors import Conflict, invalid
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore, upsert_all
 from infra.database.job_records import take_batch
 from infra.domain.date_checks import check_not_future
@@ -22,12 +23,11 @@ from infra.domain.organisation.commitments import (
     get_commitment_kind,
 )
 from infra.domain.organisation.units import Unit
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.texts import Texts
-from infra.domain.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import Texts
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
 from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes

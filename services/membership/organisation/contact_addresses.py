@@ -9,9 +9,9 @@ from marshmallow import ValidationError
 from sqlalchemy import ForeignKey, LargeBinary, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.contracts.recipients import RecipientsResponse
 from infra.database import Base, upsert_all
-from infra.domain.correspondence.recipients import RecipientsResponse
-from infra.domain.tree import KINDS, Tree, check_open_unit
+from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.validation.fields import UnitCode
 from services.membership.member_details.formats import Email
 from services.membership.member_details.member import Member

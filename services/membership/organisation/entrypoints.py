@@ -3,22 +3,22 @@ from functools import partial
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.public_pages import GET_PUBLIC_DETAILS, PublicDetails, PublicDetailsRequest
 from infra.database import Database
 from infra.database.change_log import record_effects
 from infra.database.paging import Page
 from infra.domain.organisation.units import Unit
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture, describe_picture
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.public_pages import GET_PUBLIC_DETAILS, PublicDetails, PublicDetailsRequest
-from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
 from infra.events.event import Event
-from infra.http import Created, RawResponse, route
-from infra.rpc.internal import internal
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree
 from infra.service import subscribe
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
+from infra.transport.http import Created, RawResponse, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining import public_pages

@@ -7,7 +7,7 @@ from sqlalchemy import types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from infra.validation.fields import Text
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import (

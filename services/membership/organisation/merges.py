@@ -7,12 +7,12 @@ from datetime import date
 from sqlalchemy import exists, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict, invalid
 from infra.domain.organisation.units import Unit, load_tree
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent

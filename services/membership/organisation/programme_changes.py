@@ -11,14 +11,14 @@ from typing import Any
 from sqlalchemy import JSON, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.faults import UNITS_FILE, Fault, ProgrammeError
-from infra.domain.programme.model import Programme
-from infra.domain.programme.model import Unit as ListedUnit
-from infra.domain.programme.vocabulary import LEADERSHIP
-from infra.domain.tree import KINDS, Tree
+from infra.localisation import clock
+from infra.programme.faults import UNITS_FILE, Fault, ProgrammeError
+from infra.programme.model import Programme
+from infra.programme.model import Unit as ListedUnit
+from infra.programme.tree import KINDS, Tree
+from infra.programme.vocabulary import LEADERSHIP
 from services.membership.member_details.member import Member
 from services.membership.organisation.commitments import recheck_commitments, stored_as_yearly
 from services.membership.organisation.merges import merge_unit

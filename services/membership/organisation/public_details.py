@@ -2,13 +2,13 @@
 
 from sqlalchemy.orm import Session
 
-from infra.domain.public_pages import (
+from infra.contracts.public_pages import (
     PublicDetails,
     PublicDetailsRequest,
     PublicPetition,
     PublicUpdate,
 )
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.petitions.models import Petition

@@ -24,7 +24,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
+from infra.core.ids import new_id
 from infra.database import Base
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
@@ -32,10 +33,9 @@ from infra.database.queries import is_within
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.organisation.units import Unit
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Node, Tree
-from infra.errors import Conflict
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Node, Tree
 from infra.validation.fields import ChoiceField, NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

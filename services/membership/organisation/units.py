@@ -9,20 +9,21 @@ from marshmallow import ValidationError, validate
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import TreeVersion, Unit, bump_tree_version, load_tree
-from infra.domain.programme import model
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import PARENT_LEVEL
-from infra.domain.tree import KINDS, ROOT, Tree, check_open_unit
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme import model
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import KINDS, ROOT, Tree, check_open_unit
+from infra.programme.vocabulary import PARENT_LEVEL
+from infra.security import context
 from infra.validation.fields import ChoiceField, StrictBool, StrictInt, Text, UnitCode, Version
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

@@ -2,10 +2,7 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     CREATE_ANSWER_LINKS,
     GET_QUESTION,
     AnswerLinks,
@@ -13,11 +10,14 @@ from infra.domain.correspondence.recipients import (
     Question,
     QuestionRequest,
 )
-from infra.domain.tree import ROOT, Tree
-from infra.http import Created, route
-from infra.rpc.internal import internal
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service.job import job
+from infra.transport.http import Created, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
-from infra.domain.tree import ROOT
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
+from infra.programme.tree import ROOT
 from services.membership.panel.events import PanelAnswered
 
 

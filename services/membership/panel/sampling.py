@@ -9,15 +9,15 @@ from uuid import UUID
 from sqlalchemy import BigInteger, ForeignKey, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict, invalid
+from infra.core.ids import new_id
 from infra.database import Base, insert_ignore
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
 from infra.domain.organisation.apportion import apportion
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.events import PanelSampleDrawn

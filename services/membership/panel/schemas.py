@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.ids import new_id
+from infra.core.ids import new_id
 from infra.validation.fields import NewId, StrictInt, Text
 
 MAX_DRAW_SIZE = 10_000

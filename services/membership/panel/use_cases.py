@@ -8,23 +8,23 @@ from uuid import UUID
 from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import insert_ignore
-from infra.database.idempotent_create import create_one, matches_request
-from infra.database.job_records import take_first
-from infra.database.paging import Page, page
-from infra.database.queries import get_row
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     AnswerLink,
     AnswerLinks,
     AnswerLinksRequest,
     Question,
 )
+from infra.core.errors import Conflict, NotFound, invalid
+from infra.database import insert_ignore
+from infra.database.idempotent_create import create_one, matches_request
+from infra.database.job_records import take_first
+from infra.database.paging import Page, page
+from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before
-from infra.domain.texts import ADDRESSES
-from infra.domain.tree import ROOT
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
+from infra.programme.tree import ROOT
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.member_details.vault import Vault

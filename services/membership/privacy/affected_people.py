@@ -9,10 +9,10 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
 from infra.domain.organisation.units import load_tree
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect

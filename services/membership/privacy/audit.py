@@ -10,15 +10,15 @@ from uuid import NAMESPACE_OID, UUID, uuid5
 from sqlalchemy import Select, delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import insert_ignore
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import CHANGE_ORDER, Changes, UnitChangeLogQuery
 from infra.database.job_records import take_batch
 from infra.database.paging import Page, merge_pages, page
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
 from infra.validation.schema import from_attributes

@@ -6,6 +6,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.contracts.privacy import (
+    EXPORT_PERSON,
+    GET_HISTORY,
+    HistoryEntry,
+    PersonRequest,
+)
+from infra.core.errors import Conflict, Unavailable
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import (
     ChangeLogQuery,
@@ -15,19 +22,12 @@ from infra.database.change_queries import (
 )
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.privacy.schemas import (
-    EXPORT_PERSON,
-    GET_HISTORY,
-    HistoryEntry,
-    PersonRequest,
-)
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Unavailable
 from infra.events.event import Event
-from infra.http import route
+from infra.programme.tree import Tree
 from infra.service import subscribe
 from infra.service.base import LIST_CHANGES
 from infra.service.job import job
+from infra.transport.http import route
 from infra.validation.partial_dates import first_day
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect

@@ -6,9 +6,9 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database.changes import note_changed
 from infra.database.queries import get_row
-from infra.errors import Conflict
 from infra.events import outbox
 from services.membership.importing.erasure import erase_files, erase_import_rows
 from services.membership.joining.applications.forms import erase_applications

@@ -6,13 +6,13 @@ from functools import partial
 from sqlalchemy import ColumnElement, Select, String, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.job_records import take_batch
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from services.membership.importing.erasure import is_in_running_import
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.audit_log import AuditEntry, record

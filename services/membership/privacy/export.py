@@ -8,12 +8,12 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.contracts.export_sections import Section, by_day, read_sections
+from infra.contracts.privacy import EXPORT_PERSON, PersonRequest, Rows
+from infra.core.errors import Conflict
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.domain.privacy.schemas import EXPORT_PERSON, PersonRequest, Rows
-from infra.domain.privacy.sections import Section, by_day, read_sections
-from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.applications.queries import export_applications

@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.privacy.schemas import HistoryEntry
-from infra.domain.tree import Tree
+from infra.contracts.privacy import HistoryEntry
+from infra.programme.tree import Tree
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member, PastMembership, Transfer

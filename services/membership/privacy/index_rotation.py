@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, delete, inspect, select, text, true
 from sqlalchemy.orm import Session
 
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
 from infra.database import Base, insert_all, update_all
 from infra.security.encryption import Cipher
 from services.membership.importing.erasure import ROW_INDEXES

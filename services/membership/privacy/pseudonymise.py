@@ -12,13 +12,14 @@ from uuid import UUID, uuid4
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.core.errors import Conflict, Forbidden
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.retention import RETENTION
-from infra.domain.texts import TEXTS
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden
 from infra.events import outbox
+from infra.localisation import clock
+from infra.localisation.texts import TEXTS
+from infra.programme.retention import RETENTION
+from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record

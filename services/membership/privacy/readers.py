@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

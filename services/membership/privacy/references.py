@@ -5,10 +5,10 @@ from uuid import UUID
 from sqlalchemy import case, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.export_sections import Section
 from infra.database.job_records import take_batch
-from infra.domain.privacy.sections import Section
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.importing.models import Import
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.models import Prospect

@@ -13,16 +13,17 @@ from uuid import UUID, uuid4
 from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context
+from infra.contracts.recipients import MembershipChange
+from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore
-from infra.domain.correspondence.recipients import MembershipChange
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.organisation.units import load_tree
-from infra.domain.retention import RETENTION
-from infra.domain.texts import TEXTS
-from infra.domain.tree import ROOT
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.localisation.texts import TEXTS
+from infra.programme.retention import RETENTION
+from infra.programme.tree import ROOT
+from infra.security import context
 from infra.validation.fields import HEX_ID, ChoiceField
 from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import log_access

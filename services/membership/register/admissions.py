@@ -11,11 +11,12 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.core.errors import Conflict
 from infra.database.queries import get_row
 from infra.domain.mailed_codes import wrong_code
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import (

@@ -10,13 +10,13 @@ from uuid import UUID
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.programme.vocabulary import SOURCES
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.events.event import DomainEvent
+from infra.localisation import clock
+from infra.programme.tree import Tree, check_open_unit
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET, from_attributes

@@ -25,11 +25,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
+from infra.core.errors import invalid
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within, rows_by_id
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes

@@ -6,14 +6,14 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.config import DEMO_CALLER
+from infra.core.errors import Conflict, Forbidden, invalid
 from infra.database.change_log import record_effects
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, invalid
-from infra.http import Created, route
-from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
+from infra.programme.tree import Tree
 from infra.service.job import job
+from infra.transport.http import Created, route
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.domain.programme.vocabulary import SOURCES
-from infra.domain.tree import Tree
 from infra.events import outbox
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes

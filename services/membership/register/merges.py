@@ -9,13 +9,13 @@ from uuid import UUID
 from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
 from infra.validation.schema import from_attributes

@@ -10,8 +10,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units

@@ -13,15 +13,16 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.core.errors import Conflict, Problem, invalid
+from infra.core.ids import new_id
 from infra.database import insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, CreateResult
 from infra.database.queries import is_among, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree, check_open_unit
+from infra.security import context
 from infra.validation.partial_dates import first_day, last_day
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect

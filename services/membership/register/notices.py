@@ -15,11 +15,12 @@ from uuid import UUID, uuid4
 from sqlalchemy import ColumnElement, exists, func, literal, select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.contracts.recipients import MembershipChange
 from infra.database.job_records import take_batch
-from infra.domain.correspondence.recipients import MembershipChange
-from infra.domain.retention import RETENTION
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.security import context
 from services.membership.events import MembershipEvent
 from services.membership.member_details.fee_status import last_paid_day
 from services.membership.member_details.member import Member

@@ -13,8 +13,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.config import SINGLE_SIGN_ON_FIELDS
-from infra.domain.correspondence.sign_in import SingleSignOnMember
-from infra.errors import Conflict
+from infra.contracts.sign_in import SingleSignOnMember
+from infra.core.errors import Conflict
 from infra.validation.fields import ChoiceField
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.member import Member

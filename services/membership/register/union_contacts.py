@@ -8,13 +8,13 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.paging import page_of_rows
 from infra.database.queries import is_within
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

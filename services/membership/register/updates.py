@@ -6,9 +6,9 @@ from typing import Final
 
 from sqlalchemy.orm import Session
 
-from infra import context
+from infra.core.errors import Conflict, invalid
 from infra.database.change_log import record_effects
-from infra.errors import Conflict, invalid
+from infra.security import context
 from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.fee_status import record_payment

@@ -11,13 +11,13 @@ from marshmallow.validate import Length
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import context
+from infra.core.errors import Conflict, Invalid, invalid
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
-from infra.domain.tree import ROOT, Tree, check_open_unit
-from infra.errors import Conflict, Invalid, invalid
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree, check_open_unit
+from infra.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
+from infra.security import context
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.text_fields import Label
 from services.membership.member_details.contact_flags import is_flagged

@@ -5,12 +5,12 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.paging import Page
-from infra.domain.programme.vocabulary import TASK_ROLES
-from infra.domain.tree import Tree
-from infra.http import Created, route
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
 from infra.service.job import job
 from infra.service.token_revocations import TokenRevocations
+from infra.transport.http import Created, route
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase

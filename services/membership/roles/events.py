@@ -3,8 +3,8 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
 from infra.validation.fields import ChoiceField, Text, UnitCode
 from services.membership.events import MembershipEvent
 from services.membership.member_details.events import Revision

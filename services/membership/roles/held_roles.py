@@ -10,20 +10,20 @@ from uuid import UUID
 from sqlalchemy import Select, delete, exists, func, or_, select, update
 from sqlalchemy.orm import Session
 
-from infra import context
+from infra.core.errors import Conflict, Invalid, Problem
+from infra.core.ids import new_id
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, is_within
 from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import TASK_ROLES
-from infra.domain.tree import ROOT, Tree, check_open_unit
-from infra.errors import Conflict, Invalid, Problem
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
-from infra.ids import new_id
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree, check_open_unit
+from infra.programme.vocabulary import TASK_ROLES
+from infra.security import context
 from infra.validation.fields import ChoiceField, NewId, QueryBool, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none

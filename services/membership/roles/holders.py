@@ -13,13 +13,13 @@ from uuid import UUID
 from sqlalchemy import exists, or_, select
 from sqlalchemy.orm import Session, aliased
 
-from infra import context
+from infra.core.errors import Conflict, Forbidden
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.vocabulary import TASK_ROLES
-from infra.domain.tree import ROOT
-from infra.errors import Conflict, Forbidden
+from infra.programme.tree import ROOT
+from infra.programme.vocabulary import TASK_ROLES
+from infra.security import context
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.roles.models import HeldRole

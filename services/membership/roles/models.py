@@ -4,12 +4,12 @@ from uuid import UUID
 from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, or_, true
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database.idempotent_create import Replayable
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import ELECTED_OFFICE
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import ELECTED_OFFICE
 
 UNIT_KINDS_OF_ROLE = {
     key: role.expected_in for key, role in PROGRAMME.roles.items() if role.expected_in

@@ -9,9 +9,9 @@ from uuid import UUID
 from sqlalchemy import Select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.paging import Page, page
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

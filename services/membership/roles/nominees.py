@@ -25,16 +25,16 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, TooManyRequests, invalid
+from infra.core.ids import new_id
 from infra.database import Base
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, TooManyRequests, invalid
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery

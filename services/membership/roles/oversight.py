@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID, UnitCode
 from services.membership.events import MembershipEvent

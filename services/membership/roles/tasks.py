@@ -10,12 +10,12 @@ from marshmallow import ValidationError
 from sqlalchemy import JSON, LargeBinary, Select, String, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.core.errors import Conflict, invalid
+from infra.core.ids import new_id
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, invalid
-from infra.ids import new_id
+from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields

@@ -9,9 +9,9 @@ from datetime import date, timedelta
 from sqlalchemy import ColumnElement, or_, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.job_records import take_batch
 from infra.events import outbox
+from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record_roles
 from services.membership.roles.events import RoleTermChanged

@@ -9,12 +9,12 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, Row, Select, delete, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import bool_filter, equality_filters, is_within
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import QueryBool, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes

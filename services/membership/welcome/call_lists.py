@@ -25,13 +25,13 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session, aliased
 
-from infra import clock
 from infra.database.change_log import ActorMixin
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import SOURCES
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

@@ -24,17 +24,17 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
+from infra.core.ids import new_id
 from infra.database import UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import WELCOME_CALL
-from infra.errors import Conflict
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.fields import ChoiceField, NewId, UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent

@@ -13,8 +13,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.privacy_notice import current_version

@@ -3,12 +3,12 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.paging import Page
-from infra.domain.tree import Tree
 from infra.events.event import Event
-from infra.http import Created, route
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.service import subscribe
+from infra.transport.http import Created, route
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase

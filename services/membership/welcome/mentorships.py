@@ -8,14 +8,14 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, ForeignKey, Select, String, delete, exists, func, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
+from infra.core.ids import new_id
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, is_within
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, QueryBool, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none

@@ -10,10 +10,10 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base, increment_all, upsert_all
-from infra.domain.programme.current import PROGRAMME
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode, Version
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes

@@ -22,7 +22,7 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 from infra.database import Base, increment_all
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import ROOT, Tree
+from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect

@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.membership.roles.held_roles import RolesQuery, select_roles
 from services.membership.roles.nominations import NominationsQuery, select_ending_mandates
 from services.membership.roles.nominees import select_nominations

@@ -14,8 +14,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, UtcDateTime, increment_all, insert_ignore
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import UnitData
-from infra.domain.programme.counters import COUNTERS, Kind
 from infra.events.event import Event
+from infra.programme.counters import COUNTERS, Kind
 from services.metrics.counting.board_versions import note_changed
 from services.metrics.counting.measures import Measure
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from datetime import date
 from typing import Any
 
-from infra.domain.programme.vocabulary import WELCOME_CALL
+from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.partial_dates import first_day
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.measures import MeasureFamily, claim_measure

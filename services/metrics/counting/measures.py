@@ -7,7 +7,7 @@ measures when it is imported, so a mismatch keeps the service from starting.
 from functools import lru_cache
 from typing import NewType
 
-from infra.domain.programme.counters import COUNTERS, FIGURE_MEASURES
+from infra.programme.counters import COUNTERS, FIGURE_MEASURES
 
 Measure = NewType("Measure", str)
 """The name of a declared measure. mypy refuses a plain string in its place."""
@@ -45,7 +45,7 @@ def check_all_claimed() -> None:
 def _claim(name: str, declared: set[str]) -> None:
     if not declared:
         raise LookupError(
-            f'The measure "{name}" is unknown. Declare it in infra/domain/programme/counters.py. '
+            f'The measure "{name}" is unknown. Declare it in infra/programme/counters.py. '
             "Use MeasureFamily for a name with a dot at either end, and claim_measure otherwise."
         )
     _claimed.update(declared)

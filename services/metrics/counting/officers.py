@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.domain.organisation.held_roles import ElectedPeriod, RoleData
-from infra.domain.programme.vocabulary import BUILT_IN_ROLES
 from infra.events.event import Event
+from infra.programme.vocabulary import BUILT_IN_ROLES
 from services.metrics.counting.counters import ROLES, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.measures import MeasureFamily

@@ -9,9 +9,9 @@ from sqlalchemy import Select, String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, update_all
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
-from infra.domain.tree import ROOT
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
 from infra.events.event import Event
+from infra.programme.tree import ROOT
 from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import PanelData

@@ -12,7 +12,7 @@ from typing import Any, cast
 from sqlalchemy import ColumnElement, Select, Table, and_, bindparam, func, or_, select
 from sqlalchemy.orm import Session
 
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from services.metrics.counting.counters import FIRST_TASK, ROLES, STOCKS, DayCounter, YearCounter
 
 Measures = dict[str, int]

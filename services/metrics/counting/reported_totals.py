@@ -7,8 +7,8 @@ from sqlalchemy import String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
-from infra.domain.programme.current import PROGRAMME
 from infra.events.event import Event
+from infra.programme.current import PROGRAMME
 from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.counting.schemas import SegmentData, YearData
 

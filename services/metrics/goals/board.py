@@ -8,9 +8,9 @@ from statistics import median
 
 from sqlalchemy.orm import Session
 
-from infra.domain.programme.counters import SHARES, Kind
-from infra.domain.tree import Node, Tree
-from infra.green_threads import cooperative_yield
+from infra.core.green_threads import cooperative_yield
+from infra.programme.counters import SHARES, Kind
+from infra.programme.tree import Node, Tree
 from infra.validation.schema import from_attributes, not_none
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
 from services.metrics.counting.figure_rules import LAPSED

@@ -6,9 +6,9 @@ from threading import Thread
 
 from sqlalchemy import bindparam, func, select
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.metrics.counting.board_versions import ALL_UNITS, BoardVersion
 from services.metrics.counting.unit_merges import MergedUnit
 from services.metrics.goals.board import GoalReader

@@ -7,8 +7,8 @@ same inference, so it is restricted too.
 
 from collections.abc import Collection
 
-from infra.domain.tree import ROOT
-from infra.errors import Forbidden, retry_if_stale
+from infra.core.errors import Forbidden, retry_if_stale
+from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 
 COUNTER = "left"

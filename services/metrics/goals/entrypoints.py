@@ -3,11 +3,7 @@ from typing import Any
 from prometheus_client import Gauge
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
-from infra.database.job_records import job_has_failed_records, take_unless_failed
-from infra.database.paging import Page
-from infra.domain.correspondence.weeks import (
+from infra.contracts.weeks import (
     GET_METRICS_WEEK,
     WEEKLY_COUNTERS,
     GoalPace,
@@ -15,13 +11,17 @@ from infra.domain.correspondence.weeks import (
     WeekRequest,
     year_turn_ends_on,
 )
+from infra.core.chunks import in_chunks
+from infra.core.errors import Forbidden, invalid, retry_if_stale
+from infra.database.job_records import job_has_failed_records, take_unless_failed
+from infra.database.paging import Page
 from infra.domain.organisation.commitments import CATALOGUE
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, invalid, retry_if_stale
-from infra.http import RawResponse, exports, route
-from infra.rpc.internal import internal
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.service import Shared
 from infra.service.job import job
+from infra.transport.http import RawResponse, exports, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.metrics.counting.commitments import open_commitments

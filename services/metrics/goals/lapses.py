@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from infra.domain.programme.counters import Kind
+from infra.programme.counters import Kind
 from services.metrics.counting.figure_rules import LAPSED, LAPSED_IN_YEAR, UNRENEWED
 from services.metrics.goals.pace import Period, pace_of_goal
 from services.metrics.goals.programme import Goal

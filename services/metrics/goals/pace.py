@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
-from infra import clock
-from infra.domain.programme.counters import SHARES, Kind
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.localisation import clock
+from infra.programme.counters import SHARES, Kind
 from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal
 
 

@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
+from infra.core.errors import NotFound, invalid
 from infra.domain.organisation.commitments import COMMITMENTS_OF_KIND
-from infra.domain.programme import model
-from infra.domain.programme.counters import COUNTERS, SHARES, Chapter, Kind, is_divisible
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
-from infra.errors import NotFound, invalid
+from infra.programme import model
+from infra.programme.counters import COUNTERS, SHARES, Chapter, Kind, is_divisible
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from services.metrics.counting.counters import STOCKS, is_stock
 from services.metrics.counting.queries import matches, ratio
 

@@ -6,9 +6,9 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
-from infra.domain.programme.counters import Kind
-from infra.domain.programme.texts import Texts
-from infra.domain.tree import ROOT
+from infra.programme.counters import Kind
+from infra.programme.texts import Texts
+from infra.programme.tree import ROOT
 from infra.validation.fields import ChoiceField, IsoDate, QueryInt, UnitCode
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS

@@ -10,8 +10,8 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore, update_all
-from infra.domain.tree import Tree
 from infra.events import outbox
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, UnitCode, Version
 from services.metrics.events import GoalKey, MetricsEvent, Year
 from services.metrics.goals.board import GoalReader

@@ -9,9 +9,9 @@ from datetime import date, timedelta
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import WELCOME_CALL
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.obligations import LEADER_EDUCATION
 from services.metrics.counting.queries import changes_after
 

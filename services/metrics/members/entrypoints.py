@@ -1,7 +1,7 @@
-from infra.domain.privacy.schemas import EXPORT_PERSON, PersonExport, PersonRequest
-from infra.domain.privacy.sections import read_sections
-from infra.rpc.internal import internal
+from infra.contracts.export_sections import read_sections
+from infra.contracts.privacy import EXPORT_PERSON, PersonExport, PersonRequest
 from infra.service import Service
+from infra.transport.rpc.internal import internal
 from services.metrics.members.privacy import SECTIONS
 
 

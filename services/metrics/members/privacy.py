@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from infra.domain.privacy.sections import Section
+from infra.contracts.export_sections import Section
 from services.metrics.counting.leader_education import CountedOffer
 from services.metrics.counting.officers import CountedRole
 from services.metrics.counting.prospects_asked import CountedAsk

@@ -1,6 +1,6 @@
-from infra.http import Created, route
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.http import Created, route
 from services.metrics.dependencies import RebuildProvider
 from services.metrics.rebuilds.models import Rebuild, RebuildRequest, RebuildResponse
 

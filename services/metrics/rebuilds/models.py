@@ -9,9 +9,9 @@ from uuid import UUID
 from sqlalchemy import JSON, String, select, types, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.ids import new_id
 from infra.database import Base, BigKey, UtcDateTime
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.validation.fields import ChoiceField, NewId, Text
 
 PROCESS_GONE = "The process that ran it has ended. Nothing was changed."

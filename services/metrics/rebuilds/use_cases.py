@@ -10,11 +10,11 @@ from uuid import UUID
 import structlog
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict
+from infra.core.ids import new_id
 from infra.database import DATABASE_ERRORS, Database
-from infra.errors import Conflict
 from infra.events import losses
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.observability.error_text import summary
 from services.metrics.rebuilds import lock, models
 from services.metrics.rebuilds.lock import Release

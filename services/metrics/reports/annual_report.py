@@ -7,13 +7,13 @@ from datetime import date
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.programme.counters import COUNTERS, Kind
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import WELCOME_CALL
-from infra.domain.tree import ROOT, Tree
-from infra.errors import invalid
+from infra.core.errors import invalid
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
+from infra.programme.counters import COUNTERS, Kind
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree
+from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import load_history
 from services.metrics.counting.queries import first_year_with, matches, values_in_year

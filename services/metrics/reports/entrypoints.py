@@ -2,9 +2,9 @@ from dataclasses import replace
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import repeatable_read
-from infra.http import route
+from infra.localisation import clock
+from infra.transport.http import route
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT

@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from infra.domain.programme.counters import Chapter, Kind
-from infra.domain.programme.texts import Texts
+from infra.programme.counters import Chapter, Kind
+from infra.programme.texts import Texts
 from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.schemas import (

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from infra.domain.organisation.commitments import CATALOGUE, LEVELS
-from infra.domain.tree import Node, Tree
+from infra.programme.tree import Node, Tree
 from services.metrics.counting.commitments import fulfilled_on_day
 from services.metrics.counting.counters import UnitHistory
 from services.metrics.counting.queries import year_sums

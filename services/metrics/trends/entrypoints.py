@@ -2,15 +2,15 @@ from datetime import date, timedelta
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
-from infra.domain.programme.counters import COUNTERS
-from infra.domain.programme.vocabulary import PANEL_MEASURES
-from infra.domain.tree import Tree
+from infra.contracts.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
 from infra.formats import csv
-from infra.http import RawResponse, route
-from infra.rpc.internal import internal
+from infra.localisation import clock
+from infra.programme.counters import COUNTERS
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import PANEL_MEASURES
 from infra.service import Service
+from infra.transport.http import RawResponse, route
+from infra.transport.rpc.internal import internal
 from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.programme import Goal, get_goal

@@ -3,9 +3,9 @@
 from sqlalchemy import and_, select
 from sqlalchemy.orm import Session, aliased
 
-from infra.domain.programme.counters import Kind
-from infra.domain.tree import ROOT, Tree
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.programme.counters import Kind
+from infra.programme.tree import ROOT, Tree
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.share_intervals import (

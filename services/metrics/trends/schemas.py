@@ -8,7 +8,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from infra.validation.fields import ChoiceField, IsoDate, UnitCode
 from services.metrics.goals import schemas
 

@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.domain.programme.counters import Kind
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.core.errors import invalid
+from infra.programme.counters import Kind
+from infra.programme.tree import Tree
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import Period, expected_value

@@ -10,16 +10,16 @@ from marshmallow.validate import Length
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import invalid
+from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock, insert_ignore
 from infra.database.changes import note_changed
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_related
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT, Tree
-from infra.errors import invalid
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import (
     ChoiceField,
     NewId,

@@ -4,19 +4,19 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.faults import ProgrammeError
-from infra.domain.tree import Tree
 from infra.events.event import Event
 from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, RawResponse, route
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.service import Service, subscribe
+from infra.transport.http import Created, RawResponse, route
 from infra.validation.schema import from_attributes
 from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession

@@ -8,13 +8,13 @@ from marshmallow import validate
 from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, types
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra import clock
+from infra.contracts.occasions import Mode
+from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
-from infra.domain.correspondence.occasions import Mode
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.validation.fields import ChoiceField, Text
 
 OBLIGATION_KINDS = tuple(kind for kind in TRAINING_OBLIGATIONS if kind in PROGRAMME.obligations)

@@ -4,8 +4,8 @@ from sqlalchemy import func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
-from infra.domain.programme.faults import Fault
-from infra.domain.programme.model import Programme
+from infra.programme.faults import Fault
+from infra.programme.model import Programme
 from services.training.courses.models import Course, CourseSession
 
 

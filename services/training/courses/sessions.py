@@ -9,19 +9,19 @@ from marshmallow import ValidationError, validate
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.clock import TIME_ZONE
+from infra.contracts.occasions import Mode
+from infra.core.errors import invalid
+from infra.core.ids import new_id
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_within
-from infra.domain.correspondence.occasions import Mode
-from infra.domain.texts import TEXTS
-from infra.domain.tree import Tree
-from infra.errors import invalid
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
 from infra.formats.ical import Occasion, local
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.localisation.clock import TIME_ZONE
+from infra.localisation.texts import TEXTS
+from infra.programme.tree import Tree
 from infra.validation.fields import (
     ChoiceField,
     Code,

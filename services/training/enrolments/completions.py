@@ -12,15 +12,7 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import insert_ignore
-from infra.database.changes import track_changes
-from infra.database.idempotent_create import CreateResult, was_created_by_caller
-from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within, rows_by_id
-from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.tree import Tree
-from infra.errors import (
+from infra.core.errors import (
     Conflict,
     Forbidden,
     NotFound,
@@ -29,9 +21,17 @@ from infra.errors import (
     retry_if_stale,
     unknown_member,
 )
+from infra.core.ids import new_id
+from infra.database import insert_ignore
+from infra.database.changes import track_changes
+from infra.database.idempotent_create import CreateResult, was_created_by_caller
+from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within, rows_by_id
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

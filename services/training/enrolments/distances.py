@@ -3,7 +3,7 @@
 from functools import cache
 from math import asin, cos, radians, sin, sqrt
 
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 
 NEARBY_KM = 50
 EARTH_RADIUS_KM = 6371.0

@@ -5,10 +5,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database.idempotent_create import CreateResult
-from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.domain.correspondence.occasions import (
+from infra.contracts.occasions import (
     GET_OCCASION,
     GET_WELCOME_OCCASION,
     LIST_OCCASIONS,
@@ -21,14 +18,17 @@ from infra.domain.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.domain.correspondence.weeks import GET_TRAINING_WEEK, NearestSeats, WeekRequest
-from infra.domain.tree import ROOT, Tree
-from infra.errors import unknown_member
-from infra.http import Created, batch, route
-from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.rpc.internal import internal
+from infra.contracts.weeks import GET_TRAINING_WEEK, NearestSeats, WeekRequest
+from infra.core.errors import unknown_member
+from infra.database.idempotent_create import CreateResult
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.programme.tree import ROOT, Tree
 from infra.service import Service
 from infra.service.job import job
+from infra.transport.http import Created, batch, route
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
+from infra.transport.rpc.internal import internal
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -9,13 +9,13 @@ from uuid import UUID
 from sqlalchemy import String, delete, select, types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Forbidden, NotFound, retry_if_stale, unknown_member
 from infra.database import Base, insert_ignore, upsert_all
-from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.texts import Texts, check_languages
-from infra.domain.tree import ROOT
-from infra.errors import Forbidden, NotFound, retry_if_stale, unknown_member
+from infra.localisation import clock
+from infra.programme.content_checks import MAX_TEXT_LENGTH
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import Texts, check_languages
+from infra.programme.tree import ROOT
 from infra.validation.fields import Text
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import sync_self_paced_session

@@ -9,13 +9,13 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.occasions import Mode, OccasionDetails, Participants
+from infra.contracts.weeks import Seats
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within, rows_by_id
-from infra.domain.correspondence.occasions import Mode, OccasionDetails, Participants
-from infra.domain.correspondence.weeks import Seats
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT, Tree
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -9,9 +9,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Forbidden, NotFound, retry_if_stale, unknown_member
 from infra.database.queries import get_row, rows_by_id
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, NotFound, retry_if_stale, unknown_member
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import Description, required_courses

@@ -5,10 +5,10 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NO_SUCH_MEMBER, NotFound, retry_if_stale
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_among
-from infra.domain.tree import ROOT, Tree
-from infra.errors import NO_SUCH_MEMBER, NotFound, retry_if_stale
+from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment

@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
-from infra.errors import Conflict, NotFound, invalid, retry_if_stale
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict, NotFound, invalid, retry_if_stale
+from infra.core.ids import new_id
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.validation.schema import from_attributes, not_none
 from services.training.courses.catalogue import required_courses
 from services.training.courses.models import CourseSession

@@ -1,9 +1,7 @@
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.departures import LeftData
-from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData, TermData
-from infra.domain.organisation.merges import MergeData
-from infra.domain.privacy.schemas import (
+from infra.contracts.export_sections import read_sections
+from infra.contracts.privacy import (
     EXPORT_PERSON,
     FIND_SEATS,
     GET_HISTORY,
@@ -13,11 +11,13 @@ from infra.domain.privacy.schemas import (
     Seats,
     SeatsRequest,
 )
-from infra.domain.privacy.sections import read_sections
+from infra.domain.organisation.departures import LeftData
+from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData, TermData
+from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
-from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import TokenRevocations
+from infra.transport.rpc.internal import internal
 from services.training.members import changes
 from services.training.members.changes import (
     apply_departures,

@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.privacy.schemas import HistoryEntry, Seats, SeatsRequest
-from infra.domain.privacy.sections import Section
+from infra.contracts.export_sections import Section
+from infra.contracts.privacy import HistoryEntry, Seats, SeatsRequest
+from infra.localisation import clock
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.known_members import (

@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from infra.clock import add_months
-from infra.domain.programme.current import PROGRAMME
+from infra.localisation.clock import add_months
+from infra.programme.current import PROGRAMME
 
 INTRODUCTION = "digital_introduction"
 EDUCATION = "member_education"

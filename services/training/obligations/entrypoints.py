@@ -6,15 +6,15 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
-from infra.domain.tree import Tree
 from infra.events.event import Event
-from infra.http import Created, RawResponse, batch, exports, route
-from infra.http.batch import Batch, BatchItems, LoadedItems
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.service import Service, subscribe
 from infra.service.job import job
+from infra.transport.http import Created, RawResponse, batch, exports, route
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from services.training.obligations import offers, overdue, queries, schemas, use_cases
 from services.training.obligations.mailed_offers import MailedOfferData, store_mailed_offers

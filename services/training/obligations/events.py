@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
+from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.validation.fields import ChoiceField, UnitCode, Version
 from services.training.events import TrainingEvent
 

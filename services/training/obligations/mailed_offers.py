@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import insert_ignore
 from infra.events.event import Event
+from infra.localisation import clock
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import erased_members, lock_members, resolve_merged_ids
 from services.training.obligations.offers import erase_offer_details

@@ -13,14 +13,21 @@ from uuid import UUID
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
+from infra.core.errors import (
+    Conflict,
+    Forbidden,
+    NotFound,
+    invalid,
+    retry_if_stale,
+    unknown_reference,
+)
+from infra.core.ids import new_id
 from infra.database import insert_ignore
 from infra.database.idempotent_create import CreateResult, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_reference
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.validation.fields import ChoiceField, NewId, Text
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import erased_members, lock_known_members

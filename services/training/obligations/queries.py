@@ -6,10 +6,10 @@ from uuid import UUID
 from sqlalchemy import Row, and_, exists, func, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Forbidden, retry_if_stale
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_among, is_within
-from infra.domain.tree import Tree
-from infra.errors import Forbidden, retry_if_stale
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (

@@ -4,7 +4,7 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.domain.organisation.departures import JoinedData
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from infra.validation.fields import ChoiceField, Id, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging, UnitQuery
 from services.training.courses.models import OBLIGATION_KINDS

@@ -10,16 +10,16 @@ from uuid import UUID, uuid5
 from sqlalchemy import Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import invalid
 from infra.database import insert_ignore
 from infra.database.bulk import flush_all
 from infra.database.queries import is_among, is_within
 from infra.domain.date_checks import check_not_future
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import invalid
 from infra.events import outbox
 from infra.events.event import DomainEvent, Event
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.partial_dates import LONG_AGO
 from services.training.known_members import (
     KnownMember,

@@ -10,9 +10,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Conflict, Invalid
+from infra.core.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from infra.security.caller import Caller, Person
 from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionPatch

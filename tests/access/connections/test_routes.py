@@ -7,8 +7,8 @@ import pytest
 from authlib.integrations.requests_client import OAuth2Session, OAuthError
 
 from infra.config import SERVICES
-from infra.http.openapi import list_routes
 from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
+from infra.transport.http.openapi import list_routes
 from samtal.installation.run import service_class
 from tests.access.client import ok, signed_in
 from tests.conftest import System

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unauthorized
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, Unauthorized
 from infra.events.outbox import OutboxRow
 from infra.security.caller import Caller
 from infra.security.scopes import OPERATOR_SCOPES

@@ -5,7 +5,7 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from services.access.connections.oauth import grant_token

@@ -3,7 +3,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
-from infra.clock import now, rfc3339
+from infra.localisation.clock import now, rfc3339
 from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.client import Member, ok, signed_in
 from tests.access.factories import invited_member

@@ -9,10 +9,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation.held_roles import RoleData
-from infra.domain.tree import Node, Tree
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.tree import Node, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, is_open

@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra.clock import TIME_ZONE
+from infra.localisation.clock import TIME_ZONE
 from tests.access.client import Device, ok, signed_in
 from tests.conftest import System
 

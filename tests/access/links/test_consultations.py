@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from infra import clock
-from infra.clock import today
+from infra.localisation import clock
+from infra.localisation.clock import today
 from infra.security.scopes import SCOPES
 from services.access.roles.scopes import VOLUNTEER, scopes_of
 from tests.access.factories import ELSEWHERE, UNIT, Respondent

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 from uuid import uuid4
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Device
 from tests.conftest import System
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.localisation import clock
 from services.access.pages.status import (
     PartStatus,
     State,

@@ -10,10 +10,10 @@ from uuid import UUID, uuid4, uuid5
 import pytest
 import requests
 
-from infra.clock import now, rfc3339, today
-from infra.domain.public_pages import PublicActivities, PublicDetails
-from infra.domain.texts import CATALOGUES
-from infra.domain.tree import Node, Tree
+from infra.contracts.public_pages import PublicActivities, PublicDetails
+from infra.localisation.clock import now, rfc3339, today
+from infra.localisation.texts import CATALOGUES
+from infra.programme.tree import Node, Tree
 from services.access.pages.branding import OrganisationResponse
 from services.access.public_pages.rendering import Html, Renderer, choose_page, next_milestone
 from services.access.public_pages.wording import Wording, choose_language

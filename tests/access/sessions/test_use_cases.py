@@ -9,9 +9,10 @@ import pytest
 from sqlalchemy import update
 from sqlalchemy.orm import Session
 
-from infra import clock, config
-from infra.errors import Unauthorized
+from infra import config
+from infra.core.errors import Unauthorized
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from services.access.sessions.browsers import BrowserHeaders
 from services.access.sessions.use_cases import Proof, find_session, open_session
 

@@ -20,8 +20,8 @@ from werkzeug.serving import make_server
 from werkzeug.test import run_wsgi_app
 from werkzeug.wrappers import Request, Response
 
-from infra.clock import today
 from infra.config import SERVICES
+from infra.localisation.clock import today
 from tests.access.client import Device
 from tests.conftest import System
 from tests.servers import free_ports

@@ -5,7 +5,7 @@ from uuid import uuid4
 
 import jwt
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
 from tests.support.process import eventually

@@ -5,9 +5,9 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.clock import TIME_ZONE, now, today
 from infra.config import DEMO_CALLER, DEMO_FILE
-from infra.domain.tree import ROOT, Node, Tree
+from infra.localisation.clock import TIME_ZONE, now, today
+from infra.programme.tree import ROOT, Node, Tree
 from services.access.roles.holders import KnownRole
 from services.access.sign_in.demo_roles import (
     DEMO_BRANCH,

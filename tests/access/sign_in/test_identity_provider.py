@@ -15,7 +15,7 @@ import requests
 from joserfc.jwk import RSAKey
 from werkzeug.wrappers import Response
 
-from infra.clock import today
+from infra.localisation.clock import today
 from services.access.sign_in.single_sign_on import MAX_CONCURRENT_CALLS
 from tests.access.client import Device, ok
 from tests.access.sign_in.provider import (

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy.orm import Session
 from webauthn.helpers import encode_cbor
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from services.access.sign_in import passkeys
 from tests.access.authenticator import Authenticator
 from tests.support.databases import new_database

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import standardwebhooks
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.access.connections.models import Connection
 from services.access.webhooks.models import FeedPosition, Webhook

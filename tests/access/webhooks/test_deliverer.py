@@ -22,10 +22,10 @@ from cryptography.fernet import Fernet
 from eventlet.green import socket as green_socket
 from structlog.testing import capture_logs
 
-from infra import clock
 from infra.database import Database
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.access.connections.models import Connection
 from services.access.webhooks import deliverer as module

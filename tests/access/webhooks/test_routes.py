@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person
 from services.access.webhooks.models import Webhook
 from tests.access.client import Member, ok, signed_in

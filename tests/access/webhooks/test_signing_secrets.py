@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from cryptography.fernet import Fernet, InvalidToken
 
-from infra import clock
+from infra.config.secrets import derive_webhook_keys
+from infra.core.errors import Unavailable
 from infra.database import Database
-from infra.errors import Unavailable
-from infra.secrets import derive_webhook_keys
+from infra.localisation import clock
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from services.access.webhooks import signing_secrets

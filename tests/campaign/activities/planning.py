@@ -4,7 +4,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from tests.campaign.client import Client
 from tests.campaign.factories.activities import Row
 

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid
+from infra.core.errors import Conflict, Invalid
 from services.campaign.activities.attendance import list_regulars, void_attendance
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.known_members import MemberDeparture

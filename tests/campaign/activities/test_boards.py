@@ -6,10 +6,10 @@ from datetime import timedelta
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Invalid, NotFound
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Invalid, NotFound
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from services.campaign.activities import mail_lookups, signups
 from services.campaign.activities.boards import (
     boards_of_member,

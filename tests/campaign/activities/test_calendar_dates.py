@@ -6,10 +6,10 @@ import pytest
 from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.weeks import Calendar
 from infra.database import Database
-from infra.domain.correspondence.weeks import Calendar
 from infra.domain.organisation.units import Unit, load_tree
+from infra.localisation import clock
 from services.campaign.activities.mail_lookups import calendars_of
 from tests.support.query_cost import rows_read
 

@@ -7,8 +7,8 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid
 from services.campaign.activities.models import Signup
 from services.campaign.activities.use_cases import cancel_activity, plan_activity
 from services.campaign.areas.use_cases import create_area

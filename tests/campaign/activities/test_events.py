@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.occasions import Participants
+from infra.contracts.occasions import Participants
 from services.campaign.activities import signups, use_cases
 from services.campaign.activities.mail_lookups import participants_of
 from services.campaign.activities.models import Activity, Signup

@@ -5,7 +5,7 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, NotFound
+from infra.core.errors import Conflict, NotFound
 from services.campaign.activities.guest_links import (
     create_guest_paths,
     get_guest_signup,

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Conflict
+from infra.core.errors import Conflict
+from infra.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from services.campaign.activities.kinds import ActivityKindRequest, add_kind, list_kinds
 from tests.campaign.factories.activities import NOW, make_activity

@@ -8,9 +8,9 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.contracts.leaders import LeadersRequest, SheetRequest
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
-from infra.domain.privacy.leaders import LeadersRequest, SheetRequest
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.campaign.activities import leaders, mail_lookups
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.leaders import OwnOfferRequest

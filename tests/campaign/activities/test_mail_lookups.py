@@ -5,9 +5,9 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.occasions import Participants
-from infra.domain.correspondence.weeks import AnnualMeeting
-from infra.domain.tree import Tree
+from infra.contracts.occasions import Participants
+from infra.contracts.weeks import AnnualMeeting
+from infra.programme.tree import Tree
 from services.campaign.activities import mail_lookups
 from services.campaign.activities.models import Activity
 from services.campaign.activities.signups import cancel_signup

@@ -7,8 +7,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.database import Database
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.campaign.activities import own_activities
 from services.campaign.activities.models import Activity
 from services.campaign.members.changes import erase_members

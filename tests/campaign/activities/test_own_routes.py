@@ -2,7 +2,7 @@
 
 from uuid import UUID, uuid4
 
-from infra.clock import today
+from infra.localisation.clock import today
 from infra.security.caller import NO_UNIT, Person
 from tests.access.client import ok, signed_in
 from tests.conftest import System

@@ -12,9 +12,9 @@ from PIL import Image
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.domain.pictures import Owner, Picture, PictureRequest, store_picture
+from infra.localisation import clock
 from infra.service import pictures
 from services.campaign.activities.pictures.retention import delete_expired_pictures
 from tests.campaign.activities.planning import body, create_planned_activity

@@ -9,10 +9,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.clock import TIME_ZONE
+from infra.core.errors import Conflict, Invalid
+from infra.core.ids import new_id
 from infra.domain.organisation.units import UnitMergeData, load_tree
-from infra.errors import Conflict, Invalid
-from infra.ids import new_id
+from infra.localisation.clock import TIME_ZONE
 from services.campaign.activities import own_activities, signups
 from services.campaign.activities.guest_links import withdraw_guest_signup
 from services.campaign.activities.mail_lookups import later_dates, participants_of

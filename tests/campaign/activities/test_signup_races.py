@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database import Database
-from infra.errors import Conflict
 from services.campaign.activities.attendance import Attendance
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity

@@ -10,8 +10,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Conflict, Invalid, NotFound
+from infra.core.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from infra.validation.schema import load
 from services.campaign.activities import signups as activities_signups
 from services.campaign.activities.models import Activity

@@ -8,9 +8,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
 from services.campaign.activities.attendance import (
     Attendees,
     get_attendees,

@@ -8,8 +8,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, ActivityChange

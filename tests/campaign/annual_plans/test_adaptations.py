@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, NotFound
+from infra.core.errors import Conflict, Invalid, NotFound
 from services.campaign.annual_plans.adaptations import (
     AdaptedEntry,
     adapt_entry,

@@ -8,7 +8,7 @@ import pytest
 import requests
 from icalendar import Calendar
 
-from infra import clock
+from infra.localisation import clock
 from tests.campaign.client import Client
 
 SOON = clock.now().replace(microsecond=0) + timedelta(days=30)

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, Unauthorized
+from infra.core.errors import Conflict, Invalid, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.annual_plans.calendars import (
     CalendarToken,

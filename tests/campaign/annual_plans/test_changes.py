@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Invalid
 from infra.database.queries import get_row
-from infra.errors import Invalid
 from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
 from services.campaign.annual_plans.schemas import EntryChange
 from services.campaign.annual_plans.templates import Template, add_version

@@ -7,8 +7,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.schemas import ActivityChange

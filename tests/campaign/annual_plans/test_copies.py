@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from services.campaign.annual_plans.queries import entries_of_annual_plan
 from services.campaign.annual_plans.templates import add_version
 from services.campaign.annual_plans.use_cases import copy_annual_plan

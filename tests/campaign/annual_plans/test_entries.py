@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, NotFound
+from infra.core.errors import Conflict, Invalid, NotFound
 from services.campaign.annual_plans.queries import entries_of_annual_plan, get_entry
 from services.campaign.annual_plans.templates import TemplateVersion, add_version
 from services.campaign.annual_plans.use_cases import add_entry, publish_annual_plan

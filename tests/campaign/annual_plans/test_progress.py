@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.errors import Invalid
+from infra.core.errors import Invalid
+from infra.programme.tree import Tree
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
 from services.campaign.annual_plans.queries import (

@@ -7,9 +7,9 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
 from services.campaign.annual_plans.calendars import calendar_entries, create_token, list_tokens

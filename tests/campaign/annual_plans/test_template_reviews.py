@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Forbidden, Invalid
+from infra.core.errors import Forbidden, Invalid
+from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.campaign.annual_plans.templates import (
     ReviewRequest,

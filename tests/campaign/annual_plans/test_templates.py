@@ -7,10 +7,10 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.database.queries import get_row
 from infra.domain.takedowns import REMOVED
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
+from infra.localisation import clock
 from services.campaign.annual_plans.adaptations import entry_for_unit
 from services.campaign.annual_plans.templates import (
     LinkToMaterial,

@@ -8,8 +8,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.annual_plans.models import AnnualPlan
 from services.campaign.annual_plans.queries import list_annual_plans

@@ -6,9 +6,9 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid
 from services.campaign.areas.assignments import erase_assignees, reassign_areas
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.door_knocking.assignment_history import assignment_at, assignments_of_areas

@@ -5,8 +5,8 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from infra.core.errors import Invalid, NotFound
 from infra.database import Database
-from infra.errors import Invalid, NotFound
 from services.campaign.areas.doors import append_doors, get_area_summary
 from tests.campaign.factories.visits import (
     DAY,

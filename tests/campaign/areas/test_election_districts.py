@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from shapely import Polygon
 
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Invalid
 from services.campaign.areas import election_districts as districts
 from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.polygons import read_polygon, square_metres

@@ -6,10 +6,10 @@ from uuid import UUID
 
 import pytest
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid
 from infra.validation.schema import load
 from services.campaign.areas.doors import get_area_summary, list_next_doors
 from services.campaign.areas.models import Area

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from shapely import Polygon
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from services.campaign.areas.polygons import find_overlap, read_polygon, square_metres
 from tests.campaign.factories.areas import square
 

@@ -10,11 +10,11 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, Problem
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid, Problem
+from infra.localisation import clock
 from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
 from services.campaign.areas.models import Area
 from services.campaign.areas.queries import assigned_conflict

@@ -4,9 +4,9 @@ from uuid import UUID
 
 import pytest
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict
 from services.campaign.areas.models import Area
 from services.campaign.areas.use_cases import begin_round
 from tests.campaign.factories.areas import NOW, assign, freeze_clock, make_area, release

@@ -11,9 +11,9 @@ import pytest
 import requests
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation import units
-from infra.http import MAX_BODY
+from infra.localisation import clock
+from infra.transport.http import MAX_BODY
 from tests.campaign.client import Client
 from tests.campaign.factories.areas import Row, square
 from tests.campaign.factories.organisation import add_sample_units, unit_registered

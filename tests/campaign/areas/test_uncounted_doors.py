@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Invalid
 from services.campaign.areas.models import Area
 from services.campaign.areas.progress import RoundProgress, add_progress, unit_progress
 from services.campaign.areas.queries import describe_areas

@@ -6,11 +6,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, GeoPolygon
 from services.campaign.areas.use_cases import change_area

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.campaigns.campaigns import (
     Campaign,
     CampaignChange,

@@ -2,10 +2,10 @@
 
 import pytest
 
+from infra.core.errors import NotFound
 from infra.database import Database
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import CAMPAIGN_METHODS, GUIDED_TASKS
-from infra.errors import NotFound
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import CAMPAIGN_METHODS, GUIDED_TASKS
 from infra.validation.query_strings import Paging
 from services.campaign.campaigns.guides import GuideRequest, list_guides, replace_guide
 

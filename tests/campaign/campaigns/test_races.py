@@ -8,11 +8,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.campaigns.campaigns import (
     Campaign,

@@ -6,7 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.campaign.client import Client
 from tests.campaign.factories.campaigns import Row
 

@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Invalid
 from infra.validation.query_strings import Paging
 from samtal.demo.conversations import TOPICS
 from services.campaign.campaigns.topics import add_topics, check_topics, list_topics

@@ -9,10 +9,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Conflict
+from infra.localisation import clock
 from services.campaign.activities.use_cases import plan_activity
 from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.schedule import open_or_close_one

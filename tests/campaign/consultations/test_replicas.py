@@ -10,7 +10,7 @@ from uuid import UUID
 import pytest
 import requests
 
-from infra import clock
+from infra.localisation import clock
 from tests.campaign.client import Client
 from tests.campaign.factories.organisation import add_members
 from tests.servers import PostgresServer, free_ports, rabbitmq

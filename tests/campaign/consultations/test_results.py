@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation import units
 from infra.formats.csv import lines
+from infra.localisation import clock
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import list_consultations, results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one

@@ -10,7 +10,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.campaign.client import Client
 from tests.campaign.factories.consultations import Row, add_two_districts, next_member
 from tests.support.process import answer_token, eventually

@@ -6,9 +6,9 @@ import pytest
 from cryptography.fernet import Fernet
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.campaign.consultations.results import list_consultations
 from services.campaign.consultations.schedule import close_early, open_or_close_one

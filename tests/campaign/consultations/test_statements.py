@@ -11,12 +11,12 @@ from cryptography.fernet import Fernet
 from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.weeks import Group
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.domain.correspondence.weeks import Group
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations import board_answers, drafts
 from services.campaign.consultations.ballots import BallotBox, rotate_sums, statement_sums

@@ -9,8 +9,8 @@ from cryptography.fernet import Fernet
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from infra.domain.organisation import units
-from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from infra.events.event import Event
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import BallotBox, Respondent, rotate_sums

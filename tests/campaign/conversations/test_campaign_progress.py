@@ -8,9 +8,9 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Invalid
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
 from services.campaign.campaigns.campaigns import Campaign, set_campaign_goal
 from services.campaign.conversations.campaign_progress import (
     CampaignChildResponse,

@@ -8,10 +8,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import inspect, select, text
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Invalid
+from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Visit
 from services.campaign.conversations.models import Conversation, TopicCount

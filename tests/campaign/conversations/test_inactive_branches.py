@@ -6,9 +6,9 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Invalid
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.campaign_progress import list_inactive_branches
 from services.campaign.conversations.use_cases import void_conversation

@@ -19,9 +19,9 @@ from hypothesis.stateful import (
 )
 from sqlalchemy import select
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Conflict
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import (

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.campaign.conversations import own_conversations
 from services.campaign.conversations.models import Conversation

@@ -7,8 +7,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.queries import EXPORT_COLUMNS, export_rows, list_conversations
 from services.campaign.conversations.schemas import ConversationsQuery

@@ -7,12 +7,12 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
-from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import (
     correct_conversation,

@@ -11,8 +11,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.conversations.use_cases import log_conversations
 from tests.campaign.client import Client
 from tests.campaign.factories.conversations import Row, conversation_request

@@ -8,8 +8,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_topic_months
 from services.campaign.conversations.use_cases import (

@@ -8,11 +8,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import dropped_topics
 from services.campaign.conversations.use_cases import (

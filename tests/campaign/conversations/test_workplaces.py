@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.conversations import workplaces
 from services.campaign.conversations.use_cases import log_conversations, void_conversation

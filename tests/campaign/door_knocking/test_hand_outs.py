@@ -5,10 +5,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.areas.models import Area

@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import LinkSession
 from tests.conftest import System
 

@@ -10,9 +10,9 @@ from uuid import uuid4
 
 from sqlalchemy import select
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Conflict
 from services.campaign.areas.doors import append_doors, area_summaries, get_area_summary
 from services.campaign.conversations.models import Conversation
 from services.campaign.door_knocking.schemas import VisitRequest

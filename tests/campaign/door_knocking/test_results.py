@@ -5,9 +5,9 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.campaign.areas.doors import get_area_summary
 from services.campaign.door_knocking.results import DoorResultsResponse, door_results
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, TallyRequest

@@ -5,10 +5,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.areas.assignments import assign_area
 from services.campaign.areas.models import Area, AreaAssignment, Visit
 from services.campaign.areas.schemas import AreaAssignmentRequest

@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.localisation import clock
 from services.campaign.areas.doors import append_doors, get_area_summary
 from tests.campaign.client import Client
 from tests.campaign.factories.databases import Sample

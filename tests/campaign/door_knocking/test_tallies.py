@@ -5,9 +5,9 @@ from datetime import date, timedelta
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database
-from infra.errors import Conflict
+from infra.localisation import clock
 from tests.campaign.factories.visits import (
     DAY,
     HOUR,

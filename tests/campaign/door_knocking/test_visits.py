@@ -9,8 +9,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import func, select
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.campaign.areas.models import Visit
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import void_conversation

@@ -8,9 +8,9 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import correct_conversation, log_conversation

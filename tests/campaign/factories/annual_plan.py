@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.domain.organisation import units
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import plan_activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry

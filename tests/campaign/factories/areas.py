@@ -9,10 +9,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.models import Area, AreaAssignment

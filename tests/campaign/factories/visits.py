@@ -11,10 +11,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.database.idempotent_create import CreateResult
 from infra.domain.organisation import units
-from infra.errors import Invalid
 from services.campaign.areas.doors import area_summaries, get_area_summary, list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Door, Visit
 from services.campaign.areas.progress import rounds_of_area

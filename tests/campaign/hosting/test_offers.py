@@ -10,10 +10,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.contracts.public_pages import PublicActivitiesRequest
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.units import UnitMergeData, load_tree
-from infra.domain.public_pages import PublicActivitiesRequest
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.events.event import Event
 from infra.validation.schema import not_none
 from services.campaign.activities.models import Activity
@@ -118,7 +118,7 @@ def test_offer_expires_at_its_start_or_after_30_days(
     accept(session, offer(session, days=days))
     assert waiting.expires_at == NOW + timedelta(days=expiry)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("infra.clock.now", lambda: NOW + timedelta(days=expiry))
+        patch.setattr("infra.localisation.clock.now", lambda: NOW + timedelta(days=expiry))
         with pytest.raises(Conflict):
             accept(session, waiting)
         offers.expire_offers(session)

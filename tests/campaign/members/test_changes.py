@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
 from services.campaign.known_members import units_of_members, void_merge

@@ -10,11 +10,11 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.departures import JoinedData, LeftData
-from infra.errors import Invalid
 from infra.events.event import Event
+from infra.localisation import clock
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.members.changes import (

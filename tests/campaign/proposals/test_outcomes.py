@@ -7,11 +7,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import UnitMergeData, load_tree
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.campaign.consultations import drafts, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.schemas import ConsultationRequest, OpenConsultationRequest

@@ -10,12 +10,12 @@ from cryptography.fernet import Fernet
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.retention import RETENTION
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
+from infra.core.ids import new_id
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.hosting.led_activities.use_cases import get_accepted
 from services.campaign.known_members import CurrentMember, FormerMember

@@ -7,8 +7,8 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-from infra.domain.tree import ROOT
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
+from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import Person
 from tests.access.authenticator import Authenticator

@@ -8,7 +8,7 @@ from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
 from uuid import UUID, uuid4
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person
 from infra.security.encryption import Cipher
 from tests.contract.seeded_data.base import Example, Factory, PathValues, empty

@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)

@@ -4,7 +4,7 @@ It runs in its own process, monkey-patched like a service. `green_databases.py p
 `green_databases.py sqlite URL` prints the result as JSON.
 """
 
-import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import samtal.installation.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import json
 import sys

@@ -3,7 +3,7 @@
 It runs in its own process, monkey-patched like a service.
 """
 
-import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import samtal.installation.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import socket
 import sys

@@ -6,11 +6,11 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, Problem
 from infra.database import Database
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all, create_one
-from infra.errors import Conflict, Invalid, Problem
 from infra.events.dead_letters import DeadLetter
+from infra.localisation import clock
 
 ONE, TWO, THREE = (UUID(int=n) for n in (1, 2, 3))
 

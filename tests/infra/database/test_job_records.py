@@ -6,10 +6,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.exc import OperationalError
 
-from infra import clock
 from infra.database import Database, job_records
 from infra.database.job_records import take, take_batch, take_unless_failed
 from infra.database.restarts import ProcessStart as Row
+from infra.localisation import clock
 from tests.support.job_runs import run_job
 
 BATCH_SIZE = 4

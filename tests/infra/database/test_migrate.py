@@ -10,9 +10,9 @@ from alembic import command
 from sqlalchemy import text
 
 from infra.config import SERVICES
+from infra.config.secrets import Secrets, embedded_secrets
+from infra.core.errors import ConfigError
 from infra.database import Database, migrate
-from infra.errors import ConfigError
-from infra.secrets import Secrets, embedded_secrets
 from tests.infra.database.schemas import differences
 from tests.servers import PostgresServer
 from tests.support import fork_server

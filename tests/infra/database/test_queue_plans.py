@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import ROOT, Tree
 from infra.events import dead_letters, feed_table, outbox
+from infra.programme.tree import ROOT, Tree
 from services.access.webhooks.deliverer import PAGE_SIZE
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery

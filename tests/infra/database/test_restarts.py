@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from infra import clock, config
+from infra import config
 from infra.database import Database
 from infra.database.restarts import count_crashes, record_start, record_stop
+from infra.localisation import clock
 
 
 def test_only_repeated_crashes_alarm_until_the_service_stays_up(

@@ -11,8 +11,8 @@ from sqlalchemy.exc import OperationalError
 from sqlalchemy.orm import Session
 from structlog.testing import capture_logs
 
+from infra.core.errors import DecodeError, NotFound
 from infra.database import Database
-from infra.errors import DecodeError, NotFound
 from infra.events import dead_letters
 from infra.events.dead_letters import RETRY_DELAYS, DeadLetter, Selection
 from infra.events.feed import LocalFeed

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
+from infra.core.errors import DecodeError
 from infra.domain.organisation.held_roles import EndedData, StartedData
-from infra.errors import DecodeError
 from infra.events.event import Event, data_class_of, decode
 from tests.infra.values import VALUES
 from tests.support.example_counts import max_examples

@@ -13,13 +13,13 @@ from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
-from infra.context import Context, use_context
+from infra.core.errors import PublishRejected
 from infra.database import Database
-from infra.errors import PublishRejected
 from infra.events import outbox
 from infra.events.feed_table import Entry
-from infra.rabbitmq.connections import connect
-from infra.rabbitmq.publisher import ConfirmChannel, Publisher
+from infra.security.context import Context, use_context
+from infra.transport.rabbitmq.connections import connect
+from infra.transport.rabbitmq.publisher import ConfirmChannel, Publisher
 from tests.infra.fake_subscriber import (
     FakeSubscriber,
     handle_messages,

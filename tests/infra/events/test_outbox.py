@@ -9,13 +9,13 @@ import pytest
 from sqlalchemy import func, select, update
 from structlog.testing import capture_logs
 
-from infra import clock
-from infra.context import Context, use_context
-from infra.database import Database
-from infra.events import feed_table, outbox, partitions
+from infra.database import Database, partitions
+from infra.events import feed_table, outbox
 from infra.events.event import decode
 from infra.events.feed_table import HEAD, FeedRow
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.security.context import Context, use_context
 from tests.infra.events.feeds import tables
 from tests.infra.samples import ThingHappened, ThingUntold, published
 

@@ -4,8 +4,8 @@ from contextlib import closing
 
 from infra.database import Database
 from infra.events.relay import Relay
-from infra.rabbitmq.connections import connect
-from infra.rabbitmq.publisher import Publisher
+from infra.transport.rabbitmq.connections import connect
+from infra.transport.rabbitmq.publisher import Publisher
 from tests.servers import RabbitServer
 
 EXCHANGE = "sample.events"

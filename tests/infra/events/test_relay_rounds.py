@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
+from infra.core.errors import DeclarationConflict, PublishRejected
 from infra.database import Database
-from infra.errors import DeclarationConflict, PublishRejected
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
 from tests.infra.samples import ThingHappened

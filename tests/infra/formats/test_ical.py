@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from icalendar import Calendar, Event, Timezone
 
-from infra.clock import TIME_ZONE
 from infra.formats.ical import Occasion, render
+from infra.localisation.clock import TIME_ZONE
 
 TODAY = date(2027, 3, 10)
 ACTIVITY = Occasion(

@@ -18,7 +18,7 @@ import samtal.main
 def run(prog_name):
     warnings.warn("raised by an import")
     import eventlet, structlog
-    from infra.errors import ConfigError
+    from infra.core.errors import ConfigError
     from infra.observability import library_output, logging as logs
 
     name = sys.argv[2]

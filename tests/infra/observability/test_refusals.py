@@ -8,11 +8,11 @@ from unittest.mock import Mock
 import pytest
 from structlog.testing import capture_logs
 
-from infra.api.event_wait import EventWait
-from infra.api.results import RawResponse
-from infra.errors import Invalid
-from infra.http.batch import store_items
+from infra.core.errors import Invalid
 from infra.observability.refusals import describe_refusal
+from infra.transport.api.event_wait import EventWait
+from infra.transport.api.results import RawResponse
+from infra.transport.http.batch import store_items
 from infra.validation.schema import load
 from tests.conftest import System
 

@@ -5,8 +5,8 @@ import requests
 from prometheus_client import Metric
 from prometheus_client.parser import text_string_to_metric_families
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from scripts.published.metric_names import metrics
 from tests.conftest import System
 from tests.support.process import eventually

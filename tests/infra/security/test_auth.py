@@ -15,9 +15,9 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from jwt.algorithms import ECAlgorithm, OKPAlgorithm, RSAAlgorithm
 from jwt.utils import base64url_encode
 
-from infra.domain.tree import Node, Tree
-from infra.errors import ConfigError, Forbidden, Unauthorized
-from infra.secrets import Secrets
+from infra.config.secrets import Secrets
+from infra.core.errors import ConfigError, Forbidden, Unauthorized
+from infra.programme.tree import Node, Tree
 from infra.security import public_keys
 from infra.security.auth import Tokens
 from infra.security.caller import Caller, LinkSession

@@ -2,8 +2,8 @@
 
 import pytest
 
-from infra.http import route
 from infra.service import Service
+from infra.transport.http import route
 
 
 def feature(name: str, url: str | None = None, method: str = "GET") -> type:

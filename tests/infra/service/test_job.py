@@ -14,7 +14,7 @@ from structlog.testing import capture_logs
 
 from infra.database import engine
 from infra.service.job import job
-from infra.workers import Resources
+from infra.transport.workers import Resources
 
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
 

@@ -8,8 +8,8 @@ import pytest
 from nameko.containers import ServiceContainer
 from sqlalchemy.exc import OperationalError
 
-from infra import clock
 from infra.database import Database, job_records
+from infra.localisation import clock
 from infra.observability import outages
 from infra.service import job as jobs
 from infra.service.job_monitor import JobMonitor

@@ -7,7 +7,7 @@ import pytest
 from nameko.containers import ServiceContainer, WorkerContext
 
 from infra import config
-from infra.workers import container_config
+from infra.transport.workers import container_config
 from samtal.installation.run import service_class
 
 pytestmark = pytest.mark.slow

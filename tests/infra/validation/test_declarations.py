@@ -7,8 +7,8 @@ from typing import Annotated, Any, Literal
 import pytest
 from marshmallow.validate import Length
 
-from infra.errors import Invalid
-from infra.ids import new_id
+from infra.core.errors import Invalid
+from infra.core.ids import new_id
 from infra.validation.fields import NewId, Text
 from infra.validation.schema import UNSET, dump, load, schema_of
 

@@ -7,7 +7,7 @@ from unittest.mock import Mock
 import pytest
 from marshmallow.validate import Length
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from infra.validation.fields import Text
 from infra.validation.schema import MAX_ERRORS, load, schema_of
 

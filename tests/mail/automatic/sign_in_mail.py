@@ -4,9 +4,9 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
-from infra.domain.correspondence.recipients import Recipient
-from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.contracts.recipients import Recipient
+from infra.contracts.sign_in import AddressOwner, SecretMessage
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.mail.automatic.sign_in import queue_secret
 from tests.mail.harness import MailHarness

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from uuid import UUID, uuid4
 
-from infra import clock
+from infra.localisation import clock
 from infra.security import caller
 from tests.mail.client import MailSystem, Person
 from tests.support.branches import unused_branch

@@ -8,7 +8,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.mail.client import MailSystem, Person
 from tests.servers.smtp import Received
 from tests.support.process import eventually

@@ -2,7 +2,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from infra.errors import Unavailable
+from infra.core.errors import Unavailable
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.harness import MailHarness

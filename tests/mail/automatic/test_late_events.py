@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.localisation import clock
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 from services.mail.service import MailService

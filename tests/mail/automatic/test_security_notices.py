@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
 from infra.events.event import Event
+from infra.localisation import clock
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.automatic.schemas import (
     AddressData,

@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
-from infra.domain.correspondence.occasions import Participants
+from infra.contracts.occasions import Participants
+from infra.localisation import clock
 from services.mail.messages.deliveries import count_deliveries
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.preparation import prepare_messages

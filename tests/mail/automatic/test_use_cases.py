@@ -4,8 +4,8 @@ from uuid import uuid4
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.events.event import Event
+from infra.localisation import clock
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic import use_cases
 from services.mail.automatic.schemas import JoinedData, SessionReleaseData, SessionSeatData

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 import pytest
 import requests
 
-from infra.clock import now, rfc3339, today
+from infra.localisation.clock import now, rfc3339, today
 from tests.mail.client import MailSystem
 from tests.mail.factories import token_in
 from tests.support.branches import unused_branch

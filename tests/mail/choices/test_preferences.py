@@ -3,7 +3,7 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.localisation import clock
 from services.mail.choices.preferences import Choice, save_choices
 from tests.mail.factories import published_data
 

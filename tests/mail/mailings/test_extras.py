@@ -11,10 +11,10 @@ from zipfile import ZipFile
 import pytest
 import xlsxwriter
 
-from infra import clock
-from infra.domain.correspondence.occasions import SeriesDate
+from infra.contracts.occasions import SeriesDate
+from infra.core.errors import Invalid
 from infra.domain.organisation.units import UnitMergeData
-from infra.errors import Invalid
+from infra.localisation import clock
 from services.mail.mailings.files import MAX_BYTES, TYPES, read_files
 from services.mail.mailings.schemas import FileRequest, MailingRequest
 from services.mail.mailings.use_cases import hand_over, new_mailing

@@ -8,8 +8,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
-from infra.domain.correspondence.recipients import Fee
+from infra.contracts.recipients import Fee
+from infra.localisation import clock
 from services.mail.choices.preferences import MergedPerson
 from services.mail.mailings.fee_reminders import (
     FeeReminderRequest,

@@ -7,9 +7,9 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import update
 
-from infra import clock
-from infra.errors import Conflict
+from infra.core.errors import Conflict
 from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import save_choices
 from services.mail.mailings.missed import list_missed, read_paper_copy, resend

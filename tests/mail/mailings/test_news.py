@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence.recipients import AudienceRequest
+from infra.contracts.recipients import AudienceRequest
+from infra.localisation import clock
 from services.mail.mailings.news import list_news
 from services.mail.mailings.use_cases import take_down_message
 from services.mail.messages.models import Message, new_message

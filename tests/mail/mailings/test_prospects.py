@@ -7,8 +7,8 @@ import pytest
 from marshmallow import ValidationError
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.recipients import AudienceRequest
-from infra.errors import Invalid
+from infra.contracts.recipients import AudienceRequest
+from infra.core.errors import Invalid
 from infra.security.caller import Caller
 from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.mailings.invitations import new_invitation

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person as SignedIn
 from services.mail.messages.models import automatic_id
 from tests.mail.client import MailSystem, Person

@@ -5,10 +5,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.domain.organisation.merges import MergeData
-from infra.errors import NotFound
 from infra.events.event import Event
+from infra.localisation import clock
 from services.mail.choices.preferences import (
     MAIL_CHOICES,
     Choice,

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.recipients import Recipient
-from infra.domain.privacy.schemas import PersonRequest
-from infra.domain.privacy.sections import read_sections
+from infra.contracts.export_sections import read_sections
+from infra.contracts.privacy import PersonRequest
+from infra.contracts.recipients import Recipient
 from services.mail.choices.preferences import save_choices, unsubscribed
 from services.mail.choices.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
 from services.mail.members.changes import erase_people

@@ -4,8 +4,8 @@ from uuid import uuid4
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.mail.choices.preferences import read_choices
 from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import Delivery

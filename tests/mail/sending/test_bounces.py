@@ -6,8 +6,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.mail.choices.preferences import MergedPerson, read_choices, save_choices
 from services.mail.messages.deliveries import Delivery
 from services.mail.sending.bounces import record_notifications

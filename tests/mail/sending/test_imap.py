@@ -17,8 +17,8 @@ from uuid import uuid4
 import pytest
 from structlog.testing import capture_logs
 
+from infra.config.mail_settings import MailServer
 from infra.database import Database
-from infra.mail_settings import MailServer
 from services.mail.messages.deliveries import Delivery
 from services.mail.sending import imap
 from services.mail.sending.bounces import record_notifications

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from services.mail.sending.local_mailbox import MailboxQuery, list_messages
 from tests.conftest import System
 

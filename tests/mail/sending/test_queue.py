@@ -8,10 +8,10 @@ from uuid import uuid4
 import pytest
 from nameko.exceptions import RemoteError
 
-from infra import clock
-from infra.errors import Unavailable
-from infra.rpc.call import CallFailed
-from infra.rpc.client import Rpc
+from infra.contracts.call import CallFailed
+from infra.core.errors import Unavailable
+from infra.localisation import clock
+from infra.transport.rpc.client import Rpc
 from services.mail.lookups import Lookups
 from services.mail.messages.models import Message, morning_of, new_message
 from services.mail.sending.preparation import find_due_messages, prepare_messages

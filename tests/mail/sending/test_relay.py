@@ -12,9 +12,9 @@ import pytest
 from environs import Env
 from sqlalchemy import select, update
 
-from infra import clock
-from infra.errors import ConfigError
-from infra.mail_settings import Quota, read_mail_settings
+from infra.config.mail_settings import Quota, read_mail_settings
+from infra.core.errors import ConfigError
+from infra.localisation import clock
 from infra.observability import outages
 from infra.validation.query_strings import Paging
 from services.mail.mailings.missed import list_missed, resend

@@ -10,9 +10,9 @@ from unittest.mock import Mock
 import pytest
 from structlog.testing import capture_logs
 
-from infra import clock
-from infra.context import Context, use_context
-from infra.errors import Unavailable
+from infra.core.errors import Unavailable
+from infra.localisation import clock
+from infra.security.context import Context, use_context
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.choices.preferences import Choice, save_choices
 from services.mail.messages import deliveries

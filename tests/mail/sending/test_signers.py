@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra.domain.correspondence.languages import LANGUAGES, Language
-from infra.domain.correspondence.recipients import Recipient, SignerLetter
+from infra.contracts.languages import LANGUAGES, Language
+from infra.contracts.recipients import Recipient, SignerLetter
 from services.mail.sending.screening import _screen_signers
 from services.mail.texts.templates import BUILT_IN
 from tests.mail.harness import MailHarness

@@ -5,7 +5,7 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import select
 
-from infra.domain.correspondence.recipients import Authority, AuthorityRequest
+from infra.contracts.recipients import Authority, AuthorityRequest
 from infra.domain.organisation.role_scopes import SCOPES_OF_RESPONSIBILITIES
 from infra.security.scopes import CONNECTION_SCOPES
 from services.mail.messages.models import Message

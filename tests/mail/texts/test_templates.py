@@ -1,8 +1,8 @@
 import pytest
 from jinja2 import meta
 
+from infra.core.errors import Invalid, NotFound
 from infra.database import Database
-from infra.errors import Invalid, NotFound
 from services.mail.messages.kinds import KINDS
 from services.mail.texts import templates
 from services.mail.texts.templates import (

@@ -10,12 +10,12 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence import weeks
-from infra.domain.correspondence.recipients import Recipient
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Unavailable
-from infra.rpc.call import Call
+from infra.contracts import weeks
+from infra.contracts.call import Call
+from infra.contracts.recipients import Recipient
+from infra.core.errors import Unavailable
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices

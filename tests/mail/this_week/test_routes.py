@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from infra.clock import now, rfc3339
+from infra.localisation.clock import now, rfc3339
 from services.access.roles.scopes import scopes_of
 from tests.access.client import ok
 from tests.conftest import System

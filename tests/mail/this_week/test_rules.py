@@ -3,7 +3,7 @@ from typing import Any, get_args
 
 import pytest
 
-from infra.domain.correspondence.weeks import (
+from infra.contracts.weeks import (
     Calendar,
     GoalPace,
     Group,

@@ -9,10 +9,10 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence import weeks
-from infra.errors import Invalid
-from infra.rpc.call import CallFailed
-from infra.rpc.client import Rpc
+from infra.contracts import weeks
+from infra.contracts.call import CallFailed
+from infra.core.errors import Invalid
+from infra.transport.rpc.client import Rpc
 from services.mail.lookups import Lookups
 from services.mail.this_week.queries import is_mailed, is_shown, list_for_reader, read_week
 from services.mail.this_week.rules import Facts, Thing, WeekResponse

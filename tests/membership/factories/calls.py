@@ -5,9 +5,9 @@ from datetime import timedelta
 from typing import get_args
 from uuid import UUID
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.welcome.call_lists import (
     DUE_LISTS,

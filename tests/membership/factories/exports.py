@@ -5,7 +5,7 @@ from datetime import date
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from infra import clock
+from infra.localisation import clock
 from tests.support.process import ServiceProcess
 
 EXPORTS = Path(__file__).parents[1] / "importing" / "exports"

@@ -4,15 +4,15 @@ from contextlib import closing
 from typing import Any
 from uuid import UUID
 
-from infra import clock
-from infra.database import Database
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     AudiencePage,
     AudienceRequest,
     RecipientsRequest,
     RecipientsResponse,
 )
+from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.register.correspondence.audience import list_audience

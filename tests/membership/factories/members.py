@@ -11,14 +11,14 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 from stdnum import luhn
 
-from infra import clock
 from infra.database import Database
 from infra.database.idempotent_create import CreateResult
 from infra.database.queries import get_row
-from infra.domain.country.phones import normalise_phone
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.model import Unit as ListedUnit
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.localisation.country.phones import normalise_phone
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Unit as ListedUnit
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault

@@ -3,8 +3,9 @@
 from contextlib import AbstractContextManager
 from uuid import UUID, uuid4
 
-from infra import clock, context
 from infra.database import Database
+from infra.localisation import clock
+from infra.security import context
 from infra.security.caller import Person
 from infra.security.scopes import INCLUDED_SCOPES
 from services.access.roles.scopes import scopes_of

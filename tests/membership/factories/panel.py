@@ -7,11 +7,11 @@ from uuid import UUID, uuid4
 from cryptography.fernet import Fernet
 from sqlalchemy import delete
 
-from infra import clock
+from infra.contracts.recipients import AnswerLinksRequest, AudienceRequest
 from infra.database import Database
-from infra.domain.correspondence.recipients import AnswerLinksRequest, AudienceRequest
 from infra.domain.organisation.units import load_tree
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.membership.joining.petitions import signers, signing, use_cases
 from services.membership.joining.petitions.models import Petition, Signature

@@ -11,9 +11,10 @@ from uuid import uuid4
 import orjson
 from sqlalchemy import func, select
 
-from infra import clock, context
 from infra.database import Database
 from infra.domain.organisation.units import VersionCache, load_tree
+from infra.localisation import clock
+from infra.security import context
 from infra.security.caller import Caller, Person
 from infra.security.scopes import SCOPES
 from services.membership.importing import background, queries, schemas, use_cases

@@ -15,10 +15,11 @@ import pytest
 from sqlalchemy import select
 from xlsxwriter import Workbook
 
-from infra import clock, context
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import VersionCache, load_tree
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
+from infra.security import context
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.membership.importing import chunks, queries, schemas, use_cases
@@ -36,7 +37,6 @@ from services.membership.roles.held_roles import (
     end_role,
 )
 from services.membership.roles.models import HeldRole
-from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     JOINED,
@@ -47,6 +47,7 @@ from tests.membership.factories.members import (
     seed_member,
 )
 from tests.membership.factories.uploads import HEADER, OPERATOR, Upload, appoint, line
+from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 
 pytestmark = pytest.mark.slow
 

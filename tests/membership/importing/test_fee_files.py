@@ -7,9 +7,9 @@ from uuid import UUID
 import pytest
 from sqlalchemy import event
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.importing import comparison
 from services.membership.member_details.vault import Vault

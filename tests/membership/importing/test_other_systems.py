@@ -6,10 +6,10 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict
+from infra.localisation import clock
 from services.membership.member_details.contact_flags import (
     BouncedAddress,
     CallChoice,

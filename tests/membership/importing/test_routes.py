@@ -10,18 +10,18 @@ from zipfile import ZipFile
 import pytest
 from nameko.testing.services import worker_factory
 
-from infra import context
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import VersionCache, load_tree
-from infra.errors import Invalid
+from infra.security import context
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing import sample
 from services.membership.importing.schemas import FilePartRequest, ImportRequest
 from services.membership.member_details.vault import Vault
 from services.membership.service import MembershipService
-from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.client import Client
+from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 from tests.support.process import eventually
 from tests.support.uploads import WAIT_SECONDS, Uploader
 

@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
+from infra.localisation import clock
 from services.membership.importing import queries, schemas
 from services.membership.importing.models import ImportRow
 from services.membership.importing.use_cases import export_import_rows

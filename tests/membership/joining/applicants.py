@@ -7,9 +7,9 @@ from uuid import UUID, uuid4
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence.recipients import ApplicantLetter
+from infra.contracts.recipients import ApplicantLetter
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from services.membership.joining.applications import forms
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import letter_to

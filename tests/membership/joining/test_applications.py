@@ -10,8 +10,9 @@ from prometheus_client import REGISTRY
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
-from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
+from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
+from infra.localisation import clock
+from infra.security import context
 from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import schema_of

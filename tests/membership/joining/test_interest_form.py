@@ -11,11 +11,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select, update
 
-from infra import clock
+from infra.contracts.recipients import RecipientsRequest
+from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.database import Database
-from infra.domain.correspondence.recipients import RecipientsRequest
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
+from infra.localisation import clock
 from services.membership.joining.interest_form import (
     MAX_DAILY_SIGNUPS_PER_MAILBOX,
     MAX_PROSPECTS_PER_NUMBER,

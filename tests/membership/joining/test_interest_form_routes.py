@@ -9,7 +9,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
 from tests.support.branches import unused_branch

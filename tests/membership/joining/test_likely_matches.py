@@ -10,10 +10,11 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
-from infra.domain.correspondence.weeks import WeekRequest
-from infra.errors import Invalid
+from infra.contracts.weeks import WeekRequest
+from infra.core.errors import Invalid
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.security import context
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import schema_of
 from services.membership.importing.rows.schemas import RegisterRow

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
+from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.events import outbox
+from infra.localisation import clock
 from services.membership.joining.petitions import signers, signing, use_cases
 from services.membership.joining.petitions.models import SignaturesCounted
 from services.membership.joining.prospects.models import Prospect

@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Conflict, Invalid, NotFound
+from infra.core.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from services.membership.joining.applications import forms
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.interest_form import SubscriptionRequest, confirm_subscription

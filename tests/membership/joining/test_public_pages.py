@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Invalid, NotFound
 from infra.domain.pictures import Picture, read_file, store_picture
-from infra.errors import Invalid, NotFound
+from infra.localisation import clock
 from services.membership.joining import public_pages
 from services.membership.joining.petitions import use_cases
 from services.membership.joining.public_pages import (

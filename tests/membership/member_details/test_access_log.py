@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text, update
 from sqlalchemy.exc import DBAPIError
 
+from infra.core.errors import Invalid
 from infra.database import Database
-from infra.errors import Invalid
 from infra.validation.query_strings import Paging
 from services.membership.member_details.access_log import (
     ACCESS_KINDS,

@@ -6,9 +6,9 @@ import pytest
 from cryptography.fernet import Fernet
 from sqlalchemy import update
 
-from infra import clock
 from infra.database import Database, update_all
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units

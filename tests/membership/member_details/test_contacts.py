@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 

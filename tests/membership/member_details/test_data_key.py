@@ -11,7 +11,7 @@ import pytest
 from cryptography.fernet import Fernet
 
 from infra.config import SERVICES
-from infra.secrets import Secrets, embedded_secrets
+from infra.config.secrets import Secrets, embedded_secrets
 from infra.security.encryption import Cipher
 from tests.membership.client import Client
 from tests.servers import free_ports

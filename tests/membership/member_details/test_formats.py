@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from stdnum import luhn
 
-from infra import clock
-from infra.domain.country.phones import normalise_phone
+from infra.localisation import clock
+from infra.localisation.country.phones import normalise_phone
 from services.membership.member_details.formats import (
     birth_date_of,
     fold_name,

@@ -12,10 +12,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from sqlalchemy import delete, event, select
 
-from infra import clock
+from infra.core.errors import Problem
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Problem
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,

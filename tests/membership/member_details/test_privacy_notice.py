@@ -10,10 +10,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.retention import RETENTION
-from infra.errors import Invalid, NotFound
+from infra.core.errors import Invalid, NotFound
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.retention import RETENTION
 from infra.validation.schema import load
 from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
@@ -57,7 +57,7 @@ def test_draft_is_published_with_every_period_filled_in(session: Session) -> Non
 
 
 def test_every_language_has_a_sentence_for_every_period() -> None:
-    for file in (PROJECT / "infra/domain/texts").glob("*.toml"):
+    for file in (PROJECT / "infra/localisation/texts").glob("*.toml"):
         sentences = tomllib.loads(file.read_text("utf-8"))["retention_periods"]
         assert sentences.keys() == vars(RETENTION).keys()
         assert all("{period}" in each for each in sentences.values())

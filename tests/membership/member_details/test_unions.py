@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.database.paging import Page
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectsQuery

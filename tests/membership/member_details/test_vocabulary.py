@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from sqlalchemy import event
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Conflict, Invalid
+from infra.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.campaign.campaigns.topics import add_topics, list_topics

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
+from infra.localisation import clock
 from infra.validation.schema import load
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectsQuery

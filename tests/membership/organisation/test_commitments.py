@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation.commitments import CATALOGUE, REFORMS
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from services.membership.organisation.commitments import (
     Commitment,
     CommitmentsQuery,

@@ -4,10 +4,10 @@ import pytest
 from marshmallow import ValidationError
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import (

@@ -7,11 +7,11 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.contracts.recipients import AuthorityRequest
+from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
-from infra.domain.correspondence.recipients import AuthorityRequest
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.localisation import clock
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree

@@ -5,14 +5,14 @@ from typing import Any
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.faults import ProgrammeError
-from infra.domain.programme.model import Unit
-from infra.domain.tree import Node
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
+from infra.programme.model import Unit
+from infra.programme.tree import Node
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import fulfil_commitment, publish_commitments

@@ -8,12 +8,12 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import event
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
 from infra.events.event import Event
+from infra.localisation import clock
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.permissions import allow_all_units

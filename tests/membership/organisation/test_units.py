@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import TreeVersion, Unit, VersionCache, load_tree
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import (

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.panel.publication import answers_to_publish
 from tests.support.example_counts import max_examples
 

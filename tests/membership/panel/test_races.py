@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict
 from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample

@@ -9,8 +9,8 @@ from uuid import uuid4
 import pytest
 import requests
 
-from infra import clock
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
+from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 from tests.support.answer_links import panel_tokens

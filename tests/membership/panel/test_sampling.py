@@ -8,10 +8,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock, context
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
+from infra.security import context
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Tally, Wave

@@ -12,9 +12,9 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import select, text
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Base, Database
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.membership.member_details.vault import Vault
 from services.membership.panel.models import QUESTIONS, SampledMember, Tally, UsedToken, Wave

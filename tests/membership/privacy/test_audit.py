@@ -7,11 +7,12 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
-from infra import clock, context
 from infra.database import Database
 from infra.database.change_queries import UnitChangeLogQuery
 from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.security import context
 from infra.security.caller import Caller
 from services.membership.member_details.audit_log import (
     InvitationData,

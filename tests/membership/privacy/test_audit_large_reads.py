@@ -9,10 +9,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock, context
+from infra.core.errors import Forbidden
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Forbidden
+from infra.localisation import clock
+from infra.security import context
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault

@@ -6,11 +6,11 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import select, update
 
-from infra import clock
 from infra.database import Database, upsert_all
 from infra.database.change_log import Action, ChangeEntry, recording
 from infra.database.change_queries import delete_expired_changes
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

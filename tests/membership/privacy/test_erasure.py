@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, NotFound
 from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     Member,

@@ -8,10 +8,10 @@ import pytest
 from sqlalchemy import delete, select
 from sqlalchemy.exc import DBAPIError
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.member_details.access_log import Access, log_access
 from services.membership.member_details.audit_log import AuditEntry, record

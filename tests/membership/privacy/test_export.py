@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import LargeBinary, update
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound
 from infra.database import Database
-from infra.errors import NotFound
 from infra.formats import json
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import PERSONAL_FIELDS, Member, PastMembership

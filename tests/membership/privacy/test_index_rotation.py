@@ -11,8 +11,8 @@ import pytest
 from cryptography.fernet import Fernet
 from sqlalchemy import delete, select
 
+from infra.core.errors import NotFound
 from infra.database import Database
-from infra.errors import NotFound
 from infra.security.encryption import Cipher
 from services.membership.importing import queries, schemas
 from services.membership.importing.models import ImportRow

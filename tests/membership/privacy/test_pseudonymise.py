@@ -4,10 +4,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Forbidden
+from infra.localisation import clock
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names

@@ -11,8 +11,8 @@ from uuid import UUID, uuid4
 import pytest
 import requests
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from infra.security.caller import Person
 from services.access.roles.scopes import scopes_of
 from tests.conftest import System

@@ -8,10 +8,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select, update
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database import Database
-from infra.domain.retention import RETENTION
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.contact_flags import BouncedAddress
 from services.membership.member_details.vault import Vault

@@ -6,10 +6,10 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree

@@ -2,8 +2,8 @@
 
 from datetime import date, timedelta
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.member_details.vault import Vault
 from services.membership.roles.held_roles import (
     RoleRequest,

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Forbidden, Invalid
+from infra.core.errors import Forbidden, Invalid
 from services.membership.member_details.identities import MAX_SHARING, erase_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import PURPOSE, Client, token_of
 from tests.membership.factories.duplicates import (
     EVERYTHING,

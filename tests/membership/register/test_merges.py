@@ -7,10 +7,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
+from infra.localisation import clock
 from infra.validation.schema import schema_of
 from services.membership.member_details.identities import LIKELY_INDEXES, Duplicate
 from services.membership.member_details.member import Member, PastMembership

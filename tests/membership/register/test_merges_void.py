@@ -6,10 +6,10 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Forbidden
+from infra.localisation import clock
 from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault

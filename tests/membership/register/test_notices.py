@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.pseudonymise import pseudonymise

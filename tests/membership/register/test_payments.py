@@ -10,10 +10,10 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -8,9 +8,9 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid
 from services.membership.member_details.identities import Duplicate, update_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault

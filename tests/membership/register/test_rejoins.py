@@ -10,10 +10,10 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.vault import Vault

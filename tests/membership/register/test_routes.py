@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
 from tests.support.process import eventually

@@ -9,9 +9,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock, context
+from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
-from infra.errors import Conflict, Forbidden
+from infra.localisation import clock
+from infra.security import context
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.register.single_sign_on import (

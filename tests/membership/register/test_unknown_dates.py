@@ -8,9 +8,9 @@ from uuid import UUID
 import pytest
 from sqlalchemy import exists, select
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from infra.validation.partial_dates import LONG_AGO, PartialDate
 from infra.validation.schema import schema_of
 from services.membership.member_details.member import Member

@@ -8,10 +8,10 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import text
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from infra.validation.schema import load
 from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
 from services.membership.member_details.schemas import MemberPatch, UnionRequest

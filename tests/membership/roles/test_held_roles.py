@@ -8,10 +8,10 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import func, select
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit

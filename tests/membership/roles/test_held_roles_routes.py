@@ -6,12 +6,13 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock, context
-from infra.api.declaration import PATH_VARIABLE
+from infra.core.errors import Forbidden
 from infra.database import Database
-from infra.errors import Forbidden
-from infra.http.openapi import list_routes
+from infra.localisation import clock
+from infra.security import context
 from infra.security.caller import Person
+from infra.transport.api.declaration import PATH_VARIABLE
+from infra.transport.http.openapi import list_routes
 from services.access.roles.scopes import scopes_of
 from services.membership.member_details.vault import Vault
 from services.membership.roles.held_roles import end_roles_of_unit

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
-from infra.errors import Conflict, Forbidden
 from services.membership.member_details.vault import Vault
 from services.membership.roles.held_roles import (
     end_role,

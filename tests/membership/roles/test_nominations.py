@@ -7,10 +7,10 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault

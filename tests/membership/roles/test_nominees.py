@@ -5,11 +5,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import update
 
-from infra import clock
+from infra.contracts.weeks import WeekRequest
+from infra.core.errors import Forbidden, Invalid, TooManyRequests
 from infra.database import Database
-from infra.domain.correspondence.weeks import WeekRequest
 from infra.domain.organisation.units import load_tree
-from infra.errors import Forbidden, Invalid, TooManyRequests
+from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

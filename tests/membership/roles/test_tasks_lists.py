@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 

@@ -7,10 +7,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree

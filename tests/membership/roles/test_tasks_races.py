@@ -8,8 +8,8 @@ from uuid import UUID
 from sqlalchemy import text
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.errors import Conflict, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.memberships import DepartureRequest, end_membership

@@ -4,7 +4,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 

@@ -7,11 +7,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.contracts.weeks import Group, WeekRequest
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.domain.correspondence.weeks import Group, WeekRequest
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
 from infra.security.caller import Person
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.weeks import count_people, list_officers

@@ -6,8 +6,8 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.joining.prospects.asks import RecruitmentContact, void_ask
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vault

@@ -1,6 +1,6 @@
 """Tests what the call lists write to the access log, and that the search says when it is cut."""
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import Client
 
 

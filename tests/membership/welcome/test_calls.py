@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.memberships import DepartureRequest, end_membership

@@ -6,9 +6,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock, context
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
+from infra.security import context
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units

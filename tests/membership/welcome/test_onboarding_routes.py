@@ -2,7 +2,7 @@
 
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from tests.conftest import System
 from tests.support.course_sessions import plan_session
 

@@ -6,10 +6,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.membership.importing.rows.new_members import NewMembers
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member

@@ -12,11 +12,11 @@ import orjson
 import pytest
 from sqlalchemy import delete, select
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.merges import merge_on_request

@@ -11,8 +11,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra import clock
 from infra.domain.organisation.commitments import CATALOGUE
+from infra.localisation import clock
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.service import MetricsService
 from tests.conftest import System

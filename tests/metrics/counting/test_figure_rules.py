@@ -12,8 +12,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra import clock
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.metrics.counting.figure_rules import proposal_received
 from services.metrics.goals.board import GoalReader, days_to_first_task
 from services.metrics.goals.pace import Period

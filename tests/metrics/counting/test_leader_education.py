@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra import clock
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.metrics.goals.programme import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.series import goal_series

@@ -8,8 +8,8 @@ from datetime import date
 
 import pytest
 
-from infra.domain.programme.counters import COUNTERS, Kind, available_counts
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.counters import COUNTERS, Kind, available_counts
+from infra.programme.current import PROGRAMME
 from services.metrics.counting import entrypoints, figure_rules, goal_rules, measures
 from services.metrics.counting.measures import DECLARED, MeasureFamily, claim_measure
 from services.metrics.goals.board import SUMMED_MEASURES

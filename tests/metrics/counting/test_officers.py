@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.domain.programme.vocabulary import LEVELS
+from infra.programme.vocabulary import LEVELS
 from services.metrics.counting.intervals import interval_steps
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System

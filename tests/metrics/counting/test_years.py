@@ -7,8 +7,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra.database import Database
-from infra.events import outbox, partitions
+from infra.database import Database, partitions
+from infra.events import outbox
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.inbox import ProcessedEvents

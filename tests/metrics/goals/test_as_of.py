@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
 from infra.events.event import Event
+from infra.localisation import clock
 from services.metrics.counting.counters import Increment, add_increments, load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

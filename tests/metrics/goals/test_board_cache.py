@@ -8,9 +8,9 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import text
 
-from infra import clock
 from infra.database import BACKGROUND, Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.metrics.goals import board_cache
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.board_cache import BoardCache

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from tests.conftest import System
 from tests.support.process import PROJECT
 

@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from infra import clock
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Page
+from infra.localisation import clock
 from services.metrics.goals.lag import STALE_AFTER_SECONDS, LagMonitor, LagSummary
 from tests.metrics.factories import registered
 from tests.metrics.feeds import Metrics

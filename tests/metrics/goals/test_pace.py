@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.metrics.goals.pace import elapsed_days, pace_of_goal
 from services.metrics.goals.programme import GOALS, max_departures
 from services.metrics.goals.targets.models import EffectiveTargets

@@ -7,11 +7,11 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.counters import Kind, available_counts
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Invalid
+from infra.localisation import clock
+from infra.programme.counters import Kind, available_counts
+from infra.programme.current import PROGRAMME
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals import statuses
 from services.metrics.goals.board import GoalReader

@@ -10,11 +10,11 @@ import orjson
 import pytest
 from sqlalchemy import func, select, update
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import Units
-from infra.domain.tree import Node, Tree
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.programme.tree import Node, Tree
 from services.metrics.goals.lag import LagSummary
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.statuses import (

@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from infra import clock
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.metrics.goals.programme import GOALS
 from services.metrics.trends.series import goal_series
 from tests.metrics.factories import board, increment

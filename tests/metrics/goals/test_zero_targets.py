@@ -3,7 +3,7 @@ from datetime import date
 import pytest
 
 from infra.database import Database
-from infra.domain.tree import Node, Tree
+from infra.programme.tree import Node, Tree
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS

@@ -12,11 +12,11 @@ import pytest
 from sqlalchemy import inspect, text
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database
-from infra.errors import Conflict
 from infra.events import inbox, losses
 from infra.events.feed import END_OF_FEED
+from infra.localisation import clock
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import Rebuild
 from services.metrics.rebuilds.shadow_database import ShadowDatabase

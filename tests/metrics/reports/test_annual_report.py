@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS

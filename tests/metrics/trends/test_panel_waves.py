@@ -11,11 +11,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra import clock
+from infra.core.errors import Invalid
+from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
 from infra.domain.organisation import units
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
-from infra.errors import Invalid
 from infra.events.feed_table import Entry
+from infra.localisation import clock
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.share_intervals import is_significant_change, share_interval
 from services.metrics.goals.targets.schemas import BaselineRequest

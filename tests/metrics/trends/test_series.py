@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Node, Tree
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from infra.formats.csv import lines
+from infra.programme.tree import Node, Tree
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.trends.schemas import PointResponse

@@ -3,7 +3,7 @@
 from collections import Counter
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from tests.conftest import System
 from tests.samtal.backup.installation import get
 from tests.servers.smtp import SmtpServer

@@ -11,8 +11,8 @@ from typing import Any
 
 import time_machine
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.seeded_data import SeededData, example_of

@@ -15,8 +15,8 @@ from typing import Any
 import pytest
 from cryptography.fernet import Fernet
 
-from infra import clock
 from infra.config import DEMO_FILE, SERVICES
+from infra.localisation import clock
 from samtal.backup import archive, restore
 from samtal.installation import build
 from tests.samtal.backup.installation import CIPHER, Installation

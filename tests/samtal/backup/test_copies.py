@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from infra import clock, config
+from infra import config
+from infra.localisation import clock
 from samtal.backup.last_backup import COPY_RECORD, copy_finding
 from tests.support.operating_guide import FOLDER
 from tests.support.process import PROJECT

@@ -6,8 +6,9 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock, config
+from infra import config
 from infra.events.feed_table import FeedRow
+from infra.localisation import clock
 from samtal.backup import last_backup
 from tests.support.databases import new_database
 

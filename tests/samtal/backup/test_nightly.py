@@ -8,8 +8,9 @@ from types import SimpleNamespace
 import click
 import pytest
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES, Config
+from infra.localisation import clock
 from samtal.backup import last_backup
 from samtal.backup.nightly import LOGS_FILE_NAME, back_up_if_due
 from samtal.backup.take import FILE_NAME, REPLACED_FILE_NAME

@@ -12,12 +12,12 @@ import pytest
 from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import SERVICES
+from infra.config.secrets import TOKEN_FILE
 from infra.database import Database
 from infra.domain.pictures import Owner, Picture, delete_picture, store_picture
 from infra.events.outbox import OutboxRow
-from infra.secrets import TOKEN_FILE
+from infra.localisation import clock
 from samtal.backup import restore
 from services.access.connections.models import Connection
 from services.access.links.canvasses import CanvassLink

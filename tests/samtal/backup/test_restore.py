@@ -11,7 +11,7 @@ import pika
 import pytest
 
 from infra.config import SERVICES
-from infra.rabbitmq import topology
+from infra.transport.rabbitmq import topology
 from samtal.backup import archive
 from tests.access.webhooks.sample_site import Site, site  # noqa: F401
 from tests.conftest import System

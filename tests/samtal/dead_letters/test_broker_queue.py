@@ -8,8 +8,8 @@ import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
-from infra.rabbitmq.consumer_connection import ConsumerConnection
-from infra.rabbitmq.declarations import declare_subscription
+from infra.transport.rabbitmq.consumer_connection import ConsumerConnection
+from infra.transport.rabbitmq.declarations import declare_subscription
 from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import RabbitServer, free_ports

@@ -17,8 +17,8 @@ import orjson
 import pytest
 import requests
 
-from infra import clock
 from infra.config import DEMO_CALLER, DEMO_FILE, SERVICES
+from infra.localisation import clock
 from samtal.demo import voice
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.samtal.demo.plans import SMALL

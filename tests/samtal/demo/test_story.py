@@ -10,7 +10,7 @@ from typing import Any
 import orjson
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from samtal.demo import conversations, members, organisation, people, profiles, story
 from samtal.demo.check import Expected
 from samtal.demo.plan import BUSY_DISTRICTS, Plan, is_holiday

@@ -10,8 +10,7 @@ import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
 from infra.config import SERVICES
-from infra.rabbitmq import users
-from samtal.broker import rabbitmq_subscribers
+from samtal.broker import rabbitmq_subscribers, users
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.finding import NAME_WIDTH
 from tests.samtal import in_process

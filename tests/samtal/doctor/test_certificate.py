@@ -8,8 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from infra import clock, config
+from infra import config
 from infra.config import Config
+from infra.localisation import clock
 from samtal.doctor.gateway import certificate_findings
 from tests.fixed_clock.sitecustomize import offset_seconds
 from tests.samtal.doctor.web_server import PAGE, serve

@@ -12,7 +12,7 @@ import click
 import psycopg2
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from samtal.doctor import machine
 from samtal.doctor.finding import NAME_WIDTH
 from tests.fixed_clock.sitecustomize import offset_seconds

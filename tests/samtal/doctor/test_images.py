@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from samtal.doctor import images
 
 

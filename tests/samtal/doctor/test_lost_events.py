@@ -2,9 +2,9 @@
 
 from contextlib import closing
 
-from infra import clock
 from infra.database import Database
 from infra.events.losses import EventLoss
+from infra.localisation import clock
 from tests.conftest import System
 from tests.samtal.in_process import operate
 

@@ -7,10 +7,10 @@ import pytest
 
 from infra import config
 from infra.config import SERVICES
-from infra.rabbitmq import users
-from infra.rabbitmq.users import User
+from samtal.broker import users
 from samtal.broker.broker_definitions import own_users
 from samtal.broker.management_api import ManagementApi
+from samtal.broker.users import User
 from samtal.doctor import broker as doctor
 from tests.servers import RabbitServer
 from tests.support.process import DATA_KEY, TOKEN_KEY

@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import click
 import pytest
 
-from infra.rabbitmq import users
+from samtal.broker import users
 from samtal.broker.rabbitmq_subscribers import Grant, read_grants
 from samtal.doctor.management import check_overflow, check_users
 

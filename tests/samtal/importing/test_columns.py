@@ -6,10 +6,10 @@ import click
 import pytest
 from click.testing import CliRunner, Result
 
-from infra.spreadsheets.errors import TableError
-from infra.spreadsheets.tables import Table, read
 from samtal.importing.columns import choose_columns, column_notes
 from services.membership.importing.files.columns import Columns, fields_of_row, header_test
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.tables import Table, read
 
 FIELDS = ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"]
 REGISTER = (

@@ -8,11 +8,11 @@ from uuid import uuid4
 import pytest
 from stdnum.luhn import calc_check_digit
 
-from infra import clock
+from infra.localisation import clock
 from samtal.importing.upload import Upload
-from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.factories.exports import EXAMPLES, Export
 from tests.membership.factories.uploads import REGISTER
+from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 from tests.samtal.in_process import operate
 from tests.support.process import ServiceProcess, eventually
 

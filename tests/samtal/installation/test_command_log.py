@@ -7,10 +7,10 @@ from unittest.mock import patch
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
 from infra.database.change_log import ChangeEntry
 from infra.events.losses import EventLoss
+from infra.localisation import clock
 from tests.samtal.in_process import samtal
 
 

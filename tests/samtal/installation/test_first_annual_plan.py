@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from infra import clock, config
-from infra.domain.programme.current import PROGRAMME
+from infra import config
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from samtal.client import Client, Refused
 from samtal.installation import first_annual_plan
 from tests.support import fork_server

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from infra.config import Config, load
-from infra.errors import ConfigError
+from infra.core.errors import ConfigError
 from samtal.installation import preflight
 
 

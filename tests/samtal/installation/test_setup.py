@@ -10,9 +10,9 @@ from uuid import uuid4
 import pytest
 from click.testing import CliRunner
 
-from infra import clock
 from infra.config import SERVICES
-from infra.domain.programme.current import PROGRAMME
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from samtal.installation.setup import command, name_leader
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok

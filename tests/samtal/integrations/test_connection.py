@@ -3,7 +3,7 @@
 import pytest
 import requests
 
-from infra.events.public import PUBLIC_EVENTS
+from infra.contracts.public_events import PUBLIC_EVENTS
 from tests.samtal.in_process import operate
 from tests.support.process import ServiceProcess, eventually
 

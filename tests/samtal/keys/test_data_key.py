@@ -11,8 +11,8 @@ import pytest
 from click.testing import CliRunner, Result
 
 from infra import config
-from infra.errors import ConfigError
-from infra.secrets import stored_data_keys
+from infra.config.secrets import stored_data_keys
+from infra.core.errors import ConfigError
 from samtal.keys.data_key import command, exposure_warning
 from tests.samtal import in_process
 from tests.support import fork_server

@@ -10,8 +10,8 @@ from uuid import uuid4
 import pytest
 from cryptography.fernet import Fernet, InvalidToken
 
+from infra.config.secrets import derive_webhook_keys
 from infra.database import Database
-from infra.secrets import derive_webhook_keys
 from infra.security.encryption import Cipher
 from services.access.webhooks.models import Webhook
 from services.membership.privacy import key_rotation

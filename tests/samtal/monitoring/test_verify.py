@@ -10,8 +10,9 @@ from typing import Any
 import pytest
 import time_machine
 
-from infra import clock, config
+from infra import config
 from infra.config import SERVICES, Config
+from infra.localisation import clock
 from samtal.doctor.counters import read_verification
 from samtal.monitoring import verify
 from tests.access.client import ok

@@ -11,8 +11,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.joining.petitions.models import Signature
 from services.membership.member_details.access_log import ACCESS_KINDS, Access, log_access
 from services.membership.member_details.vault import PersonalData, Vaults

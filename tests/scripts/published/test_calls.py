@@ -5,7 +5,7 @@ from typing import Annotated, Any, Literal
 
 import pytest
 
-from infra.api.declaration import Route
+from infra.transport.api.declaration import Route
 from infra.validation.fields import Text
 from scripts.published import calls
 

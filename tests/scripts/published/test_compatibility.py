@@ -10,10 +10,10 @@ from uuid import UUID
 import pytest
 from marshmallow import validate
 
-from infra import clock
+from infra.core.ids import new_id
 from infra.events.event import DomainEvent
 from infra.events.outbox import encode
-from infra.ids import new_id
+from infra.localisation import clock
 from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from scripts.published import schema
 from scripts.published.compatibility import breaking_changes

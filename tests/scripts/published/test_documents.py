@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from infra.events.public import CORE_EVENTS, PUBLIC_EVENTS
+from infra.contracts.public_events import CORE_EVENTS, PUBLIC_EVENTS
 from samtal.feeds.catalogue import public_event_classes
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import documents

@@ -2,7 +2,7 @@
 
 import pytest
 
-from infra.rabbitmq.users import Topics, User
+from samtal.broker.users import Topics, User
 from scripts.published import permissions
 
 

@@ -7,10 +7,10 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid
 from infra.database.queries import get_row
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession

@@ -5,9 +5,9 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.programme.tree import Tree
 from services.training.courses.catalogue import (
     CourseRequest,
     CoursesQuery,

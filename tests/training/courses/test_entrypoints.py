@@ -7,8 +7,8 @@ from uuid import UUID, uuid4
 import pytest
 from icalendar import Calendar
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from tests.training.client import Client
 from tests.training.factories import LONG_AGO, deliver, joined, left, people
 

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.training.courses.programme_changes import hand_over_courses
 from services.training.obligations import queries
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery

@@ -8,11 +8,11 @@ import pytest
 from icalendar import Calendar
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid, NotFound
 from infra.formats.ical import render
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import (
     SessionChange,

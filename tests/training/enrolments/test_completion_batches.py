@@ -7,9 +7,9 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
-from infra.errors import Invalid
+from infra.core.errors import Invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
 from tests.support.typed_requests import request_of

@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.enrolments.completions import void_completion
 from tests.training.factories import (

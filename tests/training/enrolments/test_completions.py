@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.core.errors import Conflict, Invalid, NotFound
+from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation import units
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment

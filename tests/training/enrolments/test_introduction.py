@@ -6,10 +6,10 @@ import pytest
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.core.errors import Conflict, Forbidden, Invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from services.training.courses.catalogue import (
     CourseChange,
     change_course,

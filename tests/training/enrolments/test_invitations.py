@@ -3,8 +3,8 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.occasions import Participants
-from infra.domain.tree import Tree
+from infra.contracts.occasions import Participants
+from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.training.enrolments.completions import void_completion
 from services.training.enrolments.queries import list_member_courses
 from services.training.enrolments.use_cases import withdraw_enrolment

@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment

@@ -5,8 +5,8 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, NotFound
+from infra.core.errors import Conflict, Forbidden, NotFound
+from infra.programme.tree import Tree
 from services.training.courses.models import Course
 from services.training.enrolments.own_courses import (
     OwnSession,

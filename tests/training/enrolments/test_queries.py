@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.errors import NotFound
+from infra.core.errors import NotFound
+from infra.programme.tree import Tree
 from services.training.enrolments.queries import check_member_within
 from tests.training.factories import MEMBER, OTHER, deliver, joined, left
 

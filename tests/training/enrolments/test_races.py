@@ -8,11 +8,11 @@ import pytest
 from sqlalchemy import event, select, text
 from sqlalchemy.orm import ORMExecuteState, Session
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
-from infra.errors import Invalid
+from infra.localisation import clock
 from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.completions import SessionCompletionRequest, complete_courses

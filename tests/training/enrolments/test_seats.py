@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.privacy.schemas import SeatsRequest
-from infra.domain.tree import Tree
+from infra.contracts.privacy import SeatsRequest
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.members.privacy import find_seats
 from tests.training.factories import (

@@ -6,9 +6,9 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid, NotFound
+from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.queries import list_enrolments

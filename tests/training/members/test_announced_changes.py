@@ -2,9 +2,9 @@
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course
 from services.training.members.restorations import return_records

@@ -7,11 +7,11 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation.held_roles import RoleData
 from infra.domain.organisation.merges import MergeData
-from infra.domain.tree import Tree
 from infra.events.event import Event
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.models import Obligation

@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
-from infra.errors import Invalid
+from infra.core.errors import Invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from tests.training.factories import (
     LONG_AGO,

@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
-from infra.domain.tree import Tree
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.known_members import (
     KnownMember,
     MembershipEnd,

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.clock import add_months
+from infra.localisation.clock import add_months
 from services.training.obligations.deadlines import deadlines_of_new_membership
 
 

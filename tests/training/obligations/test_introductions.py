@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
-from infra.errors import Invalid
+from infra.core.errors import Invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.training.obligations.schemas import OpeningRequest
 from services.training.obligations.use_cases import open_introductions
 from tests.support.typed_requests import request_of

@@ -7,10 +7,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Forbidden
 from infra.domain.organisation.merges import MergeData
-from infra.domain.tree import Tree
-from infra.errors import Forbidden
 from infra.events.event import Event
+from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.obligations.mailed_offers import MailedOfferData
 from services.training.obligations.offers import withdraw_offer, withdraw_offers

@@ -6,8 +6,8 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.errors import NotFound
+from infra.core.errors import NotFound
+from infra.programme.tree import Tree
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.offers import withdraw_offer, withdraw_offers
 from services.training.obligations.overdue import mark_overdue

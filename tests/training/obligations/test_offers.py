@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.core.errors import Conflict, Forbidden, Invalid
+from infra.programme.tree import Tree
 from services.training.courses.models import Course
 from services.training.obligations.models import Obligation
 from services.training.obligations.offers import OfferRequest, record_offer, record_offers

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.event import listen
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from services.training.obligations.models import Obligation
 from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.queries import list_obligations, summarise, summarise_parts

@@ -9,8 +9,8 @@ import pytest
 import time_machine
 from playwright.sync_api import Browser, Page
 
-from infra import clock
 from infra.config import SERVICES
+from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.controls import click, press, press_last
 from tests.web.menus import choose_list

@@ -5,12 +5,12 @@ from uuid import uuid4
 import sqlalchemy as sa
 from alembic import op
 
-from infra import clock
+from infra.database import partitions
 from infra.database.migrations.operations import (
     BIG_KEY,
     INSTANT,
 )
-from infra.events import partitions
+from infra.localisation import clock
 
 revision = "initial"
 down_revision = None

@@ -4,10 +4,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
-from infra.http import RawResponse, route
 from infra.service import Service
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
+from infra.transport.http import RawResponse, route
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import OrganisedActivity
 from services.campaign.activities.pictures import retention

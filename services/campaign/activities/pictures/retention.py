@@ -1,9 +1,9 @@
 from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.pictures import Picture
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.campaign.activities.models import Activity
 
 

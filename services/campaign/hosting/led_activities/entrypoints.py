@@ -2,8 +2,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database.paging import Page
-from infra.domain.privacy.leaders import (
+from infra.contracts.leaders import (
     GET_LEADER_SHEET,
     LIST_LEADER_OFFERS,
     LIST_LEADERS,
@@ -14,10 +13,11 @@ from infra.domain.privacy.leaders import (
     Sheet,
     SheetRequest,
 )
-from infra.domain.tree import ROOT, Tree
-from infra.http import route
-from infra.rpc.internal import internal
+from infra.database.paging import Page
+from infra.programme.tree import ROOT, Tree
 from infra.service import Service
+from infra.transport.http import route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import Paging
 from services.campaign.activities import leaders
 from services.campaign.hosting.led_activities import use_cases

@@ -9,12 +9,12 @@ from marshmallow.validate import Length
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.leaders import Sheet, SheetEntry, SheetRequest
+from infra.contracts.occasions import Mode, public_path_of
+from infra.core.errors import Conflict, Forbidden, NotFound, invalid
 from infra.database.paging import Page, page
-from infra.domain.correspondence.occasions import Mode, public_path_of
-from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
-from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, NotFound, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, NoticeVersion, StrictInt, Text
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none

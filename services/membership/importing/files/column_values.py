@@ -5,11 +5,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
 from typing import Literal, NamedTuple
 
-from infra.domain.country.countries import find_country
-from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import SOURCES
-from infra.spreadsheets.cells import ISO_DAY
+from infra.localisation.country.countries import find_country
+from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import SOURCES
 from services.membership.importing.files.columns import (
     OTHER_PERSON,
     Columns,
@@ -30,6 +29,7 @@ from services.membership.importing.files.spellings import (
     fold_words,
 )
 from services.membership.importing.files.unit_names import names_association, stem_of
+from services.membership.importing.spreadsheets.cells import ISO_DAY
 
 Samples = Mapping[str, Sequence[str]]
 """Maps each column's header to some of its distinct values."""

@@ -10,14 +10,14 @@ from typing import NamedTuple
 
 from rapidfuzz import fuzz, process
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import CATALOGUES
-from infra.spreadsheets.errors import TableError
-from infra.spreadsheets.rejects import PROBLEM_COLUMN
-from infra.spreadsheets.sheets import IsHeader
-from infra.spreadsheets.tables import Row
+from infra.localisation.texts import CATALOGUES
+from infra.programme.current import PROGRAMME
 from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.spellings import WORDS, expand, fold_header, fold_words
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.rejects import PROBLEM_COLUMN
+from services.membership.importing.spreadsheets.sheets import IsHeader
+from services.membership.importing.spreadsheets.tables import Row
 
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""

@@ -8,10 +8,16 @@ from contextlib import suppress
 from datetime import date, timedelta
 from typing import Literal, NamedTuple
 
-from infra import clock
-from infra.domain.texts import CATALOGUES
-from infra.spreadsheets.cells import ISO_DAY, SERIAL_DAY, TIME, iso_day, plain_number
+from infra.localisation import clock
+from infra.localisation.texts import CATALOGUES
 from services.membership.importing.files.findings import Finding, ask
+from services.membership.importing.spreadsheets.cells import (
+    ISO_DAY,
+    SERIAL_DAY,
+    TIME,
+    iso_day,
+    plain_number,
+)
 
 FIRST_YEAR = 1900
 SERIAL_ZERO = date(1899, 12, 30)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 
 SKIP = "skip"
 """The answer with which the uploader tells the import to ignore a doubtful cell."""

@@ -6,13 +6,13 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from infra.domain.tree import KINDS
-from infra.errors import Invalid, describe_errors, invalid
-from infra.spreadsheets.cells import DateOrder, restore_unit_code
-from infra.spreadsheets.fields import BodyFields
-from infra.spreadsheets.tables import Row, Table
+from infra.core.errors import Invalid, describe_errors, invalid
+from infra.programme.tree import KINDS
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.unit_names import Unit, UnitNames
+from services.membership.importing.spreadsheets.cells import DateOrder, restore_unit_code
+from services.membership.importing.spreadsheets.fields import BodyFields
+from services.membership.importing.spreadsheets.tables import Row, Table
 
 PURPOSE = "Import of a register"
 """The reason shown in the access log of each member whose data the import reads."""

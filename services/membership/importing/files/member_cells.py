@@ -11,11 +11,9 @@ from typing import Any
 
 from marshmallow import ValidationError
 
-from infra import clock
-from infra.domain.country.countries import find_country
-from infra.errors import Invalid
-from infra.spreadsheets.cells import restore
-from infra.spreadsheets.fields import convert
+from infra.core.errors import Invalid
+from infra.localisation import clock
+from infra.localisation.country.countries import find_country
 from infra.validation.partial_dates import first_day, with_precision
 from infra.validation.schema import schema_of
 from services.membership.importing.files import fee_days, meanings, spellings
@@ -31,6 +29,8 @@ from services.membership.importing.files.meanings import (
 )
 from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
 from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, FIELD_TYPES, RegisterRow
+from services.membership.importing.spreadsheets.cells import restore
+from services.membership.importing.spreadsheets.fields import convert
 from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_paid_until
 from services.membership.member_details.schemas import UnionRequest
 

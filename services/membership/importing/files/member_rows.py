@@ -7,10 +7,8 @@ from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from infra.domain.country.countries import HOME_COUNTRY
-from infra.errors import describe_errors
-from infra.spreadsheets.cells import restore_unit_code
-from infra.spreadsheets.tables import Row, Table
+from infra.core.errors import describe_errors
+from infra.localisation.country.countries import HOME_COUNTRY
 from infra.validation.partial_dates import PartialDate, agree, first_day
 from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
@@ -30,6 +28,8 @@ from services.membership.importing.rows.schemas import (
     RowRole,
     is_for_one,
 )
+from services.membership.importing.spreadsheets.cells import restore_unit_code
+from services.membership.importing.spreadsheets.tables import Row, Table
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.schemas import UnionRequest
 

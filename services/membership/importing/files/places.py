@@ -7,8 +7,7 @@ from hashlib import sha256
 from itertools import count
 from typing import NamedTuple
 
-from infra.domain.programme.current import PROGRAMME
-from infra.spreadsheets.cells import ERROR_VALUE, plain_number, restore_unit_code
+from infra.programme.current import PROGRAMME
 from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.files.unit_names import (
@@ -21,6 +20,11 @@ from services.membership.importing.files.unit_names import (
     may_mean,
     names_association,
     stem_of,
+)
+from services.membership.importing.spreadsheets.cells import (
+    ERROR_VALUE,
+    plain_number,
+    restore_unit_code,
 )
 from services.membership.member_details.member import HOME_KINDS
 

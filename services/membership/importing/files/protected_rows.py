@@ -13,10 +13,10 @@ from typing import Any
 
 import orjson
 
-from infra.spreadsheets.cells import clean
-from infra.spreadsheets.errors import TableError
-from infra.spreadsheets.sheets import IsHeader, Sheet
-from infra.spreadsheets.tables import MIN_KNOWN_COLUMNS, find_header
+from services.membership.importing.spreadsheets.cells import clean
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.sheets import IsHeader, Sheet
+from services.membership.importing.spreadsheets.tables import MIN_KNOWN_COLUMNS, find_header
 
 MARKING_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
 NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")

@@ -13,15 +13,22 @@ from typing import Any, Literal, TypedDict
 
 import orjson
 
-from infra.spreadsheets.errors import TableError
-from infra.spreadsheets.files import MemoryFile
-from infra.spreadsheets.lists import name_rows
-from infra.spreadsheets.sheets import Sheet
-from infra.spreadsheets.tables import IS_HEADER, IS_TOTAL, Layout, Table, find_table, read_sheets
 from services.membership.importing.files import bank_files
 from services.membership.importing.files.column_values import judge_columns
 from services.membership.importing.files.columns import Columns, header_test
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.files import MemoryFile
+from services.membership.importing.spreadsheets.lists import name_rows
+from services.membership.importing.spreadsheets.sheets import Sheet
+from services.membership.importing.spreadsheets.tables import (
+    IS_HEADER,
+    IS_TOTAL,
+    Layout,
+    Table,
+    find_table,
+    read_sheets,
+)
 
 MAX_MEMORY_BYTES = 320 * 2**20
 """The memory limit of the file-reading process. It leaves room for the service within 512 MB."""

@@ -12,8 +12,8 @@ from typing import IO, Any, cast
 
 import orjson
 
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Unavailable
+from infra.core.errors import Unavailable
+from infra.programme.current import PROGRAMME
 from services.membership.importing.files import reader
 
 WAIT_SECONDS = 0.5

@@ -8,7 +8,7 @@ from typing import Any
 
 from rapidfuzz import fuzz, process
 
-from infra.domain.programme.current import PROGRAMME
+from infra.programme.current import PROGRAMME
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import ROLES, WORDS, fold_words

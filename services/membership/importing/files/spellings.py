@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from pathlib import Path
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import CATALOGUES, TEXTS
+from infra.localisation.texts import CATALOGUES, TEXTS
+from infra.programme.current import PROGRAMME
 
 MAX_ABBREVIATED_PARTS = 3
 

@@ -13,8 +13,8 @@ from typing import Any
 from rapidfuzz import fuzz, process
 from rapidfuzz.distance import OSA
 
-from infra.spreadsheets.lists import list_some
 from services.membership.importing.files.spellings import abbreviates
+from services.membership.importing.spreadsheets.lists import list_some
 
 Unit = Mapping[str, Any]
 

@@ -5,10 +5,10 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Invalid, invalid
 from infra.domain.date_checks import check_not_before
-from infra.domain.tree import Tree
-from infra.errors import Invalid, invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.partial_dates import agree, first_day, includes, last_day
 from services.membership.importing.files.findings import Rejected
 from services.membership.importing.rows.first_chair import is_first_row

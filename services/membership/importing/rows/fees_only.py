@@ -11,9 +11,9 @@ from dataclasses import replace
 from sqlalchemy import select
 from sqlalchemy.orm import undefer
 
-from infra import context
+from infra.core.ids import new_id
 from infra.database.idempotent_create import CreateResult
-from infra.ids import new_id
+from infra.security import context
 from infra.validation.schema import UNSET
 from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.rows.schemas import RegisterRow

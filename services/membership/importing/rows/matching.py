@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database.queries import rows_by_id
-from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.programme.tree import Tree
 from infra.validation.partial_dates import agree
 from services.membership.importing.rows.first_chair import find_awaiting, is_first_row, is_same_name
 from services.membership.importing.rows.schemas import RegisterRow

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import insert_ignore
 from infra.database.idempotent_create import CreateResult
 from infra.database.queries import is_among
-from infra.domain.tree import Tree
-from infra.errors import Invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.membership.importing.rows.matching import Lookup
 from services.membership.member_details.identities import ErasedPeople
 from services.membership.member_details.member import Member

@@ -9,11 +9,12 @@ from itertools import count
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra.core.errors import Problem
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
-from infra.errors import Problem
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
+from infra.security import context
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import LOCAL_KINDS
 from services.membership.importing.files.spellings import WORDS

@@ -4,15 +4,15 @@ from datetime import date
 from typing import Annotated, Any, cast
 from uuid import UUID
 
-from infra import clock
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import SOURCES
-from infra.domain.tree import ROOT
-from infra.spreadsheets.fields import types_of
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import ROOT
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import provided_fields, schema_of
 from services.membership.importing.files.findings import Rejected
+from services.membership.importing.spreadsheets.fields import types_of
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import normalise_address
 from services.membership.member_details.member import SIDE_ORGANISATIONS

@@ -8,8 +8,8 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.partial_dates import first_day, includes, last_day
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.rows.changes import differences, is_rejoin

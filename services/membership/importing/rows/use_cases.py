@@ -9,13 +9,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session, undefer
 
-from infra import clock
+from infra.core.errors import Forbidden, Problem
+from infra.core.ids import new_id
 from infra.database.bulk import flush_all
 from infra.database.idempotent_create import CreateResult
 from infra.database.queries import is_among
-from infra.domain.tree import Tree
-from infra.errors import Forbidden, Problem
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.partial_dates import first_day, last_day
 from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.rows.changes import (

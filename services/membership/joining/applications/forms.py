@@ -7,16 +7,16 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, delete, false, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, NotFound, TooManyRequests, invalid
+from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import is_within
 from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code, try_link
 from infra.domain.organisation.units import load_tree
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree, check_open_unit
-from infra.errors import Conflict, NotFound, TooManyRequests, invalid
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree, check_open_unit
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest
 from services.membership.joining.applications.models import (

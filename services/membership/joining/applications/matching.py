@@ -11,8 +11,7 @@ from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_within
-from infra.domain.country.postal_codes import normalise_postal_code
-from infra.domain.tree import ROOT, Tree
+from infra.programme.tree import ROOT, Tree
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
     Application,
@@ -37,6 +36,7 @@ from services.membership.member_details.identities import (
     caller_unit,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.postal_codes import normalise_postal_code
 from services.membership.member_details.vault import PersonalData, Vault
 
 

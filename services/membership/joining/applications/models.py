@@ -6,11 +6,11 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.contracts.languages import Language
 from infra.database import UtcDateTime
-from infra.domain.correspondence.languages import Language
 from infra.domain.mailed_codes import MailedCode
-from infra.domain.retention import RETENTION
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.events import MembershipEvent
 from services.membership.member_details.identities import (
     lock_identities,

@@ -6,13 +6,13 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.recipients import ApplicantLetter, Recipient
+from infra.core.errors import NotFound
 from infra.database.paging import page
 from infra.database.queries import get_row, is_within
-from infra.domain.correspondence.recipients import ApplicantLetter, Recipient
 from infra.domain.organisation.units import load_tree
-from infra.domain.tree import ROOT, Tree
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.joining.applications.forms import has_sender
 from services.membership.joining.applications.matching import find_likely_members, find_member

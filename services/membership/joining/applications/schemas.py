@@ -5,10 +5,10 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra import clock
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.contracts.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
-from infra.domain.programme.current import PROGRAMME
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NoticeVersion, Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via

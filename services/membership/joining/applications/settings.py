@@ -7,8 +7,8 @@ from marshmallow import validate
 from sqlalchemy import String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.contracts.recipients import Fee
 from infra.database import Base, upsert_all
-from infra.domain.correspondence.recipients import Fee
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 

@@ -3,18 +3,18 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import context
+from infra.contracts.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
-from infra.domain.correspondence.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
-from infra.domain.tree import ROOT, Tree
-from infra.http import Created, RawResponse, route
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
+from infra.transport.http import Created, RawResponse, route
+from infra.transport.rpc.internal import internal
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.petitions import schemas, signers, signing, use_cases

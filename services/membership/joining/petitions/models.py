@@ -6,13 +6,13 @@ from uuid import UUID
 from sqlalchemy import JSON, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database.idempotent_create import Replayable
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.pictures import Owner
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from infra.validation.fields import StrictInt, UnitCode
 from services.membership.events import MembershipEvent
 

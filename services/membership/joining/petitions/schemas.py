@@ -3,10 +3,10 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.contracts.languages import DEFAULT_LANGUAGE, Language
+from infra.core.ids import new_id
 from infra.domain.mailed_codes import TypedCode
 from infra.domain.pictures import PublicPicture
-from infra.ids import new_id
 from infra.validation.fields import NewId, NoticeVersion, StrictInt, Text, UnitCode
 from infra.validation.schema import UNSET
 from services.membership.joining.interest_form import LinkToken

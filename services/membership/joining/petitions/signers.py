@@ -7,15 +7,15 @@ from uuid import UUID
 from sqlalchemy import delete, or_, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import NotFound
 from infra.database.job_records import take_batch
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.domain.mailed_codes import LIFETIME
 from infra.domain.organisation.units import Unit, load_tree
-from infra.domain.retention import RETENTION
-from infra.domain.tree import ROOT
-from infra.errors import NotFound
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import ROOT
 from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none

@@ -9,17 +9,17 @@ from uuid import UUID
 from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.contracts.languages import known_language
+from infra.contracts.recipients import Recipient, SignerLetter
+from infra.core.errors import Conflict, TooManyRequests
+from infra.core.ids import new_id
 from infra.database.queries import get_row
-from infra.domain.correspondence.languages import known_language
-from infra.domain.correspondence.recipients import Recipient, SignerLetter
 from infra.domain.mailed_codes import MAX_ATTEMPTS, try_code, try_link, wrong_code
 from infra.domain.takedowns import is_removed
-from infra.domain.texts import ADDRESSES
-from infra.domain.tree import Tree
-from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.localisation.texts import ADDRESSES
+from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
 from services.membership.joining.personal_links import register_confirmed_prospect
 from services.membership.joining.petitions.models import (

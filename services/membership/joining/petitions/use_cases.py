@@ -7,15 +7,15 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.contracts.recipients import MAX_IDS
+from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict, NotFound, invalid
 from infra.database.idempotent_create import create_one, matches_request
-from infra.domain.correspondence.recipients import MAX_IDS
 from infra.domain.pictures import delete_picture, find_pictures
 from infra.domain.takedowns import REMOVED, check_not_removed, check_not_reserved
-from infra.domain.tree import KINDS, Tree, check_open_unit
-from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.validation.schema import from_attributes, load, provided_fields
 from services.membership.joining.petitions.models import (
     IS_SIGNED,

@@ -7,12 +7,12 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
-from infra.errors import Conflict
 from infra.events import outbox
+from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.joining.prospects.models import Prospect

@@ -8,10 +8,10 @@ message, and one withdrawal covers every unit.
 from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence.recipients import AudienceRequest
-from infra.domain.retention import RETENTION
-from infra.domain.tree import Tree
+from infra.contracts.recipients import AudienceRequest
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from infra.programme.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestToken, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import delete_prospect

@@ -6,9 +6,9 @@ from sqlalchemy import JSON, ColumnElement, LargeBinary, String, false
 from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
+from infra.core.errors import Conflict, NotFound
 from infra.database import Base, UtcDateTime
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.errors import Conflict, NotFound
 from services.membership.member_details.vault import UnionData
 
 STATUSES = ("registered", "asked", "joined", "declined")

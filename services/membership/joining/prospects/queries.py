@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session, aliased
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, get_row, is_within
 from infra.domain.organisation.units import Unit
-from infra.domain.tree import ROOT, Tree
+from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,

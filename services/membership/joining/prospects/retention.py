@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.job_records import take_batch
 from infra.events import outbox
+from infra.localisation import clock
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.events import ProspectErased
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestToken, Prospect

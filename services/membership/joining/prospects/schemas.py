@@ -3,8 +3,8 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.programme.vocabulary import SOURCES
-from infra.ids import new_id
+from infra.core.ids import new_id
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

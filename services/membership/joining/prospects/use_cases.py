@@ -10,13 +10,13 @@ import orjson
 from sqlalchemy import delete, exists, or_, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import Conflict, invalid
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.idempotent_create import create_one
 from infra.domain.date_checks import check_not_future
-from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import (
     ProspectLinked,

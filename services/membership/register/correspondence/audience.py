@@ -7,8 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, func, select, true
 from sqlalchemy.orm import Session, aliased
 
-from infra import clock
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     AUDIENCE_PAGE_SIZE,
     AudienceCounts,
     AudiencePage,
@@ -16,8 +15,9 @@ from infra.domain.correspondence.recipients import (
     Senders,
 )
 from infra.domain.organisation.roles import BOARD_ROLES
-from infra.domain.programme.vocabulary import ELECTED_OFFICE
-from infra.domain.tree import ROOT, Tree
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
+from infra.programme.vocabulary import ELECTED_OFFICE
 from services.membership.joining.prospects.mail_list import is_on_mail_list
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import has_bounced

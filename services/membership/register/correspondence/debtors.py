@@ -5,10 +5,10 @@ from datetime import date, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence.recipients import AudienceRequest, DebtorPage
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.contracts.recipients import AudienceRequest, DebtorPage
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from services.membership.joining.applications.settings import get_fee
 from services.membership.member_details import fee_status
 from services.membership.member_details.member import Member

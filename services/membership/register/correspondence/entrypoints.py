@@ -5,7 +5,7 @@ from typing import Annotated
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.recipients import (
+from infra.contracts.recipients import (
     COUNT_AUDIENCE,
     GET_AUTHORITY,
     GET_FORMER_ADDRESS,
@@ -29,7 +29,7 @@ from infra.domain.correspondence.recipients import (
     Senders,
     SendersRequest,
 )
-from infra.domain.correspondence.sign_in import (
+from infra.contracts.sign_in import (
     FIND_ADDRESS_OWNERS,
     FIND_SINGLE_SIGN_ON_MEMBER,
     GET_IDENTITIES,
@@ -40,7 +40,7 @@ from infra.domain.correspondence.sign_in import (
     SingleSignOnMember,
     SingleSignOnMemberRequest,
 )
-from infra.domain.correspondence.weeks import (
+from infra.contracts.weeks import (
     GET_MEMBERSHIP_WEEK,
     LIST_OFFICERS,
     Officers,
@@ -48,12 +48,12 @@ from infra.domain.correspondence.weeks import (
     PeopleOfUnits,
     WeekRequest,
 )
-from infra.domain.tree import ROOT
 from infra.events.event import Event
-from infra.http import route
-from infra.rpc.internal import internal
+from infra.programme.tree import ROOT
 from infra.service import subscribe
 from infra.service.job import job
+from infra.transport.http import route
+from infra.transport.rpc.internal import internal
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect

@@ -9,9 +9,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.chunks import in_chunks
-from infra.domain.correspondence.recipients import MAX_IDS
-from infra.domain.texts.sorting import name_key
+from infra.contracts.recipients import MAX_IDS
+from infra.core.chunks import in_chunks
+from infra.localisation.texts.sorting import name_key
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import PersonalData, Vault

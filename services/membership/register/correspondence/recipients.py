@@ -15,8 +15,8 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.languages import known_language
-from infra.domain.correspondence.recipients import (
+from infra.contracts.languages import known_language
+from infra.contracts.recipients import (
     MAX_IDS,
     FormerAddress,
     NoticeLetter,
@@ -26,14 +26,14 @@ from infra.domain.correspondence.recipients import (
     RecipientsResponse,
     Unreachable,
 )
-from infra.domain.correspondence.sign_in import (
+from infra.contracts.sign_in import (
     AddressOwner,
     AddressOwners,
     Identities,
     IdentitiesRequest,
     Identity,
 )
-from infra.errors import NotFound
+from infra.core.errors import NotFound
 from infra.validation.fields import Version
 from services.membership.joining.applications.settings import get_fee
 from services.membership.joining.personal_links import create_invitation_token

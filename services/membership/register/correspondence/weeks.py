@@ -8,9 +8,7 @@ from typing import Any
 from sqlalchemy import Select, case, func, or_, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database.queries import is_within
-from infra.domain.correspondence.weeks import (
+from infra.contracts.weeks import (
     Group,
     Officer,
     Officers,
@@ -19,10 +17,12 @@ from infra.domain.correspondence.weeks import (
     WeekRequest,
     year_turn_ends_on,
 )
+from infra.database.queries import is_within
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.fee_status import (

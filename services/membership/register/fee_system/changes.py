@@ -14,8 +14,8 @@ import orjson
 from sqlalchemy import ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import Base
+from infra.localisation import clock
 from services.membership.member_details.identities import identity_indexes_of
 from services.membership.member_details.member import (
     UPDATABLE_COLUMNS,

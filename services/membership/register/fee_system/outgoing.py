@@ -10,12 +10,12 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select, true, update
 from sqlalchemy.orm import Session
 
+from infra.core.errors import invalid
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import TEXTS
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.localisation.texts import TEXTS
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery

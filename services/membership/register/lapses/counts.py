@@ -7,9 +7,9 @@ from typing import Annotated
 from sqlalchemy import ColumnElement, Integer, String, extract, func, select, true
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
 from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
 from infra.events import outbox
+from infra.localisation import clock
 from infra.validation.fields import StrictInt, UnitCode
 from services.membership.events import MembershipEvent
 from services.membership.member_details.fee_status import (

@@ -14,7 +14,8 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, String, Uuid, delete, exists, insert, literal, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra.core.errors import Conflict
+from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime
 from infra.database.change_log import ChangeEntry, on_behalf_of
 from infra.database.idempotent_create import Replayable, create_one, matches_request
@@ -25,10 +26,9 @@ from infra.database.job_records import (
     take_first,
 )
 from infra.database.queries import is_within
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import KINDS, Tree, check_open_unit
-from infra.errors import Conflict
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.validation.fields import NewId, StrictInt, UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record

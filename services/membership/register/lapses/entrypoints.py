@@ -3,9 +3,9 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
-from infra.http import Created, route
+from infra.programme.tree import Tree
 from infra.service.job import job
+from infra.transport.http import Created, route
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase

@@ -5,14 +5,14 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.chunks import in_chunks
+from infra.contracts.privacy import FIND_SEATS, SeatsRequest
+from infra.contracts.recipients import GET_PAPER_COPY, PaperRequest
+from infra.core.chunks import in_chunks
+from infra.core.errors import NotFound, invalid
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import GET_PAPER_COPY, PaperRequest
 from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.privacy.schemas import FIND_SEATS, SeatsRequest
-from infra.domain.tree import Tree
-from infra.errors import NotFound, invalid
-from infra.http import RawResponse, exports, route
+from infra.programme.tree import Tree
+from infra.transport.http import RawResponse, exports, route
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase

@@ -10,10 +10,10 @@ from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database.paging import Page
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, Text, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

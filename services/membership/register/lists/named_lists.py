@@ -12,16 +12,16 @@ from uuid import UUID
 from sqlalchemy import Case, ColumnElement, case, exists, func, null, select, true
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
+from infra.contracts.recipients import MemberList
+from infra.core.chunks import in_chunks
+from infra.core.errors import invalid
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.domain.correspondence.recipients import MemberList
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import TEXTS
-from infra.domain.texts.sorting import name_key
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.localisation import clock
+from infra.localisation.texts import TEXTS
+from infra.localisation.texts.sorting import name_key
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import Tree
 from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery

@@ -10,8 +10,8 @@ from marshmallow.validate import Length
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.clock import TIME_ZONE
-from infra.domain.tree import Tree
+from infra.localisation.clock import TIME_ZONE
+from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate

@@ -14,9 +14,9 @@ from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from infra.chunks import in_chunks
+from infra.core.chunks import in_chunks
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
+from infra.programme.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.formats import (

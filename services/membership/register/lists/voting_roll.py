@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, case, func, null, or_, select, union_all
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.chunks import in_chunks
-from infra.domain.texts.sorting import name_key
-from infra.domain.tree import Tree
-from infra.errors import invalid
+from infra.core.chunks import in_chunks
+from infra.core.errors import invalid
+from infra.localisation import clock
+from infra.localisation.texts.sorting import name_key
+from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership, Transfer

@@ -10,9 +10,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import context
-from infra.domain.correspondence.languages import LANGUAGES
-from infra.domain.tree import Tree
+from infra.contracts.languages import LANGUAGES
+from infra.programme.tree import Tree
+from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields

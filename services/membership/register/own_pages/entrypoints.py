@@ -3,11 +3,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database.paging import Page
-from infra.domain.correspondence.recipients import GET_ADDRESS_CODE, AddressCode, AddressCodeRequest
-from infra.domain.mailed_codes import wrong_code
-from infra.domain.privacy.leaders import (
+from infra.contracts.leaders import (
     GET_BYLINE,
     GET_LEADER_SHEET,
     LIST_LEADER_OFFERS,
@@ -18,11 +14,15 @@ from infra.domain.privacy.leaders import (
     OffersRequest,
     SheetRequest,
 )
-from infra.domain.texts import TEXTS
-from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, NotFound
-from infra.http import route
-from infra.rpc.internal import internal
+from infra.contracts.recipients import GET_ADDRESS_CODE, AddressCode, AddressCodeRequest
+from infra.core.errors import Conflict, NotFound
+from infra.database.paging import Page
+from infra.domain.mailed_codes import wrong_code
+from infra.localisation import clock
+from infra.localisation.texts import TEXTS
+from infra.programme.tree import ROOT, Tree
+from infra.transport.http import route
+from infra.transport.rpc.internal import internal
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.permissions import NAMES_SCOPE

@@ -9,12 +9,12 @@ from marshmallow.validate import Length
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
+from infra.contracts.leaders import Byline, Leader, Offer, Sheet, SheetEntry
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.privacy.leaders import Byline, Leader, Offer, Sheet, SheetEntry
-from infra.domain.programme.vocabulary import ELECTED_OFFICE
-from infra.domain.texts import TEXTS
-from infra.domain.tree import ROOT, Tree
+from infra.localisation.texts import TEXTS
+from infra.programme.tree import ROOT, Tree
+from infra.programme.vocabulary import ELECTED_OFFICE
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none

@@ -10,14 +10,14 @@ from uuid import UUID
 from sqlalchemy import func, select, true
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.correspondence.languages import known_language
-from infra.domain.correspondence.recipients import AddressCode, Recipient
+from infra.contracts.languages import known_language
+from infra.contracts.recipients import AddressCode, Recipient
+from infra.core.errors import NotFound, TooManyRequests, invalid
+from infra.core.ids import new_id
 from infra.domain.mailed_codes import TypedCode, try_code
-from infra.domain.retention import RETENTION
-from infra.errors import NotFound, TooManyRequests, invalid
 from infra.events import outbox
-from infra.ids import new_id
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.membership.member_details.attempts import count_attempt, mailbox_of
 from services.membership.member_details.contact_flags import is_flagged, remove_bounces_of_address
 from services.membership.member_details.formats import PastedEmail

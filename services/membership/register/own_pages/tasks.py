@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.domain.tree import ROOT, Tree
-from infra.errors import NotFound
+from infra.core.errors import NotFound
+from infra.localisation import clock
+from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

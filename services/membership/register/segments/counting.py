@@ -9,9 +9,9 @@ from sqlalchemy import Row, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, insert_all
-from infra.domain.privacy.cell_suppression import Numbers
-from infra.domain.tree import Tree
+from infra.domain.cell_suppression import Numbers
 from infra.events import outbox
+from infra.programme.tree import Tree
 from services.membership.member_details.formats import is_younger
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault

@@ -6,7 +6,7 @@ from uuid import UUID
 import structlog
 from nameko.extensions import DependencyProvider
 
-from infra import clock
+from infra.localisation import clock
 from infra.service.job import job
 from services.membership.dependencies import EntrypointsBase
 from services.membership.register.segments.counting import (

@@ -13,8 +13,8 @@ from sqlalchemy import JSON, String, distinct, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Row
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
-from infra.domain.tree import ROOT, Tree
+from infra.domain.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
+from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from services.membership.events import MembershipEvent
 from services.membership.roles.models import HeldRole

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from infra.core.errors import Conflict, invalid, retry_if_stale
 from infra.domain.organisation.apportion import apportion
-from infra.errors import Conflict, invalid, retry_if_stale
 from infra.events import outbox
 from infra.validation.fields import UnitCode
 from infra.validation.schema import UNSET

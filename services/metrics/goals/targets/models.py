@@ -9,8 +9,8 @@ from sqlalchemy import Float, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, BigKey, UtcDateTime
-from infra.domain.programme.counters import SHARES, Kind
-from infra.domain.tree import ROOT, Tree
+from infra.programme.counters import SHARES, Kind
+from infra.programme.tree import ROOT, Tree
 from services.metrics.counting.panel_answers import first_answers, last_wave_day
 from services.metrics.counting.queries import ratio, year_sums
 from services.metrics.counting.unit_merges import MergedUnit, unit_merges

@@ -7,7 +7,7 @@ from sqlalchemy import exists, or_, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import page
-from infra.domain.tree import ROOT
+from infra.programme.tree import ROOT
 from infra.validation.schema import from_attributes
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

@@ -7,7 +7,7 @@ from typing import Annotated
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
-from infra.domain.programme.counters import Kind
+from infra.programme.counters import Kind
 from infra.validation.fields import ChoiceField, QueryBool, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

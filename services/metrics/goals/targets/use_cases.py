@@ -5,11 +5,11 @@ from collections.abc import Mapping
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.core.errors import invalid
 from infra.database import AdvisoryLock, advisory_lock
-from infra.domain.programme.checks import MAX_TARGET
-from infra.domain.programme.counters import SHARES
-from infra.errors import invalid
+from infra.localisation import clock
+from infra.programme.checks import MAX_TARGET
+from infra.programme.counters import SHARES
 from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal

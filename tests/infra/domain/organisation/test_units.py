@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database, repeatable_read
 from infra.domain.organisation import units
 from infra.domain.organisation.units import Unit, Units
-from infra.domain.tree import Node, Tree
+from infra.programme.tree import Node, Tree
 
 DAY = date(2026, 1, 1)
 

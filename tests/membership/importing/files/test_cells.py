@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from services.membership.importing.files.columns import propose_columns
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.member_cells import Cells

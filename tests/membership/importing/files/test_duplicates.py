@@ -2,7 +2,7 @@
 
 import pytest
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from services.membership.importing.files.items import Duplicates
 
 

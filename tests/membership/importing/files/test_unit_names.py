@@ -4,8 +4,8 @@ from dataclasses import asdict
 
 import pytest
 
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import KINDS
+from infra.programme.current import PROGRAMME
+from infra.programme.tree import KINDS
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.member_details.member import HOME_KINDS
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from infra.errors import Invalid
+from infra.core.errors import Invalid
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
 

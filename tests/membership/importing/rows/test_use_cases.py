@@ -6,8 +6,8 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.importing.rows.schemas import OWN_FIELDS, RegisterRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch

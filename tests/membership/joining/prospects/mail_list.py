@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.recipients import AudienceRequest, Recipient, RecipientsRequest
-from infra.domain.tree import ROOT
+from infra.contracts.recipients import AudienceRequest, Recipient, RecipientsRequest
+from infra.programme.tree import ROOT
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import NotFound
+from infra.core.errors import NotFound
+from infra.localisation import clock
 from services.membership.joining.interest_form import (
     MAX_DAILY_SIGNUPS_PER_MAILBOX,
     SubscriptionRequest,

@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database import Database
-from infra.errors import Conflict
 from services.membership.joining.prospects.asks import contact_prospect
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import get_prospect, list_prospects_to_contact

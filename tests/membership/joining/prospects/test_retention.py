@@ -6,11 +6,11 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import func, select, text
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict, Invalid, NotFound
 from infra.formats import json
+from infra.localisation import clock
 from services.membership.joining.interest_form import InterestRequest, register_interest
 from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.joining.prospects.retention import (

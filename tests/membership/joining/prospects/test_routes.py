@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 from tests.membership.joining.prospects.registration import CONSENT, post_prospect, prospect_body

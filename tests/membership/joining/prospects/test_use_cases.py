@@ -9,9 +9,9 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import select, text
 
-from infra import clock
+from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
+from infra.localisation import clock
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.schemas import BirthYearRequest, ProspectRequest
 from services.membership.joining.prospects.use_cases import register_prospect

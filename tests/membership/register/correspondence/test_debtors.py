@@ -5,10 +5,10 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock
+from infra.contracts.recipients import AudienceRequest
 from infra.database import Database
-from infra.domain.correspondence.recipients import AudienceRequest
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.debtors import list_debtors

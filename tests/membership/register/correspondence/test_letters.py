@@ -1,7 +1,7 @@
 from typing import Any
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.letters import address_letters, read_addressees
 from tests.membership.factories.members import leave, seed_member

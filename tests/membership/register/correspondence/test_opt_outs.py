@@ -5,9 +5,9 @@ from uuid import UUID, uuid4
 
 from sqlalchemy import func, select
 
-from infra import clock
 from infra.database import Database
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from infra.security.caller import Person
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import (

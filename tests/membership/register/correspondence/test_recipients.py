@@ -6,8 +6,8 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import select, update
 
-from infra import clock
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member

@@ -7,11 +7,11 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy import func, select
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.domain.programme.current import PROGRAMME
-from infra.errors import Invalid
+from infra.localisation import clock
+from infra.programme.current import PROGRAMME
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.member_details.contact_flags import (
     BouncedAddress,

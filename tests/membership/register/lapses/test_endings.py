@@ -9,12 +9,12 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select, text, update
 
-from infra import clock
+from infra.contracts.weeks import WeekRequest
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.database.change_log import Action, ChangeEntry, recording
-from infra.domain.correspondence.weeks import WeekRequest
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.weeks import count_people

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from infra.clock import today
+from infra.localisation.clock import today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch

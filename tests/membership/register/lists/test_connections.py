@@ -5,7 +5,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person
 from infra.security.scopes import PUBLIC_ONLY
 from tests.membership.client import Client

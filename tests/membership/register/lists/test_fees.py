@@ -4,10 +4,10 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select
 
-from infra import clock
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Conflict
+from infra.localisation import clock
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import revision_of

@@ -8,13 +8,13 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.contracts.recipients import AudienceCounts, AudienceRequest, MemberList
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import AudienceCounts, AudienceRequest, MemberList
 from infra.domain.organisation.units import load_tree
-from infra.domain.texts.sorting import name_key
-from infra.errors import Invalid
+from infra.localisation import clock
+from infra.localisation.texts.sorting import name_key
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.audience import count_audience, list_audience

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.localisation import clock
 from infra.security.caller import Person
 from tests.membership.client import Client
 from tests.membership.factories.members import Row, personal_number_of

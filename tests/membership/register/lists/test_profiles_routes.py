@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from infra.clock import today
+from infra.localisation.clock import today
 from services.access.roles.scopes import scopes_of
 from tests.membership.client import PURPOSE, Client, token_of, token_of_role
 from tests.membership.factories.members import Row

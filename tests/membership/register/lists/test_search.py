@@ -5,9 +5,9 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.member_details.identities import ProspectNameWord
 from services.membership.member_details.vault import Vault

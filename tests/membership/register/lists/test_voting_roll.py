@@ -6,10 +6,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra import clock
+from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.errors import Invalid
+from infra.localisation import clock
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -4,7 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from uuid import uuid4
 
-from infra import clock
+from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 

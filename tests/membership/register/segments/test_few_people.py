@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
+from infra.domain.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from services.membership.register.segments import published_numbers
 from services.membership.register.segments.published_numbers import Cell, Publication
 from tests.support.example_counts import max_examples

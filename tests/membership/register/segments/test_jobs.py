@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import VersionCache, load_tree
+from infra.localisation import clock
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.new_memberships import join, join_all

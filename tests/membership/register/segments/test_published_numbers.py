@@ -5,10 +5,10 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra.domain.cell_suppression import Numbers
 from infra.domain.organisation.units import load_tree
-from infra.domain.privacy.cell_suppression import Numbers
 from infra.events import outbox
+from infra.localisation import clock
 from services.membership.register.segments.published_numbers import (
     Cell,
     Publication,

@@ -9,10 +9,10 @@ from uuid import UUID
 
 import pytest
 
-from infra import context
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
+from infra.security import context
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault

@@ -7,10 +7,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.domain.tree import Node, Tree
-from infra.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
+from infra.programme.tree import Node, Tree
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal

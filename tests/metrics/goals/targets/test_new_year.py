@@ -6,9 +6,9 @@ import pytest
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.domain.organisation.units import load_tree
 from infra.events.outbox import OutboxRow
+from infra.localisation import clock
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS

@@ -1,0 +1,1 @@
+"""What services say to each other: their internal calls, and which events are public."""

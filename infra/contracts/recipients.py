@@ -1,0 +1,404 @@
+"""The mail service's RPC calls about recipients: lists, e-mail addresses and personal links."""
+
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from marshmallow.validate import Length
+
+from infra.contracts.call import Call
+from infra.contracts.languages import DEFAULT_LANGUAGE, Language
+from infra.core.errors import Invalid
+from infra.validation.fields import Text, UnitCode
+
+MAX_IDS = 1000
+AUDIENCE_PAGE_SIZE = 1000
+
+MemberList = Literal["all", "new", "never_came", "unpaid", "wants_task", "has_task"]
+"""The name of a predefined list of current members, such as those with an unpaid fee."""
+
+MailList = Literal[MemberList, "board", "prospects"]
+"""A list that mail can be sent to: a list of members, the unit's board, or its prospects.
+
+`board` is the holders of the unit's board roles and elected offices. `prospects` includes only
+prospects who have an e-mail address, and have agreed to invitations and mailings.
+"""
+
+Obstacle = Literal["no_address", "bounced_before", "not_member"]
+"""The reason why mail cannot be sent to a person."""
+
+Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Selection:
+    """Selects the recipients of a mailing by a named list, and by interest and competence.
+
+    If `role` is set, only members with that role, such as treasurer, are selected.
+    """
+
+    member_list: MailList = "all"
+    role: Annotated[str | None, Text(max_length=40)] = None
+    interest: Annotated[str | None, Text(max_length=50)] = None
+    competence: Annotated[str | None, Text(max_length=50)] = None
+
+    @property
+    def is_by_role(self) -> bool:
+        """Whether the mailing goes to those who hold a role in the units, not to their members."""
+        return self.member_list == "board" or self.role is not None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceRequest(Selection):
+    """Asks for a page of a mailing's recipients among the members of `units` and their subunits.
+
+    `draw_id` selects only a survey's random sample. `confirmed_by` is a time: members whom the
+    party had not verified by then are left out. `after` is the previous page's `next`.
+
+    `in_units_since` adds the members who were in the units on that day or later, but no longer are.
+    """
+
+    units: list[UnitCode]
+    member_ids: Ids | None = None
+    draw_id: UUID | None = None
+    only_confirmed: bool = False
+    confirmed_by: datetime | None = None
+    in_units_since: date | None = None
+    after: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudiencePage:
+    """A page of a mailing's member ids, grouped by whether e-mail can reach the member."""
+
+    reachable: list[UUID]
+    no_address: list[UUID]
+    bounced_before: list[UUID]
+    next: UUID | None
+
+    @property
+    def ids(self) -> list[UUID]:
+        return self.reachable + self.no_address + self.bounced_before
+
+
+@dataclass(frozen=True, kw_only=True)
+class Fee:
+    """The party's text about the fee, and its payment link. Either can be empty."""
+
+    fee_text: Annotated[str, Text(0, 300)] = ""
+    payment_link: Annotated[str, Text(0, 500)] = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DebtorPage(AudiencePage):
+    """A page of the members whose fee is overdue, with the day on which a reminder became due.
+
+    `stale` counts those who are left out because their branch has not recorded fees lately.
+    `to_end` are the lapsed members whose memberships can be ended, also among the stale.
+    """
+
+    due_on: dict[str, date]
+    stale: int
+    to_end: list[UUID]
+    fee: Fee
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceCounts:
+    """The numbers of a mailing's recipients with a working, missing or bouncing e-mail address."""
+
+    reachable: int
+    no_address: int
+    bounced_before: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class SendersRequest:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class Senders:
+    """The units whose mailings a member may read: the member's unit and its ancestors."""
+
+    units: list[UnitCode]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthorsRequest:
+    proposal_ids: Ids
+
+
+@dataclass(frozen=True, kw_only=True)
+class Authors:
+    """Maps a proposal's id to its author. A deleted proposal or an erased author is left out."""
+
+    member_ids: dict[str, UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientsRequest:
+    """Asks for the e-mail addresses of members or prospects, in order to send them mail.
+
+    `purpose` is recorded in each person's access log. Each `despite_` flag includes people who are
+    normally left out, such as former members. Replies go to `sending_unit`, which defaults to the
+    recipient's own unit.
+
+    `is_logged` is false only for the authors of proposals, whom a log entry would identify.
+    """
+
+    person_ids: Ids
+    purpose: str
+    is_logged: bool = True
+    despite_bounce: bool = False
+    despite_departure: bool = False
+    sending_unit: UnitCode | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Recipient:
+    """A member or prospect who can get mail, with the details needed to write to them.
+
+    `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
+    members of the unit who use that address. `invitation_token` lets a prospect sign up for an
+    activity without typing their details, and `subscription_token` confirms their mailings.
+    `opted_out_at` is when somebody else last reported that the member wants no mail.
+    """
+
+    person_id: UUID
+    unit: UnitCode
+    first_name: str | None
+    email: Annotated[str, Text(max_length=320)]
+    address_id: UUID
+    language: Language = DEFAULT_LANGUAGE
+    housemate_ids: list[UUID] = field(default_factory=list)
+    reply_to: Annotated[str | None, Text(max_length=320)] = None
+    invitation_token: str | None = None
+    subscription_token: str | None = None
+    opted_out_at: datetime | None = None
+    fee: Fee = field(default_factory=Fee)
+    """Empty unless the person is asked to pay."""
+
+    @property
+    def is_addressed_as_member(self) -> bool:
+        """The membership service gives a first name only with a member's current address."""
+        return bool(self.first_name)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Unreachable:
+    person_id: UUID
+    obstacle: Obstacle
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientsResponse:
+    """The requested people, divided into those who can get mail and those who cannot."""
+
+    recipients: list[Recipient]
+    unreachable: list[Unreachable]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperRequest:
+    message_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperCopy:
+    """The data for printing a message as a letter to members who cannot be reached by e-mail."""
+
+    unit: UnitCode
+    board_only: bool
+    is_formal: bool
+    details: Annotated[str, Text(0, 30_000)]
+    member_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperResponse:
+    copy: PaperCopy | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicantRequest:
+    application_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicantLetter:
+    """The data for a mail to somebody who has applied to join, such as the confirmation code.
+
+    `is_shared` is true if the member register has the same e-mail address under another name.
+    Without a code, the applicant `has_joined` by this form, `is_waiting` for a registrar's
+    decision, or else was a member already.
+    """
+
+    recipient: Recipient
+    code: str | None
+    is_shared: bool
+    has_joined: bool
+    is_waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignersRequest:
+    signature_ids: Ids
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignerLetter:
+    """The data for a mail to somebody who has signed a petition.
+
+    `code` confirms the signature, and is None once used. `path` is the link for withdrawing it.
+    """
+
+    recipient: Recipient
+    title: str
+    path: str
+    code: str | None
+    outcome: Annotated[str | None, Text(max_length=5000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignerLetters:
+    """The data for mail to a petition's signers, except those who did not confirm in time."""
+
+    letters: list[SignerLetter]
+
+
+@dataclass(frozen=True, kw_only=True)
+class QuestionRequest:
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class Question:
+    """A consultation or survey that `unit` sends to the members of `units` and their subunits.
+
+    It can be answered from `opens_at` to `closes_at`, unless `is_over` is true. `board_answer` is
+    the board's answer to a consultation's result.
+    """
+
+    title: Annotated[str, Text(max_length=5000)]
+    unit: UnitCode
+    units: list[UnitCode]
+    opens_at: datetime
+    closes_at: datetime
+    is_over: bool
+    board_answer: Annotated[str | None, Text(max_length=5000)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerLinksRequest:
+    question_id: UUID
+    member_ids: Ids
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerLink:
+    """A personal link with which one member answers a consultation or survey."""
+
+    member_id: UUID
+    path: Annotated[str, Text(max_length=1000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerLinks:
+    """New personal links to a consultation or survey, for the members who may answer it."""
+
+    links: list[AnswerLink]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressCodeRequest:
+    request_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressCode:
+    """The e-mail address that a member wants to change to, and the code that confirms it."""
+
+    recipient: Recipient
+    code: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormerAddressRequest:
+    change_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormerAddress:
+    """A member's previous e-mail address, for sending a notice that the address was changed."""
+
+    recipient: Recipient
+    changed_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticesRequest:
+    notice_ids: Ids
+
+
+MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeLetter:
+    """The data for a mail about a changed membership. `contacts` has one line for each unit."""
+
+    recipient: Recipient
+    change: MembershipChange
+    changed_at: datetime
+    left_on: date | None
+    contacts: Annotated[str, Text(max_length=2000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeLetters:
+    letters: list[NoticeLetter]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthorityRequest:
+    """Asks whether `author`, a token's subject, has any of the responsibilities in `unit`."""
+
+    author: str | None
+    unit: UnitCode
+    responsibilities: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Authority:
+    """Whether an author may still send a message, and the nearest chairs with their unit."""
+
+    is_held: bool
+    chair_unit: UnitCode
+    chair_ids: list[UUID]
+
+
+GET_AUTHORITY = Call("membership", "get_authority", AuthorityRequest, Authority)
+GET_NOTICE_LETTERS = Call("membership", "get_notice_letters", NoticesRequest, NoticeLetters)
+GET_AUTHORS = Call("campaign", "get_authors", AuthorsRequest, Authors)
+GET_PAPER_COPY = Call("mail", "get_paper_copy", PaperRequest, PaperResponse)
+GET_APPLICANT_LETTER = Call("membership", "get_applicant_letter", ApplicantRequest, ApplicantLetter)
+GET_SIGNER_LETTERS = Call("membership", "get_signer_letters", SignersRequest, SignerLetters)
+LIST_AUDIENCE = Call("membership", "list_audience", AudienceRequest, AudiencePage)
+LIST_DEBTORS = Call("membership", "list_debtors", AudienceRequest, DebtorPage)
+COUNT_AUDIENCE = Call(
+    "membership", "count_audience", AudienceRequest, AudienceCounts, raises=(Invalid,)
+)
+LIST_SENDERS = Call("membership", "list_senders", SendersRequest, Senders)
+GET_RECIPIENTS = Call("membership", "get_recipients", RecipientsRequest, RecipientsResponse)
+GET_FORMER_ADDRESS = Call("membership", "get_former_address", FormerAddressRequest, FormerAddress)
+GET_ADDRESS_CODE = Call("membership", "get_address_code", AddressCodeRequest, AddressCode)
+CREATE_ANSWER_LINKS = {
+    service: Call(service, "create_answer_links", AnswerLinksRequest, AnswerLinks)
+    for service in ("access", "membership")
+}
+GET_QUESTION = {
+    service: Call(service, "get_question", QuestionRequest, Question)
+    for service in ("campaign", "membership")
+}

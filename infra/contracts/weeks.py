@@ -1,0 +1,223 @@
+"""The RPC calls that fetch the data for the weekly mail that suggests what a unit should do."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Annotated, Literal
+from uuid import UUID
+
+from infra.contracts.call import Call
+from infra.programme.tree import Tree
+from infra.validation.fields import Text, UnitCode
+
+
+def year_turn_ends_on(today: date) -> date:
+    """Return the last day on which this year's overview lists the steps of the year's turn."""
+    return date(today.year, 4, 30)
+
+
+@dataclass(frozen=True, kw_only=True)
+class WeekRequest:
+    """A request for the data for `unit`'s weekly mail. `children` adds its open child units.
+
+    With `skip_branch_work`, the services leave out the people who await a call or a course, and
+    the goals' paces.
+    """
+
+    unit: UnitCode
+    children: bool = False
+    skip_branch_work: bool = False
+
+    def units(self, tree: Tree) -> list[str]:
+        below = tree.children(self.unit) if self.children else ()
+        return [self.unit, *(code for code in below if tree.check_known(code).open)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Group:
+    """How many people are waiting, for example for a call, and since when the first has waited."""
+
+    count: int
+    first_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeopleFacts:
+    """The people and vacant roles in a unit that need attention, for its weekly mail.
+
+    `newcomers` and `prospects` are waiting for a call, `owed` must be offered the course for new
+    members, and `willing` have volunteered for a small task. Each of these groups includes
+    subunits, and is None if it is empty. `willing` is only counted when a role is vacant.
+
+    `like_expelled` counts the pairs of a current and an expelled member on the unit's duplicates
+    list. It is 0 if the request includes child units, because such a pair is never overdue.
+
+    `expired_terms` are the unit's own role holders whose terms have expired, and `expired_boards`
+    the units directly below that have any.
+
+    `without_members` lists the units in this subtree that have no members. `just_started` lists the
+    units that got their first members in the last week.
+    """
+
+    unit: UnitCode
+    newcomers: Group | None = None
+    prospects: Group | None = None
+    owed: Group | None = None
+    willing: Group | None = None
+    like_expelled: int = 0
+    lapsed: Group | None = None
+    """The members who have not paid their fee within the lapse period."""
+    vacancies: list[str]
+    vacated_on: date | None = None
+    expired_terms: Group | None = None
+    expired_boards: list[UnitCode] = field(default_factory=list)
+    without_members: list[UnitCode] = field(default_factory=list)
+    just_started: list[UnitCode] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeopleOfUnits:
+    """The facts of each requested unit, starting with the unit that the request names.
+
+    The other fields are about that unit. The last two are set only at the turn of the year.
+    """
+
+    items: list[PeopleFacts]
+    waiting: dict[str, int] = field(default_factory=dict)
+    """How many records wait for an officer, by the kind of thing to do."""
+    records_fees: bool = False
+    first_term_ends_on: date | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualMeeting:
+    id: UUID
+    day: date
+    is_held: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Calendar:
+    """The dates of a unit's latest and next activity, not counting the units below it."""
+
+    unit: UnitCode
+    last_on: date | None
+    next_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Calendars:
+    """The latest and next activity dates of each unit in a subtree that has any activities."""
+
+    items: list[Calendar]
+    unanswered: dict[UnitCode, Group] = field(default_factory=dict)
+    """For each unit, the consultations that its board must answer, and when the first is due."""
+    proposals: dict[UnitCode, Group] = field(default_factory=dict)
+    """For each unit, the proposals that wait for it, and the Monday of the earliest one's week."""
+    annual_meeting: AnnualMeeting | None = None
+    """The requested unit's own annual meeting, if it is in this year's first four months."""
+    unreported: Group | None = None
+    """The requested unit's own activities that await a report, except those only for its board."""
+    waiting: dict[str, int] = field(default_factory=dict)
+    """How many records wait for the requested unit, by the kind of thing to do."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Seats:
+    """A session of the course for new members that has free seats.
+
+    `free` is None if the seats are unlimited. `place` is None for an online session.
+    """
+
+    place: Annotated[str | None, Text(max_length=500)]
+    starts_on: date
+    free: int | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class NearestSeats:
+    seats: Seats | None
+
+
+Remedy = Literal["knock", "talk", "plan", "teach"]
+
+WEEKLY_COUNTERS: Mapping[str, Remedy] = {
+    "members": "knock",
+    "recruited": "knock",
+    "prospects": "knock",
+    "conversations": "knock",
+    "activities": "plan",
+    "participants": "plan",
+    "guests": "plan",
+    "courses": "teach",
+}
+"""Maps what a goal counts to the action that the weekly mail suggests if a unit is behind."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoalPace:
+    """A unit's progress towards a yearly target. `expected` is where it should be by today.
+
+    `carried_from` is the earlier year for which the target was set, if it has carried over.
+    """
+
+    key: str
+    counts: str
+    value: int
+    target: int
+    expected: int
+    carried_from: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoalPaces:
+    """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS.
+
+    `targets_year` is the year for which the unit should now set targets. `has_last_report` and
+    `has_divided_targets` are set only at the turn of the year, and only if the unit has that step.
+    """
+
+    items: list[GoalPace]
+    targets_year: int | None = None
+    has_last_report: bool = False
+    has_divided_targets: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfficersRequest:
+    unit: UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class Officer:
+    unit: UnitCode
+    member_id: UUID
+    role: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Officers:
+    """Those in a unit's subtree who may get the weekly mail, listed once for each role.
+
+    They are the officers of the open branches, and the leaders of the party and the districts.
+    """
+
+    items: list[Officer]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PastWeek:
+    """A branch's new members, conversations and activities in the last seven days."""
+
+    unit_name: str | None = None
+    recruited: int = 0
+    conversations: int = 0
+    activities: int = 0
+
+
+GET_PAST_WEEK = Call("metrics", "get_past_week", WeekRequest, PastWeek)
+GET_CAMPAIGN_WEEK = Call("campaign", "get_week", WeekRequest, Calendars)
+GET_MEMBERSHIP_WEEK = Call("membership", "get_week", WeekRequest, PeopleOfUnits)
+LIST_OFFICERS = Call("membership", "list_officers", OfficersRequest, Officers)
+GET_METRICS_WEEK = Call("metrics", "get_week", WeekRequest, GoalPaces)
+GET_TRAINING_WEEK = Call("training", "get_week", WeekRequest, NearestSeats)

@@ -1,0 +1,1 @@
+"""Errors, ids and chunking, which every other package may use."""

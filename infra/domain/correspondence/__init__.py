@@ -1,1 +1,0 @@
-"""The requests and responses of the RPC calls between the mail service and other services."""

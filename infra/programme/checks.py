@@ -1,0 +1,251 @@
+"""Checks that a programme's parts are consistent. The model validates each single value.
+
+A service that is installed alone checks the texts and the map projection only if it has the files
+and the library that use them. `samtal programme check` needs all of Samtal, and checks everything.
+"""
+
+import json
+from collections.abc import Iterator
+from importlib import import_module
+from importlib.util import find_spec
+from pathlib import Path
+from zoneinfo import available_timezones
+
+from phonenumbers import SUPPORTED_REGIONS
+
+from infra.programme.content_checks import find_content_faults
+from infra.programme.counters import COUNTERS, SHARES, available_counts
+from infra.programme.faults import UNITS_FILE, Fault, unknown
+from infra.programme.model import Goal, Programme
+from infra.programme.vocabulary import (
+    BUILT_IN_ROLES,
+    FIGURES,
+    LEADERSHIP,
+    LEVELS,
+    PARENT_LEVEL,
+    TRAINING_OBLIGATIONS,
+    WELCOME_CALL,
+)
+
+PROJECT = Path(__file__).parents[2]
+CATALOGUES = PROJECT / "infra" / "localisation" / "texts"
+CATALOGUE_FOLDERS = ("web/**/texts", "infra/localisation/texts", "services/mail/texts/data")
+MAX_MAIN_GOALS = 4
+MAX_TARGET = 1_000_000_000
+
+
+def find_faults(programme: Programme) -> list[Fault]:
+    checks = (
+        _country,
+        _geography,
+        _map,
+        _levels,
+        _units,
+        _roles,
+        _obligations,
+        _goals,
+        _main_goals,
+        find_content_faults,
+    )
+    return [fault for check in checks for fault in check(programme)]
+
+
+def available_languages() -> list[str]:
+    """Return the languages that have a catalogue of texts."""
+    return sorted(path.stem for path in CATALOGUES.glob("*.toml"))
+
+
+def missing_catalogues(language: str) -> list[str]:
+    """Return the installed text files that exist for English but not for this language."""
+    english = [path for folder in CATALOGUE_FOLDERS for path in PROJECT.glob(f"{folder}/**/en.*")]
+    needed = sorted(path.with_stem(language) for path in english)
+    return [str(path.relative_to(PROJECT)) for path in needed if not path.is_file()]
+
+
+def _country(programme: Programme) -> Iterator[Fault]:
+    zone = programme.country.time_zone
+    if zone not in available_timezones():
+        message = f'There is no time zone "{zone}". Write its IANA name, such as "Europe/Dublin".'
+        yield Fault("country.time_zone", message)
+    code, module = programme.country.code, programme.country.personal_number
+    if code not in SUPPORTED_REGIONS:
+        message = f'There is no country "{code}". Write its two capital letters, such as "IE".'
+        yield Fault("country.code", message)
+    if module is not None and not _is_number_module(module):
+        message = (
+            f'python-stdnum has no module "{module}". Name one such as "no.fodselsnummer", or '
+            "remove the key."
+        )
+        yield Fault("country.personal_number", message)
+
+
+def _is_number_module(name: str) -> bool:
+    try:
+        return hasattr(import_module(f"stdnum.{name}"), "validate")
+    except ImportError:
+        return False
+
+
+def _geography(programme: Programme) -> Iterator[Fault]:
+    bounds, projection = programme.country.bounds, programme.country.projection
+    if bounds:
+        west, south, east, north = bounds
+        if not (-180 <= west < east <= 180 and -90 <= south < north <= 90):
+            yield Fault("country.bounds", "Is no box. Write [west, south, east, north] in degrees.")
+    if projection is None:
+        return
+    if not bounds:
+        yield Fault("country.bounds", "Is missing. Add it, or remove country.projection.")
+    # Only the campaign service uses the projection, and only its extra has this library.
+    if not find_spec("pyproj"):
+        return
+    from pyproj import CRS, exceptions  # noqa: PLC0415
+
+    try:
+        CRS(projection)
+    except exceptions.CRSError:
+        message = f'There is no projection "{projection}". Write its code, such as "EPSG:2157".'
+        yield Fault("country.projection", message)
+
+
+def _map(programme: Programme) -> Iterator[Fault]:
+    path = programme.folder / "map.json"
+    if not path.exists():
+        return
+    try:
+        shapes = json.loads(path.read_bytes())
+        is_map = shapes["width"] > 0 and shapes["height"] > 0 and isinstance(shapes["paths"], dict)
+    except (OSError, ValueError, KeyError, TypeError):
+        is_map = False
+    if not is_map:
+        message = 'Is no map. Write JSON with "width", "height" and "paths", or remove the file.'
+        yield Fault("", message, path.name)
+
+
+def _levels(programme: Programme) -> Iterator[Fault]:
+    for level in LEVELS[:3]:
+        if level not in programme.levels:
+            yield Fault(f"levels.{level}", "Is missing. Add it, with your own name for it.")
+
+
+def _units(programme: Programme) -> Iterator[Fault]:
+    if sum(unit.kind == "party" for unit in programme.units) != 1:
+        yield Fault("kind", "Give exactly one unit the kind party.", UNITS_FILE)
+    if not any(unit.kind == "branch" for unit in programme.units):
+        yield Fault("kind", "Members belong to branches. Add a unit of that kind.", UNITS_FILE)
+    kinds = {unit.code: unit.kind for unit in programme.units}
+    merged = {unit.code for unit in programme.units if unit.merged_into}
+    codes = set()
+    for unit in programme.units:
+        parent_kind = PARENT_LEVEL.get(unit.kind)
+        if unit.code in codes:
+            yield Fault(f"{unit.code}.code", "Is used twice. Give each unit its own.", UNITS_FILE)
+        codes.add(unit.code)
+        if unit.kind not in programme.levels:
+            message = f"The programme has no such level. Add [levels.{unit.kind}], or change it."
+            yield Fault(f"{unit.code}.kind", message, UNITS_FILE)
+        if parent_kind is None and unit.parent is not None:
+            yield Fault(f"{unit.code}.parent", "Leave it empty for the party.", UNITS_FILE)
+        elif kinds.get(unit.parent or "") != parent_kind:
+            problem = f'"{unit.parent}" cannot be its parent' if unit.parent else "Is missing"
+            message = f"{problem}. Write the code of a {parent_kind} in this file."
+            yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
+        elif unit.parent in merged and not unit.merged_into:
+            message = f'"{unit.parent}" is merged. Write the code of its successor.'
+            yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
+        into = unit.merged_into
+        if into and (kinds.get(into) != unit.kind or into in merged):
+            message = f"Write the code of another {unit.kind} in this file, which is not merged."
+            yield Fault(f"{unit.code}.merged_into", message, UNITS_FILE)
+
+
+def _roles(programme: Programme) -> Iterator[Fault]:
+    if not programme.roles_with(LEADERSHIP):
+        yield Fault(
+            "roles", f'No role can appoint. Add "{LEADERSHIP}" to the responsibilities of one.'
+        )
+    owners: dict[str, str] = {}
+    for key, role in programme.roles.items():
+        if key in BUILT_IN_ROLES:
+            yield Fault(f"roles.{key}", "Samtal has a role with this key. Choose another key.")
+        for spelling in sorted(
+            {each.casefold() for each in (*role.name.values(), *role.spellings)}
+        ):
+            if (owner := owners.setdefault(spelling, key)) != key:
+                message = f'"{spelling}" also means roles.{owner}. Give each role its own names.'
+                yield Fault(f"roles.{key}", message)
+        if "union" in role.responsibilities and not programme.features.trade_unions:
+            message = 'Remove "union", or set trade_unions = true under [features].'
+            yield Fault(f"roles.{key}.responsibilities", message)
+
+
+def _obligations(programme: Programme) -> Iterator[Fault]:
+    for key, obligation in programme.obligations.items():
+        needed = {WELCOME_CALL: "within_days", "leader_education": None}.get(key, "within_months")
+        for name, value in vars(obligation).items():
+            if name == needed and value is None:
+                yield Fault(f"obligations.{key}.{name}", "Is missing. Add the deadline.")
+            elif name != needed and value is not None:
+                yield Fault(f"obligations.{key}.{name}", "Does not apply here. Remove it.")
+        if key in TRAINING_OBLIGATIONS and key not in programme.course_kinds:
+            yield Fault(f"course_kinds.{key}", f"Is missing. Add it, or remove obligations.{key}.")
+
+
+def _goals(programme: Programme) -> Iterator[Fault]:
+    counters = available_counts(programme)
+    for key, goal in programme.goals.items():
+        # A goal that counts all courses has the same value as the figure, so it may share its key.
+        if key in FIGURES and (key, goal.counts) != ("courses_completed", "courses"):
+            message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
+            yield Fault(f"goals.{key}", message)
+        if goal.counts not in counters:
+            yield Fault(f"goals.{key}.counts", unknown("counter", goal.counts, counters))
+            continue
+        if goal.first_year and goal.last_year and goal.last_year < goal.first_year:
+            yield Fault(f"goals.{key}.last_year", "Is before first_year. Use a later year.")
+        for name, message in (*_goal_levels(programme, goal), *_goal_target(goal)):
+            yield Fault(f"goals.{key}.{name}", message)
+
+
+def _goal_levels(programme: Programme, goal: Goal) -> Iterator[tuple[str, str]]:
+    if goal.counter == "roles" and not goal.levels:
+        yield "levels", 'Is missing. Say which units should have the role, such as ["branch"].'
+    elif goal.counter != "roles" and goal.levels:
+        yield "levels", "Applies only to a goal that counts a role. Remove it."
+    else:
+        for level in goal.levels:
+            if level not in programme.levels:
+                yield "levels", unknown("level", level, programme.levels)
+
+
+def _goal_target(goal: Goal) -> Iterator[tuple[str, str]]:
+    counter = COUNTERS[goal.counter]
+    is_share = counter.kind in SHARES
+    for name, value in (("target", goal.target), ("baseline", goal.baseline)):
+        if value is None:
+            continue
+        if is_share and not 0 <= value <= 1:
+            yield name, "The goal is a share. Write a number from 0 to 1, such as 0.9."
+        elif not is_share and not (0 <= value <= MAX_TARGET and value % 1 == 0):
+            yield name, f"The goal is a count. Write a whole number from 0 to {MAX_TARGET}."
+    if counter.counts_units:
+        message = "Does not apply, since the number of units gives the target. Remove it."
+        is_set = {"target": goal.target is not None, "must_exceed": goal.must_exceed}
+        yield from ((name, message) for name in is_set if is_set[name])
+    elif goal.must_exceed and goal.counter in ("left", "obligations"):
+        yield "must_exceed", "Does not apply to this counter. Remove it."
+    if goal.must_grow and (is_share or counter.counts_units or goal.counter == "left"):
+        yield "must_grow", "Does not apply to this counter. Remove it."
+    elif goal.must_grow and goal.target is not None:
+        yield "target", "With must_grow, the year before gives the target. Remove one of them."
+
+
+def _main_goals(programme: Programme) -> Iterator[Fault]:
+    main = [goal for goal in programme.goals.values() if goal.main]
+    if not main:
+        yield Fault("goals", "No goal is a main goal. Add main = true to at least one.")
+    # The number of main goals can rise only in a goal's first year, so check only those years.
+    years = {goal.first_year or 0 for goal in main}
+    if any(sum(goal.applies_in(year) for goal in main) > MAX_MAIN_GOALS for year in years):
+        message = f"A year can have at most {MAX_MAIN_GOALS} main goals. Remove main from some."
+        yield Fault("goals", message)

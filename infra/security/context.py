@@ -1,0 +1,105 @@
+"""Tracks the current thread's request, event or job, for use in logs and events."""
+
+import re
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, replace
+
+from infra.core.ids import new_id
+from infra.security.caller import Person
+from infra.security.scopes import FIXED_ORDER, PUBLIC_ONLY
+
+# https://www.w3.org/TR/trace-context/#traceparent-header
+TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}\Z")
+REQUEST_ID = re.compile(r"[!-~]{1,64}\Z")
+
+
+# No `repr`, because tracers record it, and an IP address is personal data.
+@dataclass(frozen=True, slots=True, repr=False)
+class Client:
+    """The IP address of a client that sent a request without an access token."""
+
+    address: str
+
+
+@dataclass(frozen=True, slots=True)
+class Context:
+    """The correlation ids, service and caller of the current request, event or job."""
+
+    correlation_id: str | None = None
+    causation_id: str | None = None
+    traceparent: str | None = None
+    service: str | None = None
+    caller: str | None = None
+    unit: str | None = None
+    client: Client | None = None
+    person: Person | None = None
+    scopes: Collection[str] = ()
+    is_public_operation: bool = False
+
+    @property
+    def logged_as(self) -> str | None:
+        """The caller's identifier in logs. For a signed-in person, it is their session id.
+
+        A member id is personal data, and must not be logged.
+        """
+        return str(self.person.session_id) if self.person else self.caller
+
+    @property
+    def sender(self) -> str | None:
+        """The caller's identity: the subject and the unit of their token, as `subject@unit`.
+
+        A repeated create request counts as a replay only if this value is the same both times.
+        """
+        return None if self.caller is None else f"{self.caller}@{self.unit}"
+
+    @property
+    def is_connection(self) -> bool:
+        """Whether the caller is another system, which may keep a copy of what it reads."""
+        return PUBLIC_ONLY in self.scopes
+
+    @property
+    def needs_fixed_order(self) -> bool:
+        """Whether a list must be sorted so that no row can move between its pages."""
+        return self.is_connection or (self.is_public_operation and FIXED_ORDER in self.scopes)
+
+    def of(
+        self, caller: str, unit: str, person: Person | None = None, scopes: Collection[str] = ()
+    ) -> "Context":
+        """Return a copy of this context with the given caller and the unit of their token."""
+        return replace(self, caller=caller, unit=unit, person=person, scopes=scopes)
+
+
+NOTHING = Context()
+_current: ContextVar[Context] = ContextVar("samtal_context", default=NOTHING)
+
+
+def from_request(service: str, request_id: object, traceparent: object) -> Context:
+    """Build a context from a request's id and trace headers, ignoring invalid values.
+
+    If neither is valid, a new correlation id is generated.
+    """
+    trace = TRACEPARENT.match(traceparent) if isinstance(traceparent, str) else None
+    valid_id = REQUEST_ID.match(request_id) if isinstance(request_id, str) else None
+    correlation = valid_id[0] if valid_id else trace["trace"] if trace else str(new_id())
+    return Context(correlation, None, trace[0] if trace else None, service)
+
+
+def current() -> Context:
+    return _current.get()
+
+
+def begin(about: Context) -> None:
+    """Set the context of the current green thread."""
+    _current.set(about)
+
+
+@contextmanager
+def use_context(about: Context) -> Iterator[None]:
+    """Set the context for the duration of the `with` block."""
+    token = _current.set(about)
+    try:
+        yield
+    finally:
+        _current.reset(token)

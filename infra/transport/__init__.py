@@ -1,0 +1,1 @@
+"""Receives and sends requests and messages, over HTTP, RPC and RabbitMQ."""

@@ -1,0 +1,164 @@
+"""The declaration of a route, and the checks that HTTP and RPC both apply to a request."""
+
+import re
+from collections.abc import Container, Mapping
+from dataclasses import KW_ONLY, dataclass
+from typing import Any, Literal
+
+from marshmallow import ValidationError
+
+from infra.core.errors import Forbidden, Invalid, Problem, TooLarge, invalid
+from infra.formats import json
+from infra.observability.refusals import describe_refusal
+from infra.security import context
+from infra.security.caller import Caller
+from infra.security.scopes import PUBLIC_ONLY
+from infra.validation.fields import SubtreeFilter
+from infra.validation.schema import load, schema_of
+
+SMALL_BODY = 64_000
+"""The size limit in bytes for a request body about a single object."""
+
+MAX_BODY = 5_000_000
+"""The size limit in bytes for a batch or a long list. A 1,000-item batch is far smaller."""
+
+MAX_VALUES = 100_000
+"""The maximum number of JSON values in a body, which bounds the parsing time.
+
+Even the largest batches have fewer.
+"""
+
+PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
+
+USE_REVISION = "To detect a concurrent change, send `revision` in the body, if the record has one."
+USE_ID = "To avoid a duplicate, choose the `id` of what you create, and send it in the body."
+UNSUPPORTED_HEADERS = {
+    "If-Match": USE_REVISION,
+    "If-Unmodified-Since": USE_REVISION,
+    "If-None-Match": USE_ID,
+    "Idempotency-Key": USE_ID,
+    "Content-Range": "Send the whole body in one request.",
+}
+"""The headers that a write must not ignore, because its sender relies on them, with remedies."""
+
+Guard = Literal["sensitive", "audited", "lasting", "routine", "none"]
+"""Whether a route needs a recent passkey from a person, and how its changes are recorded.
+
+- `sensitive` needs the passkey, and leaves an entry that lasts as long as the audit log.
+- `audited` needs the passkey. Its entry is routine, because the audit log has one of its own.
+- `lasting` needs no passkey, but leaves a lasting entry.
+- `routine` needs no passkey. Its entry is hidden until asked for, and expires after 90 days.
+- `none` needs no passkey, and leaves no entry.
+"""
+
+
+@dataclass(frozen=True)
+class Route:
+    """The declaration of one operation, for HTTP, RPC and OpenAPI.
+
+    The `body`, `query` and `headers` fields are the classes used to parse those parts of the
+    request. The service method receives the parsed objects and the path parameters as keyword
+    arguments. It can read the authenticated caller from `self.caller`.
+    """
+
+    method: str
+    url: str
+    _: KW_ONLY
+    scope: str | None
+    """The scope that the token needs, or None if the route needs no token."""
+    body: type[Any] | None = None
+    query: type[Any] | None = None
+    headers: type[Any] | None = None
+    response: type[Any] | None = None
+    """The class that the response is serialised with. Not used for a `RawResponse`."""
+    many: bool = False
+    """Whether the method returns a Page. If so, `response` describes one item."""
+    creates: bool = False
+    """Whether the route can respond with 201 Created."""
+    public: bool = False
+    """Whether the route is in the stable API for other systems. If not, it is only for Samtal."""
+    anonymous: bool = False
+    """If true, requests are not logged and their correlation headers are ignored."""
+    polled: bool = False
+    """If true, a successful request is logged only at debug level, and is not traced."""
+    takes_link_token: bool = False
+    """If true, a token in the URL's query can replace the access token. The handler verifies it."""
+    has_parameters: bool = False
+    """Whether the method gets the query or form values unvalidated, in a `parameters` argument.
+
+    OAuth 2 routes need this. The values are the query of a GET, or the URL-encoded form of a POST.
+    """
+    ignores_unknown: bool = False
+    """Whether unknown fields in the body are ignored, as they are in calls between services."""
+    max_body: int = SMALL_BODY
+    """The maximum size of the request body in bytes."""
+    writes: bool = False
+    """Whether the route commits its transaction, and locks the rows that its URL names."""
+    checks_itself: tuple[str, ...] = ()
+    """The URL parameters (or the request's `unit`) to which the handler checks access itself."""
+    guard: Guard = "none"
+
+    def authorise(self, caller: Caller) -> None:
+        """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
+        context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
+        caller.require(self.scope or "")
+        if PUBLIC_ONLY in caller.scopes and not self.public:
+            raise Forbidden("The operation is internal. A connection can call those at /docs.")
+
+    def check_headers(self, names: Container[str]) -> None:
+        """Raise Invalid if a write has an unsupported header. `names` are in lower case."""
+        if self.method == "GET" or (self.method == "POST" and not self.writes):
+            return
+        for name, remedy in UNSUPPORTED_HEADERS.items():
+            # Some versions of Firefox add a key to a page's requests without being asked.
+            is_from_browser = name == "Idempotency-Key" and "origin" in names
+            if name.lower() in names and not is_from_browser:
+                raise invalid(name, f"{name} is not supported, so leave it out. {remedy}")
+
+    def load(
+        self, caller: Caller | None, query: Mapping[str, str], headers: Mapping[str, str], body: Any
+    ) -> dict[str, Any]:
+        """Validate the parts of a request, and return them as the method's keyword arguments.
+
+        The keys of `headers` are in lower case. Raises Invalid with the invalid fields.
+        """
+        loaded: dict[str, Any] = {}
+        if self.query is not None:
+            # A `SubtreeFilter` filter that the query leaves out defaults to the token's unit.
+            if caller and isinstance(schema_of(self.query).fields.get("unit"), SubtreeFilter):
+                query = {"unit": caller.unit, **query}
+            loaded["query"] = load(self.query, query)
+        if self.headers is not None:
+            loaded["headers"] = _load_headers(self.headers, headers)
+        if self.body is not None:
+            loaded["body"] = load(self.body, body, ignore_unknown=self.ignores_unknown)
+        return loaded
+
+    def describe_refusal(self, problem: Problem) -> dict[str, Any]:
+        """Return the log fields that say why a request to this route was refused."""
+        path_names = [match["name"] for match in PATH_VARIABLE.finditer(self.url)]
+        names = [*path_names, *UNSUPPORTED_HEADERS]
+        return describe_refusal(problem, (self.query, self.headers, self.body), names)
+
+
+def _load_headers(cls: type[Any], headers: Mapping[str, str]) -> Any:
+    schema = schema_of(cls)
+    names = [field.data_key or name for name, field in schema.load_fields.items()]
+    values = {name: headers[name.lower()] for name in names if name.lower() in headers}
+    try:
+        return schema.load(values)
+    except ValidationError as error:
+        raise Invalid("Some headers are wrong.", error.messages_dict) from error
+
+
+def check_size(size: int, limit: int) -> None:
+    """Raise TooLarge if a body of `size` bytes exceeds the limit."""
+    if size > limit:
+        raise TooLarge(f"The body is larger than {limit} bytes. Send less at a time.")
+
+
+def parse_body(body: bytes) -> Any:
+    """Parse a JSON body. A missing body counts as an empty object."""
+    if sum(map(body.count, b",[{")) > MAX_VALUES:
+        raise TooLarge(f"The body has more than {MAX_VALUES} values. Send less at a time.")
+    return json.loads(body) if body else {}

@@ -1,0 +1,133 @@
+"""What a route's handler can return or raise, and the response that the caller then receives."""
+
+import gzip
+import hashlib
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import chain
+from typing import Any, Generic, TypeVar
+
+import structlog
+from eventlet import sleep
+from nameko.exceptions import ContainerBeingKilled
+
+from infra.core.errors import Problem, Unavailable
+from infra.database import DATABASE_ERRORS
+from infra.database.fair_semaphore import FairSemaphore
+from infra.database.paging import Page
+from infra.formats import json
+from infra.observability import outages
+from infra.security import context
+from infra.validation.schema import dump
+
+log = structlog.get_logger(__name__)
+
+_STREAMS = FairSemaphore(2)
+"""Lets only two streaming responses read a chunk at a time.
+
+This keeps many concurrent exports from slowing down other requests.
+"""
+
+Body = TypeVar("Body")
+
+
+@dataclass(frozen=True, slots=True)
+class Created(Generic[Body]):
+    """The response to an idempotent request: status 201 the first time, and 200 if repeated."""
+
+    body: Body
+    new: bool
+
+
+@dataclass(frozen=True, slots=True)
+class RawResponse:
+    """A response with a ready-made body, such as a web page, a feed or an export.
+
+    `tag` is the ETag. A conditional request that matches it gets 304. The `compressed` field is a
+    gzipped copy of the body, for clients that accept gzip.
+
+    If the body is an iterator, it is streamed. An error during streaming closes the connection.
+    """
+
+    body: bytes | Iterator[bytes]
+    content_type: str
+    status: int = 200
+    tag: str | None = None
+    headers: Mapping[str, str] = field(default_factory=dict)
+    compressed: bytes | None = None
+
+    @classmethod
+    def tagged(
+        cls,
+        body: bytes,
+        content_type: str,
+        headers: Mapping[str, str] | None = None,
+        *,
+        compress: bool = False,
+    ) -> "RawResponse":
+        """Build a response whose ETag is the hash of its body."""
+        tag = hashlib.sha256(body).hexdigest()[:32]
+        compressed = gzip.compress(body, mtime=0) if compress else None
+        return cls(body, content_type, tag=tag, headers=headers or {}, compressed=compressed)
+
+    @classmethod
+    def streamed(cls, read: Callable[[Any], tuple[bytes, Any]], content_type: str) -> "RawResponse":
+        """Build a streaming response from a function that reads one chunk at a time.
+
+        `read(cursor)` returns `(chunk, next_cursor)`. The first cursor is None. The stream ends
+        when `next_cursor` is None.
+
+        The first chunk is read before the response starts, so an early failure still gives a normal
+        error response.
+        """
+        pieces = _pieces(read)
+        return cls(chain([next(pieces)], pieces), content_type)
+
+
+def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
+    cursor, about = None, context.current()
+    while True:
+        # Every piece is read for the same caller, on whom the order of a list can depend.
+        with _STREAMS.acquire(), context.use_context(about):
+            try:
+                piece, cursor = read(cursor)
+            except Exception as error:
+                # After the first piece, the request has already been logged with status 200.
+                if cursor is not None:
+                    log.warning("download_interrupted", exc_info=error)
+                raise
+            # Let other requests run.
+            sleep(0)
+        yield piece
+        if cursor is None:
+            return
+
+
+def as_json(result: Any, response_cls: type[Any] | None) -> bytes:
+    """Serialise a method's result with `response_cls`."""
+    if isinstance(result, Created):
+        result = result.body
+    if isinstance(result, Page):
+        items = [_dumped(item, response_cls) for item in result.items]
+        return json.dumps({"items": items, "next": result.next})
+    return json.dumps(_dumped(result, response_cls))
+
+
+def _dumped(item: Any, response_cls: type[Any] | None) -> Any:
+    return item if response_cls is None else dump(response_cls, item)
+
+
+def as_problem(error: Exception, endpoint: object) -> Problem:
+    """Convert an exception to the Problem that the caller of `endpoint` receives.
+
+    An unexpected error is logged, and its message is not shown to the caller.
+    """
+    if isinstance(error, Problem):
+        return error
+    if isinstance(error, DATABASE_ERRORS):
+        outages.database(context.current().service or "samtal").failed(error, endpoint)
+        return Unavailable("The database is unavailable. Try again in a few seconds.")
+    if isinstance(error, ContainerBeingKilled):
+        return Unavailable("The service is stopping. Try again in a few seconds.")
+    log.error("request_failed", exc_info=error)
+    return Problem("An unexpected error occurred. Report the request's id, or its time.")

@@ -1,0 +1,197 @@
+"""A service's WSGI application: routes requests, and records metrics and logs."""
+
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+from wsgiref.types import StartResponse, WSGIEnvironment
+
+import structlog
+from eventlet import sleep
+from werkzeug.exceptions import BadHost, HTTPException, MethodNotAllowed
+from werkzeug.routing import Map
+from werkzeug.wrappers import Request, Response
+
+from infra.core.errors import Malformed, NotAllowed, NotFound, Problem
+from infra.observability import outages, telemetry, tracing
+from infra.observability.refusals import describe_refusal
+from infra.security import context
+from infra.security.context import Context, use_context
+from infra.transport.api.results import RawResponse, as_problem
+from infra.transport.http import not_found
+from infra.transport.http.responses import problem_response, response_to
+
+log = structlog.get_logger("infra.transport.http")
+
+NO_ROUTE = "No route has this path. See /docs."
+
+
+class UnmatchedRoute:
+    """Answers requests that no route matches."""
+
+    url = "unknown"
+    route = None
+    anonymous = polled = False
+
+    def __init__(self, error: Exception) -> None:
+        self._error = error
+
+    def handle_request(self, _request: Request) -> Response:
+        raise self._error
+
+
+class WebPage:
+    """Answers a request for the URL of a web page."""
+
+    url = "page"
+    route = None
+    anonymous = polled = False
+
+    def __init__(self, page: RawResponse) -> None:
+        self._page = page
+
+    def handle_request(self, request: Request) -> Response:
+        return response_to(request, self._page, None)
+
+
+class Application:
+    """Dispatches requests to the endpoints in `url_map`.
+
+    Each endpoint must have `handle_request`, `url`, `route`, `anonymous` and `polled`. `find_page`
+    returns the web page for a path that no endpoint has.
+    """
+
+    def __init__(
+        self,
+        url_map: Map,
+        service: str,
+        find_page: Callable[[str], RawResponse] = lambda _: not_found.PAGE,
+    ) -> None:
+        self._find_page = find_page
+        self._url_map = url_map
+        self._service = service
+
+    def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Any:
+        """Answer one request; errors become problem documents."""
+        started = time.perf_counter()
+        # eventlet detects the end of a chunked body itself.
+        environ["wsgi.input_terminated"] = True
+        endpoint, path_values = self._match(environ)
+        span = None
+        if tracing.is_enabled() and not (endpoint.anonymous or endpoint.polled):
+            span = self._start_span(environ, endpoint)
+            environ["HTTP_TRACEPARENT"] = tracing.header(span)
+        # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
+        request = Request(environ, populate_request=False)
+        request.path_values = path_values  # type: ignore[attr-defined]
+        about = Context(service=self._service)
+        if not endpoint.anonymous:
+            ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
+            about = context.from_request(self._service, *ids)
+        refusal: dict[str, Any] = {}
+        with use_context(about):
+            try:
+                response = endpoint.handle_request(request)
+            except Exception as error:
+                response, refusal = self._refuse(request, endpoint, as_problem(error, endpoint))
+                # A refused request waits for no worker, so a stream of them could starve others.
+                sleep(0)
+            else:
+                outages.database(self._service).succeeded_if_awaited(endpoint)
+            seconds = time.perf_counter() - started
+            self._record(request.method, endpoint, response.status_code, seconds, refusal)
+        if endpoint.polled and response.status_code >= 400:
+            span = self._start_span(environ, endpoint, seconds)
+        tracing.finish(span, {"http.response.status_code": response.status_code})
+        if "Cache-Control" not in response.headers:
+            is_tagged = "ETag" in response.headers
+            response.headers["Cache-Control"] = "private, no-cache" if is_tagged else "no-store"
+        response.headers["X-Content-Type-Options"] = "nosniff"
+        if about.correlation_id is not None:
+            response.headers["X-Request-Id"] = about.correlation_id
+        return response(environ, start_response)
+
+    def _refuse(
+        self, request: Request, endpoint: Any, problem: Problem
+    ) -> tuple[Response, dict[str, Any]]:
+        """Return the response to a refused request, and the log fields that say why.
+
+        The response is the problem document, or an HTML error page if a browser followed a link.
+        """
+        route = endpoint.route
+        refusal = route.describe_refusal(problem) if route else describe_refusal(problem)
+        has_token = request.headers.get("Authorization", "").lower().startswith("bearer ")
+        if problem.status == 401:
+            challenge = 'Bearer error="invalid_token"' if has_token else "Bearer"
+            problem.headers["WWW-Authenticate"] = challenge
+        is_browser = request.method == "GET" and "text/html" in request.headers.get("Accept", "")
+        # Some HTTP libraries also accept HTML by default, but a link never sends a bearer token.
+        if not is_browser or has_token or problem.status >= 500:
+            return problem_response(problem), refusal
+        page = replace(self._find_page(request.path), status=problem.status, tag=None)
+        response = response_to(request, page, None)
+        response.headers.update(problem.headers)
+        return response, refusal
+
+    def _start_span(
+        self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
+    ) -> tracing.Span:
+        name, parent = (
+            f"{environ['REQUEST_METHOD']} {endpoint.url}",
+            environ.get("HTTP_TRACEPARENT"),
+        )
+        return tracing.start(self._service, name, "SERVER", parent, seconds_ago)
+
+    def _match(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
+        """Return the endpoint that matches the request, and the path parameters."""
+        try:
+            return self._match_route(environ)
+        except Problem as error:
+            page = self._find_page(environ["PATH_INFO"])
+            is_page = error.status == 404 and page.status == 200
+            if is_page and environ["REQUEST_METHOD"] in ("GET", "HEAD"):
+                return WebPage(page), {}
+            return UnmatchedRoute(error), {}
+
+    def _match_route(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
+        """As `_match`, but raise a Problem if no route matches."""
+        # Stored text never contains NUL, so such a path cannot match anything.
+        # The gateway resolves `..` before it applies its limits, so `..` would evade them.
+        if "\0" in environ["PATH_INFO"] or ".." in environ["PATH_INFO"].split("/"):
+            raise NotFound(NO_ROUTE)
+        try:
+            # werkzeug would fail later on a query that is not UTF-8.
+            environ.get("QUERY_STRING", "").encode("latin-1").decode()
+        except UnicodeError:
+            raise Malformed("The query is not UTF-8. Percent-encode it.") from None
+        try:
+            urls = self._url_map.bind_to_environ(environ)
+            return urls.match()
+        except BadHost:
+            raise Malformed("The header Host is not the name of a host.") from None
+        except MethodNotAllowed as error:
+            # werkzeug also raises this when a value in the path is malformed.
+            if environ["REQUEST_METHOD"] not in urls.allowed_methods():
+                methods = ", ".join(sorted(error.valid_methods or ()))
+                problem = NotAllowed(f"This path accepts {methods}.")
+                problem.headers["Allow"] = methods
+                raise problem from None
+        except (HTTPException, ValueError):
+            # The path matches no route, or only after a redirect, or has an overlong number.
+            pass
+        raise NotFound(NO_ROUTE)
+
+    def _record(
+        self, method: str, endpoint: Any, status: int, seconds: float, refusal: dict[str, Any]
+    ) -> None:
+        telemetry.REQUESTS.labels(self._service, endpoint.url, str(status)).observe(seconds)
+        if endpoint.anonymous:
+            return
+        fields = {"method": method, "route": endpoint.url, "status": status, **refusal}
+        if endpoint.polled and status < 400:
+            log.debug("request_answered", **fields, ms=round(seconds * 1000, 2))
+        elif status < 500:
+            log.info("request_answered", **fields, ms=round(seconds * 1000, 2))
+        else:
+            # Repeated warnings are aggregated, so an outage does not flood the log.
+            log.warning("request_answered", **fields, ms=round(seconds * 1000, 2))

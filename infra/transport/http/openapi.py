@@ -1,0 +1,219 @@
+"""Generates a service's OpenAPI document from its routes, and serves Swagger UI."""
+
+import base64
+import hashlib
+import mimetypes
+from functools import cache
+from importlib import metadata, resources
+from inspect import getdoc
+from pathlib import PurePosixPath
+from typing import Any
+
+from apispec import APISpec
+from eventlet.semaphore import Semaphore
+from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
+
+from infra.core.error_codes import ERROR_CODES
+from infra.core.errors import NotFound
+from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
+from infra.transport.api.declaration import PATH_VARIABLE, Route
+from infra.transport.http.exports import WORKBOOK_CONTENT_TYPE
+from infra.transport.http.openapi_examples import add_example
+from infra.transport.http.openapi_schemas import SchemaPlugin, Schemas
+from infra.transport.http.route import HttpEntrypoint
+
+PAGE = """<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Samtal {service}</title>
+<link rel="icon" href="data:,">
+<link rel="stylesheet" href="docs/swagger-ui.css">
+</head>
+<body>
+<div id="page"></div>
+<script src="docs/swagger-ui-bundle.js"></script>
+<script>{script}</script>
+</body>
+</html>
+"""
+SCRIPT = 'SwaggerUIBundle({url: "openapi.json", dom_id: "#page", validatorUrl: null})'
+SCRIPT_HASH = base64.b64encode(hashlib.sha256(SCRIPT.encode()).digest()).decode()
+PAGE_HEADERS = {
+    # Swagger UI needs inline styles, and its icons are data URLs in the style sheet.
+    "Content-Security-Policy": (
+        f"default-src 'self'; script-src 'self' 'sha256-{SCRIPT_HASH}'; "
+        "style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
+        "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+    ),
+    "Referrer-Policy": "no-referrer",
+}
+
+TEXT = {"schema": {"type": "string"}}
+BINARY = {"schema": {"type": "string", "format": "binary"}}
+FILE_CONTENT = {
+    ".csv": {"text/csv": TEXT},
+    ".ics": {"text/calendar": TEXT},
+    # Generators that do not know the first type fall back on the second, and return the bytes.
+    ".jsonl": {"application/x-ndjson": TEXT, "application/octet-stream": BINARY},
+    ".xlsx": {WORKBOOK_CONTENT_TYPE: BINARY, "application/octet-stream": BINARY},
+}
+"""The OpenAPI media types of a route that returns a file, by the suffix of its URL."""
+
+ERROR_CODE = {
+    "type": "string",
+    "description": "The cause of an error. All services share this list, which can grow.",
+    "enum": list(ERROR_CODES),
+}
+PROBLEM = {
+    "type": "object",
+    "description": "An error, as in RFC 9457.",
+    "properties": {
+        "type": {
+            "description": "The error's stable code. A later version can send new codes.",
+            # With the enum alone, a generated client would fail on a new code.
+            "anyOf": [{"$ref": "#/components/schemas/ErrorCode"}, {"type": "string"}],
+        },
+        "title": {"type": "string", "description": "The name of the HTTP status."},
+        "status": {"type": "integer", "description": "The HTTP status."},
+        "detail": {"type": "string", "description": "What is wrong, and what to do."},
+        "errors": {
+            "type": "object",
+            "description": "The messages for each wrong field.",
+            "additionalProperties": {"type": "array", "items": {"type": "string"}},
+        },
+    },
+    "required": ["type", "title", "status"],
+}
+UNAVAILABLE = {
+    "description": "The service is busy, or has not yet received a change that the request depends "
+    "on. Repeat the same request after `Retry-After`.",
+    "headers": {
+        "Retry-After": {"description": "The seconds to wait.", "schema": {"type": "integer"}}
+    },
+}
+
+
+_building = Semaphore()
+
+
+def document(service_cls: type, *, public: bool = False) -> dict[str, Any]:
+    """Return a service's OpenAPI 3.1 document. It is built once and then cached.
+
+    With `public`, it has only the public operations, and adds field descriptions and examples.
+    """
+    with _building:
+        return _build_document(service_cls, public)
+
+
+@cache
+def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
+    name = service_cls.name  # type: ignore[attr-defined]
+    routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
+    if public:
+        routes = [pair for pair in routes if pair[1].public]
+    tags = {_tag(route) for _, route in routes}
+    plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
+    spec = APISpec(
+        title=f"Samtal {name}",
+        version=metadata.version("samtal"),
+        openapi_version="3.1.0",
+        plugins=[plugin],
+        info={"description": f"The HTTP API of Samtal's {name} service."},
+        # A relative URL also works behind a gateway.
+        servers=[{"url": "."}],
+        tags=[{"name": tag} for tag in sorted(tags)],
+    )
+    bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
+    spec.components.security_scheme("token", bearer)
+    spec.components.schema("ErrorCode", ERROR_CODE)
+    spec.components.schema("Problem", PROBLEM)
+    schemas = plugin.converter
+    schemas.describes = public
+    # Requests come first, so that the remaining classes are known to be responses.
+    for _, route in routes:
+        if route.body is not None:
+            schemas.request(route.body)
+    schemas.in_responses = True
+    for method, route in routes:
+        operation = _operation(route, method, schemas)
+        if public:
+            add_example(operation, method)
+        spec.path(
+            PATH_VARIABLE.sub(r"{\2}", route.url), operations={route.method.lower(): operation}
+        )
+    return spec.to_dict()
+
+
+def is_documented(route: Route) -> bool:
+    """Whether a route belongs in OpenAPI. Web pages, static files and metrics are left out."""
+    return route.response is not None or PurePosixPath(route.url).suffix in FILE_CONTENT
+
+
+def page(service: str) -> bytes:
+    """Return the HTML of the service's Swagger UI page."""
+    return PAGE.format(service=service, script=SCRIPT).encode()
+
+
+def asset(name: str) -> tuple[bytes, str]:
+    """Return a Swagger UI file and its content type. Raises NotFound for other names."""
+    if name not in ("swagger-ui.css", "swagger-ui-bundle.js"):
+        raise NotFound("The page has no file of this name.")
+    folder = resources.files("infra.transport.http") / "lib" / "swagger-ui"
+    return (folder / name).read_bytes(), mimetypes.guess_type(name)[0] or "text/plain"
+
+
+def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
+    """Return a (function, route) pair for each route of the service, sorted by URL."""
+    routes = []
+    for name in dir(service_cls):
+        method = getattr(service_cls, name)
+        entrypoints = getattr(method, ENTRYPOINT_EXTENSIONS_ATTR, ())
+        routes += [(method, e.route) for e in entrypoints if isinstance(e, HttpEntrypoint)]
+    return sorted(routes, key=lambda pair: (pair[1].url, pair[1].method))
+
+
+def _tag(route: Route) -> str:
+    return route.url.split("/")[1].partition(".")[0]
+
+
+def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
+    summary, _, details = (getdoc(method) or "").partition("\n")
+    access = "Needs no token." if route.scope is None else f"Needs the scope `{route.scope}`."
+    for wider in CONNECTION_SCOPES:
+        if route.scope in INCLUDED_SCOPES.get(wider, ()):
+            access += f" The scope `{wider}` includes it."
+    if route.public and route.many:
+        access += " A connection gets the rows by id or code if their usual order could change."
+    if route.takes_link_token:
+        access += " A `token` in the query replaces the access token."
+    done = {"description": "Done", "content": _content(route, schemas)}
+    problem = {"application/problem+json": {"schema": "Problem"}}
+    operation: dict[str, Any] = {
+        "operationId": method.__name__,
+        "tags": [_tag(route)],
+        "summary": summary,
+        "description": f"{details}\n\n{access}".strip(),
+        "parameters": [
+            *map(schemas.path_parameter, PATH_VARIABLE.finditer(route.url)),
+            *schemas.parameters(route.query, "query"),
+            *schemas.parameters(route.headers, "header"),
+        ],
+        "responses": {
+            **dict.fromkeys(("201", "200") if route.creates else ("200",), done),
+            "4XX": {"description": "Refused", "content": problem},
+            "503": {**UNAVAILABLE, "content": problem},
+        },
+        "security": [{"token": []}] if route.scope is not None else [],
+    }
+    if route.body is not None:
+        content = {"application/json": {"schema": schemas.request(route.body)}}
+        operation["requestBody"] = {"required": True, "content": content}
+    return operation
+
+
+def _content(route: Route, schemas: Schemas) -> dict[str, Any]:
+    if route.response is None:
+        return FILE_CONTENT[PurePosixPath(route.url).suffix]
+    reference = schemas.page if route.many else schemas.reference
+    return {"application/json": {"schema": reference(route.response)}}

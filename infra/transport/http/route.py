@@ -1,0 +1,164 @@
+"""The `@route` decorator, which exposes a service method over HTTP and RPC."""
+
+from collections.abc import Callable
+from dataclasses import is_dataclass
+from typing import Any, get_args, get_origin, get_type_hints
+
+from nameko.extensions import register_entrypoint
+from nameko.web.handlers import HttpRequestHandler
+from werkzeug.wrappers import Response
+
+from infra.core.errors import Problem
+from infra.database.paging import Page
+from infra.security.caller import Caller
+from infra.security.context import Client
+from infra.transport.api.admission import Admission
+from infra.transport.api.arguments import Arguments
+from infra.transport.api.declaration import MAX_BODY, SMALL_BODY, Guard, Route, parse_body
+from infra.transport.api.event_wait import with_event_wait
+from infra.transport.api.results import Created, RawResponse
+from infra.transport.http.batch import Batch
+from infra.transport.http.requests import (
+    client_address,
+    decoded_headers,
+    expected_size,
+    read_body,
+    read_parameters,
+    single_values,
+)
+from infra.transport.http.responses import response_to
+from infra.transport.http.server import HttpServer
+from infra.transport.rpc.entrypoint import RpcEntrypoint
+from infra.transport.workers import Resources, run_worker
+
+Method = Callable[..., Any]
+
+
+def route(
+    method: str,
+    url: str,
+    scope: str | None,
+    *,
+    response: type[Any] | None = None,
+    public: bool = False,
+    anonymous: bool = False,
+    polled: bool = False,
+    takes_link_token: bool = False,
+    max_body: int | None = None,
+    writes: bool | None = None,
+    checks_itself: tuple[str, ...] = (),
+    guard: Guard = "sensitive",
+) -> Callable[[Method], Method]:
+    """Expose the decorated method over HTTP. See `Route` for the options.
+
+    If the method needs a token and returns JSON, it is also an RPC method under its own name.
+
+    The request and response classes come from the method's type hints. Pass `response` to override
+    the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
+    `writes` defaults to true for every method but GET. `guard` does not apply to a GET, to an
+    anonymous route, or to what visitors and members do for themselves.
+    """
+    is_guarded = method != "GET" and scope not in (None, "me") and not anonymous
+
+    def register(function: Method) -> Method:
+        hints = get_type_hints(function)
+        container, content = _split_result(hints["return"])
+        declared = Route(
+            method,
+            url,
+            scope=scope,
+            body=hints.get("body"),
+            query=hints.get("query"),
+            headers=hints.get("headers"),
+            response=response or (content if _has_schema(content) else None),
+            many=container is Page,
+            creates=container is Created,
+            public=public,
+            anonymous=anonymous,
+            polled=polled,
+            takes_link_token=takes_link_token,
+            has_parameters="parameters" in hints,
+            max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
+            writes=method != "GET" if writes is None else writes,
+            checks_itself=checks_itself,
+            guard=guard if is_guarded else "none",
+        )
+        arguments = Arguments(function, declared)
+        function = arguments.wrap()
+        # A batch commits part by part, so `store_items` repeats only the refused items.
+        if not _is_batch(declared.body):
+            function = with_event_wait(function)
+        # Any argument can be personal data, and so can a member's id in a path.
+        sensitive = tuple(arguments.request_names)
+        options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
+        register_entrypoint(function, HttpEntrypoint(declared, **options))
+        if scope is not None and (content is not RawResponse or response is not None):
+            register_entrypoint(function, RpcEntrypoint(declared, **options))
+        return function
+
+    return register
+
+
+def _split_result(result: Any) -> tuple[Any, Any]:
+    """Split `Page[T]` or `Created[T]` into (wrapper, T). Any other type T gives (None, T)."""
+    container = get_origin(result)
+    return (container, get_args(result)[0]) if container in (Page, Created) else (None, result)
+
+
+def _has_schema(content: Any) -> bool:
+    return is_dataclass(content) and content is not RawResponse
+
+
+def _is_batch(body: Any) -> bool:
+    return isinstance(body, type) and issubclass(body, Batch)
+
+
+class HttpEntrypoint(HttpRequestHandler):
+    """Runs a service method in a worker for each request of its route."""
+
+    server = HttpServer()
+    resources = Resources()
+    admission = Admission()
+
+    def __init__(self, route: Route, **options: Any) -> None:
+        super().__init__(route.method, route.url, **options)
+        self.route = route
+        self.anonymous, self.polled = route.anonymous, route.polled
+
+    def stop(self) -> None:
+        # nameko would stop the server last, after it has closed the database.
+        super().stop()
+        self.admission.is_stopping = True
+        self.server.stop()
+
+    def handle_request(self, request: Any) -> Response:
+        """Authorise and run a request. `Application` turns exceptions into error responses."""
+        route, caller = self.route, self._authorise(request)
+        if route.body is None:
+            return self._respond(request, caller, b"")
+        with self.admission.reserve_memory(expected_size(request, route.max_body)):
+            return self._respond(request, caller, read_body(request, route.max_body))
+
+    def _authorise(self, request: Any) -> Caller | None:
+        if self.route.scope is None or (self.route.takes_link_token and "token" in request.args):
+            return None
+        caller = self.resources.tokens.caller(request.headers.get("Authorization"))
+        self.route.authorise(caller)
+        caller.check_resource(request.path_values.values())
+        return caller
+
+    def _respond(self, request: Any, caller: Caller | None, body: bytes) -> Response:
+        route = self.route
+        parameters = read_parameters(request) if route.has_parameters else None
+        route.check_headers(request.headers)
+        with self.admission.admit(route, len(body)) as pause:
+            query = single_values(request) if route.query else {}
+            headers = decoded_headers(request) if route.headers else {}
+            arguments = request.path_values | route.load(caller, query, headers, parse_body(body))
+            if parameters is not None:
+                arguments["parameters"] = parameters
+            if caller is not None:
+                self.container.service_cls.check_caller(self.resources.database, caller)
+            client = None if caller else Client(client_address(request))
+            result = run_worker(self, (), arguments, caller=caller, client=client, pause=pause)
+            return response_to(request, result, route.response)

@@ -1,0 +1,164 @@
+"""Connects to the nodes of a RabbitMQ cluster, with time limits."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import TypeVar
+from urllib.parse import urlsplit
+
+import amqp
+import eventlet
+from kombu.connection import Connection
+from kombu.exceptions import OperationalError
+
+from infra.config.server_trust import authorities_file
+from infra.core.errors import DeclarationConflict
+
+AMQP_ERRORS = (OSError, amqp.AMQPError, OperationalError)
+SILENCE_TIMEOUT_SECONDS = 3.0
+"""How long to wait for the broker to respond."""
+
+FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
+"""The short connection timeout with which each node of a cluster is tried first."""
+
+TIMEOUT_STEP_SECONDS = 0.17
+"""How much longer to wait for a response after each connection attempt."""
+
+MAX_IDLE = 8
+"""The maximum number of idle connections that a pool keeps open."""
+
+Opened = TypeVar("Opened")
+
+
+def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
+    """Return a context manager that raises OSError after `seconds`."""
+    return eventlet.Timeout(seconds, OSError("the broker does not answer"))
+
+
+class Nodes:
+    """The nodes of a broker: one URI, or several separated by semicolons."""
+
+    def __init__(self, uri: str) -> None:
+        self._uris = [part for part in uri.split(";") if part]
+        self._unreachable: set[str] = set()
+        self._tries = 0
+
+    def connect(self, heartbeat: int = 0) -> amqp.Connection:
+        """Open a connection for kombu to the first node that responds."""
+        return self.connect_with(lambda uri, seconds: connect(uri, heartbeat, seconds))
+
+    def connect_with(self, open_connection: Callable[[str, float], Opened]) -> Opened:
+        """Call `open_connection(uri, seconds)` until a node responds, or raise the last error.
+
+        The previously used node and any nodes known to be unreachable are tried last. With several
+        nodes, a first pass uses a short timeout and a second pass uses the full timeout.
+        """
+        self._tries += 1
+        last_error: Exception = OSError("no broker is named")
+        timeouts = [SILENCE_TIMEOUT_SECONDS]
+        if len(self._uris) > 1:
+            timeouts.insert(0, FIRST_CONNECT_TIMEOUT_SECONDS)
+        for seconds in timeouts:
+            for uri in sorted(self._uris, key=self._unreachable.__contains__):
+                try:
+                    connection = open_connection(uri, seconds)
+                except AMQP_ERRORS as error:
+                    last_error = error
+                    self._unreachable.add(uri)
+                else:
+                    self._unreachable.discard(uri)
+                    self._uris.remove(uri)
+                    self._uris.append(uri)
+                    return connection
+        raise last_error
+
+    @property
+    def answer_timeout(self) -> float:
+        """How many seconds to wait for a response from the connected broker node.
+
+        In a cluster, the timeout is short until a node has responded, so that failover is quick if
+        a node hangs. It grows with each connection attempt.
+        """
+        if len(self._uris) == 1 or self.have_answered:
+            return SILENCE_TIMEOUT_SECONDS
+        seconds = FIRST_CONNECT_TIMEOUT_SECONDS + TIMEOUT_STEP_SECONDS * self._tries
+        return min(SILENCE_TIMEOUT_SECONDS, seconds)
+
+    @property
+    def have_answered(self) -> bool:
+        return self._tries == 0
+
+    def answered(self) -> None:
+        """Record that the connected node works, and clear the list of unreachable nodes."""
+        self._tries = 0
+        self._unreachable.clear()
+
+
+class ChannelPool:
+    """Lends channels, each on a connection of its own. Connections are reused."""
+
+    def __init__(self, uri: str) -> None:
+        self._nodes = Nodes(uri)
+        self._idle: list[amqp.Connection] = []
+
+    @contextmanager
+    def borrow(self) -> Iterator[amqp.Channel]:
+        """Yield a new channel. After an error in the block, its connection is dropped."""
+        channel = self._open()
+        connection = channel.connection
+        try:
+            yield channel
+            with suppress(*AMQP_ERRORS), time_limit():
+                channel.close()
+                if len(self._idle) < MAX_IDLE:
+                    self._idle.append(connection)
+        finally:
+            if connection not in self._idle:
+                connection.collect()
+
+    def close(self) -> None:
+        while self._idle:
+            self._idle.pop().collect()
+
+    def _open(self) -> amqp.Channel:
+        if self._idle:
+            with suppress(*AMQP_ERRORS):
+                return _open_channel(self._idle.pop())
+            # The other idle connections are probably dead too.
+            self.close()
+        return _open_channel(self._nodes.connect())
+
+
+def _open_channel(connection: amqp.Connection) -> amqp.Channel:
+    try:
+        with time_limit():
+            channel = connection.channel()
+    except BaseException:
+        connection.collect()
+        raise
+    channel.auto_decode = False
+    return channel
+
+
+def connect(
+    uri: str, heartbeat: int = 0, seconds: float = SILENCE_TIMEOUT_SECONDS
+) -> amqp.Connection:
+    """Connect to one node through kombu, within `seconds`.
+
+    If heartbeats are enabled, the caller must call `heartbeat_tick` more than once per heartbeat
+    interval.
+    """
+    # With these options, kombu checks the certificate and the host name, as pika does.
+    options = {"server_hostname": urlsplit(uri).hostname, "ca_certs": authorities_file()}
+    tls = options if uri.startswith("amqps:") else False
+    client = Connection(uri, connect_timeout=seconds, heartbeat=heartbeat, ssl=tls)
+    with time_limit(seconds):
+        # kombu's `connection` property would sleep for two seconds after an error and retry.
+        return client.transport.establish_connection()
+
+
+def declare_exchange(channel: amqp.Channel, name: str) -> None:
+    """Declare a topic exchange as nameko does. Raises DeclarationConflict if it differs."""
+    try:
+        channel.exchange_declare(name, "topic", durable=True, auto_delete=False)
+    except amqp.PreconditionFailed as error:
+        raise DeclarationConflict("exchange", name, error.reply_text) from error

@@ -1,0 +1,159 @@
+"""The connection on which a service consumes events: pika's `SelectConnection` in a thread."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from queue import Queue
+from threading import Thread
+from typing import Any
+
+import pika
+from pika.exceptions import ChannelClosedByBroker
+
+from infra.config.server_trust import tls_context
+from infra.transport.rabbitmq.connections import SILENCE_TIMEOUT_SECONDS
+
+HEARTBEAT_SECONDS = 3
+MAX_SILENT_SECONDS = 5
+"""The silence after which the broker counts as gone. pika's own check takes up to 16 seconds."""
+
+
+class Refused(OSError):
+    """The broker has refused a command and closed the channel. `errno` is AMQP's reply code."""
+
+
+class LenientProperties(pika.BasicProperties):
+    """Message properties that leave out what cannot be decoded.
+
+    pika otherwise drops the connection, for example over a timestamp header in milliseconds, and
+    the broker would deliver that message again and again.
+    """
+
+    def decode(self, encoded: bytes, offset: int = 0) -> "LenientProperties":
+        with suppress(Exception):
+            super().decode(encoded, offset)
+        return self
+
+
+pika.spec.props[pika.BasicProperties.INDEX] = LenientProperties
+
+
+class ConsumerConnection:
+    """A connection with one channel, which keeps receiving while its owner handles a batch.
+
+    pika's objects may be used only in the thread of its event loop. The owner therefore passes
+    methods of `pika.channel.Channel` to `ask` and `send`. Every failure of the broker or the
+    network is raised as OSError, also if connecting takes more than `seconds`.
+    """
+
+    def __init__(self, uri: str, seconds: float = SILENCE_TIMEOUT_SECONDS) -> None:
+        self._replies: Queue[tuple[Any, ...]] = Queue()
+        self._error: Exception | None = None
+        parameters = pika.URLParameters(uri)
+        if parameters.ssl_options:
+            parameters.ssl_options = pika.SSLOptions(tls_context())
+        parameters.heartbeat = HEARTBEAT_SECONDS
+        parameters.virtual_host = parameters.virtual_host or "/"  # As kombu reads amqp://host//.
+        self._connection = pika.SelectConnection(parameters, self._on_open, self._end, self._end)
+        self._loop = self._connection.ioloop
+        # pika's own time limit does not cover looking up the host's name.
+        self._deadline = self._loop.call_later(seconds, self._give_up)
+        self._thread = Thread(target=self._run, daemon=True)
+        self._thread.start()
+        self._wait()
+
+    def open_channel(self) -> None:
+        """Open the channel. Call this first, and again to continue after Refused."""
+        if isinstance(self._error, Refused):
+            self._error, self._replies = None, Queue()
+        self.check()
+        self._loop.add_callback_threadsafe(self._open_channel)
+        self._wait()
+
+    def ask(self, method: Callable[..., object], *args: Any, **options: Any) -> tuple[Any, ...]:
+        """Call a method of the channel, and wait for the arguments of its `callback`."""
+        self.send(method, *args, **options, callback=self._reply)
+        return self._wait()
+
+    def send(self, method: Callable[..., object], *args: Any, **options: Any) -> None:
+        """Call a method of the channel without waiting. A refusal is raised by a later call."""
+
+        def call() -> None:
+            if self._channel.is_open:
+                method(self._channel, *args, **options)
+
+        self.check()
+        self._loop.add_callback_threadsafe(call)
+
+    def fail(self, error: Exception) -> None:
+        """Make the owner's current or next call raise `error`, unless there was an earlier one."""
+        self._error = self._error or error
+        self._reply()
+
+    def check(self) -> None:
+        """Raise the connection's error if it has failed."""
+        if self._error is not None:
+            raise self._error
+
+    def close(self, wait_seconds: float = 0) -> None:
+        """Close the connection. The broker redelivers any unacknowledged messages."""
+        if not self._connection.is_closed:
+            self._loop.add_callback_threadsafe(self._close)
+            self._thread.join(wait_seconds)
+
+    def _wait(self) -> tuple[Any, ...]:
+        reply = self._replies.get()
+        self.check()
+        return reply
+
+    # The remaining methods run in the thread of the event loop.
+
+    def _run(self) -> None:
+        try:
+            self._loop.start()
+        except Exception as error:
+            self.fail(error)
+        finally:
+            self._loop.close()
+
+    def _reply(self, *arguments: Any) -> None:
+        self._replies.put(arguments)
+
+    def _on_open(self, _connection: object) -> None:
+        self._loop.remove_timeout(self._deadline)
+        self._watch_silence(bytes_before=0, silent_seconds=0)
+        self._reply()
+
+    def _watch_silence(self, bytes_before: int, silent_seconds: int) -> None:
+        # Counting ticks, unlike reading a clock, does not blame the broker if this process stalls.
+        received = self._connection.bytes_received
+        silent_seconds = silent_seconds + 1 if received == bytes_before else 0
+        if silent_seconds >= MAX_SILENT_SECONDS:
+            self._give_up()
+        else:
+            self._loop.call_later(1, partial(self._watch_silence, received, silent_seconds))
+
+    def _open_channel(self) -> None:
+        if self._connection.is_open:
+            self._channel = channel = self._connection.channel(on_open_callback=self._reply)
+            channel.add_on_close_callback(self._on_channel_closed)
+            channel.add_on_cancel_callback(lambda _: self.fail(OSError("the queue was deleted")))
+            channel.add_callback(lambda _: self._reply(), [pika.spec.Basic.GetEmpty], False)
+
+    def _on_channel_closed(self, _channel: object, reason: Exception) -> None:
+        if isinstance(reason, ChannelClosedByBroker):
+            self.fail(Refused(reason.reply_code, reason.reply_text))
+
+    def _give_up(self) -> None:
+        self.fail(OSError("the broker does not answer"))
+        self._close()
+
+    def _close(self) -> None:
+        if not (self._connection.is_closing or self._connection.is_closed):
+            self._connection.close()
+
+    def _end(self, _connection: object, reason: Exception) -> None:
+        if isinstance(self._error, Refused):
+            self._error = None  # Opening another channel no longer helps.
+        self.fail(OSError(repr(reason)))
+        self._loop.stop()

@@ -1,0 +1,182 @@
+"""The dependency provider for calling another service."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, TypeVar
+from uuid import uuid4
+from weakref import WeakKeyDictionary
+
+import amqp
+import eventlet
+import structlog
+from marshmallow import ValidationError
+from nameko.exceptions import BadRequest, RemoteError, deserialize
+from nameko.extensions import DependencyProvider
+
+from infra.config import SERVICES
+from infra.contracts.call import Call, CallFailed, Request, Response
+from infra.core.errors import PROBLEMS, Conflict, Problem, Unavailable
+from infra.formats import json
+from infra.observability import outages
+from infra.transport.rabbitmq.connections import AMQP_ERRORS, ChannelPool
+from infra.transport.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE
+from infra.transport.rpc.server import embedded_servers, publish_json
+from infra.transport.workers import Resources
+from infra.validation.schema import dump, schema_of
+
+log = structlog.get_logger(__name__)
+
+Name = TypeVar("Name", bound=str)
+
+
+@dataclass(frozen=True)
+class Rpc:
+    """Calls other services on behalf of one worker. Never use it inside a transaction."""
+
+    send: Callable[..., Any]
+    """`send(service, method, token, **arguments)` calls an API operation, and returns its JSON."""
+    sign_token: Callable[[], str]
+
+    def ask(self, call: Call[Request, Response], request: Request) -> Response:
+        """Make an internal call with this service's own token, and return the response.
+
+        Raises Unavailable if the other service cannot answer now; the call may still have run. An
+        error that is not in `call.raises` is logged, and raised as CallFailed.
+        """
+        method, body = INTERNAL_PREFIX + call.name, dump(call.request, request)
+        try:
+            reply = self.send(call.service, method, self.sign_token(), body=body)
+            response: Response = schema_of(call.response, ignore_unknown=True).load(reply)
+        except (Problem, BadRequest, RemoteError, ValidationError) as error:
+            if isinstance(error, (Unavailable, *call.raises)):
+                raise
+            cause = error.code if isinstance(error, Problem) else type(error).__name__
+            log.error("call_failed", callee=call.service, method=method, error=cause)
+            raise CallFailed(
+                f"{call.service} is running, but the call {call.name} failed ({cause}). "
+                "Ask the operator to look for call_failed in the log."
+            ) from None
+        return response
+
+    def ask_each(
+        self, calls: Mapping[str, Call[Request, Response]], request: Request
+    ) -> dict[str, Response]:
+        """Make the calls in parallel, and return the available services' responses by service."""
+        return gather([*calls], lambda service: self.ask(calls[service], request))
+
+
+def gather(services: Sequence[Name], ask: Callable[[Name], Response]) -> dict[Name, Response]:
+    """Run `ask` for each service in parallel, and leave out the services that are unavailable."""
+
+    def attempt(service: Name) -> Response | Problem:
+        try:
+            return ask(service)
+        except Problem as problem:
+            return problem  # eventlet would print an error that ends a thread.
+
+    responses = {}
+    for service, outcome in zip(
+        services, eventlet.GreenPool().imap(attempt, services), strict=True
+    ):
+        if not isinstance(outcome, Problem):
+            responses[service] = outcome
+        elif not isinstance(outcome, Unavailable):
+            raise outcome
+    return responses
+
+
+class RpcClient(DependencyProvider):
+    """Provides an `Rpc`, whose calls wait for a reply for at most `timeout_seconds`."""
+
+    resources = Resources()
+
+    def __init__(self, timeout_seconds: float = 10.0) -> None:
+        self._timeout_seconds = timeout_seconds
+
+    def setup(self) -> None:
+        uri = self.resources.settings.amqp_uri
+        self._pools = {service: ChannelPool(uri) for service in SERVICES} if uri else {}
+        self._reply_keys = WeakKeyDictionary[amqp.Connection, str]()
+
+    def stop(self) -> None:
+        for pool in self._pools.values():
+            pool.close()
+
+    def get_dependency(self, worker_ctx: Any) -> Rpc:
+        sign_token = partial(self.resources.tokens.for_service, self.container.service_name)
+        # A reference to the worker itself would form a cycle, which keeps its arguments in memory.
+        return Rpc(partial(self._call, worker_ctx.context_data), sign_token)
+
+    def _call(
+        self, context: dict[str, Any], service: str, method: str, token: str, /, **arguments: Any
+    ) -> Any:
+        data = context | {"auth_token": token}
+        data |= {"caller": None, "client": None, "pause": None}
+        headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
+        payload = json.dumps({"args": [], "kwargs": arguments})
+        unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
+        caller = self.container.service_name
+        outage = outages.calls(caller, service)
+        try:
+            with eventlet.Timeout(self._timeout_seconds, unavailable):
+                reply = json.loads(self._send(service, method, payload, headers))
+        except (Unavailable, *AMQP_ERRORS) as error:
+            broker_down = not self.resources.settings.embedded and isinstance(error, OSError)
+            (outages.broker(caller) if broker_down else outage).failed(error)
+            raise unavailable from None
+        outage.succeeded()
+        if reply["error"]:
+            raise _error_of(reply["error"])
+        return reply["result"]
+
+    def _send(self, service: str, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        if self.resources.settings.embedded:
+            if service not in embedded_servers:
+                raise OSError("the service does not run in this process")
+            server = embedded_servers[service]
+            # The call goes on in its own thread if the time limit interrupts this one.
+            return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
+        call_id, replies = str(uuid4()), list[amqp.Message]()
+        # The broker drops a call that no service has taken when the time is up.
+        options = {"headers": headers, "expiration": self._timeout_seconds, "mandatory": True}
+        with self._pools[service].borrow() as channel:
+            key = self._reply_key(channel)
+            channel.basic_consume(self._reply_queue(key), no_ack=True, callback=replies.append)
+            options |= {"reply_to": key, "correlation_id": call_id}
+            publish_json(channel, payload, RPC_EXCHANGE, f"{service}.{method}", **options)
+            # The queue may also hold a second reply to an earlier call that was redelivered.
+            while not (matching := [each for each in replies if _is_reply(each, call_id)]):
+                channel.connection.drain_events()
+        return bytes(matching[0].body)
+
+    def _reply_key(self, channel: amqp.Channel) -> str:
+        """Return the routing key of this connection's reply queue.
+
+        The queue is reused for all calls, because a cluster is slow to declare a queue.
+        """
+        if channel.connection not in self._reply_keys:
+            key = str(uuid4())
+            channel.queue_declare(self._reply_queue(key), exclusive=True, auto_delete=False)
+            channel.queue_bind(self._reply_queue(key), RPC_EXCHANGE, key)
+            self._reply_keys[channel.connection] = key
+        return self._reply_keys[channel.connection]
+
+    def _reply_queue(self, key: str) -> str:
+        return f"rpc.reply-{self.container.service_name}-{key}"
+
+
+def _is_reply(message: amqp.Message, call_id: str) -> bool:
+    return bool(message.properties.get("correlation_id") == call_id)
+
+
+def _error_of(error: Mapping[str, Any]) -> Exception:
+    if "problem" not in error:
+        return deserialize(error)  # type: ignore[no-any-return]
+    more = dict(error["problem"])
+    kind = PROBLEMS.get(more.pop("status"), Problem)
+    code, detail = more.pop("type"), more.pop("detail", "")
+    problem = Conflict(code, detail) if kind is Conflict else kind(detail)
+    problem.code, problem.errors = code, more.pop("errors", {})
+    problem.more = {name: value for name, value in more.items() if name != "title"}
+    return problem

@@ -1,0 +1,176 @@
+"""The nameko entrypoint that lets a service method marked `@route` be called over RPC too."""
+
+import re
+import time
+from collections.abc import Mapping
+from typing import Any
+
+import structlog
+from kombu.utils import json as kombu_json
+from marshmallow import ValidationError
+from nameko.exceptions import IncorrectSignature, MalformedRequest
+from nameko.extensions import Entrypoint
+
+from infra.core.errors import Malformed, Problem, Unauthorized, invalid
+from infra.formats import json
+from infra.observability import outages, telemetry, tracing
+from infra.security import context
+from infra.transport.api.admission import Admission
+from infra.transport.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
+from infra.transport.api.results import RawResponse, as_json, as_problem
+from infra.transport.rpc.server import RpcServer
+from infra.transport.workers import Resources, run_worker
+from infra.validation.fields import Id, StrictInt, Text, safe_field_name
+
+log = structlog.get_logger(__name__)
+
+PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": StrictInt(), None: Text()}
+"""Maps each type of URL path parameter to the marshmallow field that validates it."""
+
+CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
+
+
+class RpcEntrypoint(Entrypoint):
+    """Runs a route's method in a worker, with the same checks as over HTTP.
+
+    A call has the path values, `body`, `query` and `headers` as keyword arguments. Its token is
+    `auth_token` in the context data. The worker's context data does not contain the token.
+    """
+
+    server = RpcServer()
+    resources = Resources()
+    admission = Admission()
+
+    def __init__(self, route: Route, **options: Any) -> None:
+        super().__init__(**options)
+        self.route = route
+
+    def setup(self) -> None:
+        self.server.methods[self.method_name] = self
+
+    def stop(self) -> None:
+        self.server.stop()
+
+    def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        """Run the call in a message, and return its result as JSON."""
+        service, anonymous = self.container.service_name, self.route.anonymous
+        about, span, error, status = context.Context(service=service), None, None, 200
+        name, parent = f"call {self.method_name}", headers.get("nameko.traceparent")
+        if not anonymous:
+            span = None if self.route.polled else tracing.start(service, name, "SERVER", parent)
+            request_id = headers.get("nameko.correlation_id")
+            about = context.from_request(service, request_id, tracing.header(span) or parent)
+        refusal: dict[str, Any] = {}
+        started = time.perf_counter()
+        with context.use_context(about):
+            try:
+                result = self._run(payload, headers)
+            except Exception as raised:
+                is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
+                reported = raised if is_nameko else as_problem(raised, self)
+                error, status = type(reported).__name__, getattr(reported, "status", 400)
+                problem = reported if isinstance(reported, Problem) else Malformed()
+                refusal = self.route.describe_refusal(problem)
+                raise reported from None
+            else:
+                outages.database(service).succeeded_if_awaited(self)
+                return result
+            finally:
+                seconds = time.perf_counter() - started
+                if self.route.polled and error:
+                    span = tracing.start(service, name, "SERVER", parent, seconds)
+                tracing.finish(span)
+                self._record(status, error, seconds, refusal)
+
+    def _record(
+        self, status: int, error: str | None, seconds: float, refusal: dict[str, Any]
+    ) -> None:
+        labels = (self.container.service_name, self.route.url, str(status))
+        telemetry.REQUESTS.labels(*labels).observe(seconds)
+        if self.route.anonymous:
+            return
+        ms = round(seconds * 1000, 2)
+        if self.route.polled and not error:
+            log.debug("call_answered", method=self.method_name, ms=ms)
+        else:
+            log.info("call_answered", method=self.method_name, ms=ms, error=error, **refusal)
+
+    def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        route, token = self.route, headers.get("nameko.auth_token")
+        if not isinstance(token, str) or not token:
+            raise Unauthorized('Send the token as context_data={"auth_token": …}.')
+        caller = self.resources.tokens.caller(f"Bearer {token}")
+        route.authorise(caller)
+        check_size(len(payload), route.max_body)
+        with (
+            self.admission.reserve_memory(len(payload)),
+            self.admission.admit(route, len(payload)) as pause,
+        ):
+            kwargs = self._keyword_arguments(_parse(payload))
+            arguments = _path_values(route, kwargs)
+            caller.check_resource(arguments.values())
+            sent = {name.lower(): text for name, text in _texts(kwargs, "headers").items()}
+            route.check_headers(sent)
+            arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
+            stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
+            self.container.service_cls.check_caller(self.resources.database, caller)
+            result = run_worker(
+                self, (), arguments, caller=caller, call_id_stack=stack, pause=pause
+            )
+            if isinstance(result, RawResponse) and isinstance(result.body, bytes):
+                return result.body
+            return as_json(result, route.response)
+
+    def _keyword_arguments(self, call: Any) -> dict[str, Any]:
+        if not isinstance(call, dict) or not isinstance(call.get("kwargs"), dict):
+            raise MalformedRequest("The message has no `kwargs`.")
+        kwargs: dict[str, Any] = call["kwargs"]
+        # `route` marks every argument as sensitive.
+        names = sorted(self.sensitive_arguments)
+        if call.get("args") or kwargs.keys() - {*names, "headers"}:
+            expected = ", ".join(names) or "none"
+            raise IncorrectSignature(f"Send only these arguments, each by its name: {expected}.")
+        return kwargs
+
+
+def _parse(payload: bytes) -> Any:
+    """Parse an RPC call's JSON, converting kombu's wrapped UUIDs, dates and times to strings."""
+    call = parse_body(payload)
+    try:
+        return json.plain(kombu_json.loads(payload)) if b'"__type__"' in payload else call
+    except Exception:
+        raise Malformed("Send only JSON values, UUIDs, dates and times.") from None
+
+
+def _path_values(route: Route, kwargs: Mapping[str, Any]) -> dict[str, Any]:
+    values = {}
+    for variable in PATH_VARIABLE.finditer(route.url):
+        name = variable["name"]
+        if kwargs.get(name) is None:
+            raise invalid(name, "Missing data for required field.")
+        try:
+            values[name] = PATH_FIELDS[variable["kind"]].deserialize(kwargs[name])
+        except ValidationError as error:
+            raise invalid(name, " ".join(error.messages)) from error
+    return values
+
+
+def _texts(kwargs: Mapping[str, Any], part: str) -> dict[str, str]:
+    """Return an RPC call's `query` or `headers` with string values, as they would be over HTTP."""
+    values = kwargs.get(part, {})
+    if not isinstance(values, dict):
+        raise invalid(part, "Send an object with names and values.")
+    for name, value in values.items():
+        if isinstance(value, list | dict):
+            raise invalid(safe_field_name(name), "Send a text, a number, true or false.")
+    return {
+        name: value if isinstance(value, str) else str(value).lower()
+        for name, value in values.items()
+        if value is not None
+    }
+
+
+def _call_ids(stack: object) -> list[str]:
+    """Return the valid ids in a nameko call id stack. Invalid ids would crash the service."""
+    ids = stack if isinstance(stack, list) else []
+    return [each for each in ids if isinstance(each, str) and CALL_ID.fullmatch(each)]

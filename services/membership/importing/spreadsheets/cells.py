@@ -1,0 +1,133 @@
+"""Repairs cell values mangled by spreadsheet programs, and rejects unrepairable ones."""
+
+import re
+import unicodedata
+from contextlib import suppress
+from datetime import datetime
+from typing import Literal
+
+from infra.localisation import clock
+from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
+from infra.localisation.country.phones import CALLING_CODE, MAX_NATIONAL_DIGITS
+from infra.programme.current import PROGRAMME
+
+DateOrder = Literal["dmy", "mdy"]
+
+INVISIBLE = re.compile("[\u00ad\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]")
+TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
+"""Matches the escapes that force a spreadsheet to treat a value as text."""
+
+MOJIBAKE = re.compile(
+    "(?:Ã|[ÄÅ](?!\xa0))[\x80-\xbf\u0152-\u0192\u02c6\u02dc\u2013-\u2122]|Â\xa0|â€|ï»¿|√[•§∂ÖÑñ©º∏]"
+)
+"""Matches UTF-8 text that was wrongly decoded as Windows-1252, Latin-1 or Mac Roman."""
+
+LOST_LETTER = re.compile(r"\ufffd|Ã[\x80-\xbf…–„]")
+QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")
+ERROR_VALUE = re.compile(r"#+|#N/A|#[A-ZÅÄÖ/0]+[!?]|(?:Err|Fel):[0-9]{3}")
+SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]+")
+FORMATTED_NUMBER = re.compile(r"([0-9]+|[1-9][0-9]{0,2}(?: [0-9]{3})+)(?:[.,]00?)?")
+NUMBER_FIELDS = ("personal_number", "member_number", "phone", "unit")
+
+TIME = r"(?:[ T][0-9]{1,2}[:.][0-9:.]+(?: ?[AP]M)?)?"
+YEAR_FIRST = re.compile(rf"([0-9]{{4}})[-/.]([0-9]{{1,2}})[-/.]([0-9]{{1,2}}){TIME}")
+YEAR_LAST = re.compile(rf"([0-9]{{1,2}})([-/.])([0-9]{{1,2}})[-/. ]([0-9]{{4}}){TIME}")
+COMPACT_DAY = re.compile(r"([0-9]{4})([0-9]{2})([0-9]{2})")
+SHORT_YEAR = re.compile(rf"[0-9]{{6}}|[0-9]{{1,2}}[-/.][0-9]{{1,2}}[-/.][0-9]{{1,2}}{TIME}")
+SERIAL_DAY = re.compile(r"[0-9]{5}(?:[.,][0-9]+)?")
+ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
+
+UNCLEAR_ORDER = "Day and month can be in either order. Choose the date order: dmy or mdy."
+
+HAS_ZERO_CODES = any(re.fullmatch("0[0-9]{3}", unit.code) for unit in PROGRAMME.units)
+"""Whether some units have a code of four digits that begins with a zero."""
+
+
+def clean(text: str) -> str:
+    """Normalise whitespace, repair mojibake, and remove invisible characters and TEXT_MARK."""
+    if not text.isascii():
+        text = unicodedata.normalize("NFC", INVISIBLE.sub("", _repair_mojibake(text)))
+    text = " ".join(text.split())
+    return TEXT_MARK.sub(r"\1", text) if text.startswith(("'", "=")) else text
+
+
+def restore(field: str, text: str) -> str:
+    """Undo a spreadsheet's conversion of text to a number.
+
+    Raises ValueError if the original value cannot be recovered.
+    """
+    if ERROR_VALUE.fullmatch(text):
+        raise ValueError("The cell has an error or a formula without a result. Write the value.")
+    if SCIENTIFIC.fullmatch(text):
+        raise ValueError("The spreadsheet has rounded the number. Enter it again, as text.")
+    if LOST_LETTER.search(text) or (field == "name" and QUESTION_MARK_IN_WORD.search(text)):
+        raise ValueError("A letter was lost in saving. Correct it, and save as .xlsx or UTF-8.")
+    if field not in NUMBER_FIELDS:
+        return text
+    if ISO_DAY.fullmatch(text):
+        raise ValueError("The cell has a date. Enter the value again, as text.")
+    text = plain_number(text)
+    if field == "phone":
+        return _restore_phone(text)
+    if field == "personal_number":
+        return PERSONAL_NUMBERS.restore_zeros(text)
+    return restore_unit_code(text) if field == "unit" else text
+
+
+def plain_number(text: str) -> str:
+    """Strip number formatting, so `1 280,00` becomes `1280`. Other text is unchanged."""
+    match = FORMATTED_NUMBER.fullmatch(text)
+    return match[1].replace(" ", "") if match else text
+
+
+def restore_unit_code(text: str) -> str:
+    """Restore the leading zero of a three-digit code, so `114` becomes `0114`."""
+    return text.zfill(4) if HAS_ZERO_CODES and re.fullmatch("[0-9]{3}", text) else text
+
+
+def iso_day(text: str, order: DateOrder | None = None) -> str:
+    """Reformat a date as YYYY-MM-DD, or raise ValueError. An impossible day is not detected."""
+    if match := YEAR_FIRST.fullmatch(text) or COMPACT_DAY.fullmatch(text):
+        year, month, day = match.groups()
+    elif match := YEAR_LAST.fullmatch(text):
+        day, separator, month, year = match.groups()
+        # Even 25/3/2024 needs an explicit order, because a spreadsheet may have swapped day and
+        # month in other rows.
+        if order is None and separator != ".":
+            raise ValueError(UNCLEAR_ORDER)
+        if order == "mdy":
+            day, month = month, day
+    else:
+        return _day_of_instant(text)
+    return f"{year}-{month:0>2}-{day:0>2}"
+
+
+def _day_of_instant(text: str) -> str:
+    if SHORT_YEAR.fullmatch(text):
+        raise ValueError("The year has two digits. Write the day as YYYY-MM-DD.")
+    if SERIAL_DAY.fullmatch(text):
+        # A serial date is ambiguous: it counts days from either 1900 or 1904.
+        raise ValueError("The cell has a number. Format the column as dates, and save again.")
+    with suppress(ValueError, OverflowError):
+        instant = datetime.fromisoformat(text)
+        if instant.tzinfo is not None:
+            return clock.day_of(instant).isoformat()
+    raise ValueError("Not a day. Write it as YYYY-MM-DD.")
+
+
+def _restore_phone(text: str) -> str:
+    if re.fullmatch("-[0-9]+", text):
+        raise ValueError("The spreadsheet has calculated the number. Enter it again, as text.")
+    if not re.fullmatch("[1-9][0-9]*", text) or len(text) <= MAX_NATIONAL_DIGITS:
+        return text
+    if not text.startswith(str(CALLING_CODE)):
+        raise ValueError("The number has lost its plus sign. Enter it again, as text.")
+    return f"+{text}"
+
+
+def _repair_mojibake(text: str) -> str:
+    if MOJIBAKE.search(text):
+        for encoding in ("cp1252", "latin-1", "mac_roman"):
+            with suppress(UnicodeError):
+                return text.encode(encoding).decode()
+    return text

@@ -1,0 +1,86 @@
+"""Reads CSV files in any delimiter and encoding that Excel produces."""
+
+import csv
+import re
+from collections.abc import Iterator
+from itertools import islice
+
+from services.membership.importing.spreadsheets.cells import clean
+from services.membership.importing.spreadsheets.encodings import detect_encoding
+from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.files import File, open_text
+from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, IsHeader, Sheet
+
+DELIMITERS = ",;\t"
+DELIMITER_LINE = re.compile(r'\ufeff?"?sep=(.)"?[,;\s]*', re.IGNORECASE)
+MAX_CELL_CHARACTERS = 1 << 20
+
+
+def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
+    """Validate a CSV file and return it as a sheet.
+
+    A syntax or encoding error raises TableError before any row is imported.
+    """
+    csv.field_size_limit(MAX_CELL_CHARACTERS)
+    encoding = encoding or detect_encoding(path)
+
+    def read_rows() -> Iterator[list[str]]:
+        with open_text(path, encoding) as file:
+            # Excel hides the `sep=` line, so skip it to keep the row numbers the same as in Excel.
+            lines = islice(file, 1 if declared else 0, None)
+            yield from csv.reader(lines, delimiter=delimiter, strict=True)
+
+    try:
+        with open_text(path, encoding) as file:
+            start = list(islice(file, MAX_HEADER_ROW))
+        if start and re.match(r"\s*<[?!a-zA-Z]", start[0]):
+            raise TableError(
+                "not_a_table",
+                f"{path.name} is HTML or XML. Open it in a spreadsheet, and save it as .xlsx.",
+            )
+        declared = DELIMITER_LINE.fullmatch(start[0]) if start else None
+        delimiter = declared[1] if declared else _choose_delimiter(start, is_header)
+        return Sheet("", read_rows, problems=_check_quotes(path, read_rows(), delimiter))
+    except LookupError as error:
+        raise TableError("encoding", f"There is no encoding {encoding}. Try cp1252.") from error
+    except UnicodeError as error:
+        raise TableError("encoding", f"{path.name} is not in {encoding}.") from error
+
+
+def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
+    """Return the delimiter that produces the most known column headers.
+
+    Ties go to the delimiter that produces the most cells.
+    """
+
+    def rank(delimiter: str) -> tuple[int, int]:
+        rows = [line.split(delimiter) for line in lines]
+        known = (sum(is_header(clean(cell).strip('"')) for cell in row) for row in rows)
+        return max(known, default=0), sum(map(len, rows))
+
+    return max(DELIMITERS, key=rank)
+
+
+def _check_quotes(path: File, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
+    """Find rows where a stray quotation mark has merged several lines.
+
+    Returns a dict that maps row numbers to error messages.
+    """
+    problems = {}
+    number = 0
+    try:
+        for number, cells in enumerate(rows, start=1):
+            for cell in cells:
+                has_lines = "\n" in cell or "\r" in cell
+                if has_lines and cell.count(delimiter) >= max(len(cells) - 1, 2):
+                    problems[number] = (
+                        f"A quotation mark joins {len(cell.splitlines())} lines into one row. "
+                        "Remove it."
+                    )
+    except csv.Error as error:
+        raise TableError(
+            "quotation_mark",
+            f"{path.name} has a stray or unclosed quotation mark in row {number + 1}. Remove it. "
+            "Nothing was imported.",
+        ) from error
+    return problems

@@ -1,0 +1,137 @@
+"""Calls membership with nameko's stock client, as a broker user made by `--caller`."""
+
+from collections.abc import Iterator
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
+
+from infra.security.caller import Person
+from tests.infra.transport.rpc.conftest import EXCHANGE, Callee
+from tests.infra.transport.rpc.sample_requests import NAME, joining
+from tests.membership.client import Client
+from tests.support.rpc import stock_proxy
+
+
+@pytest.fixture
+def membership(callee: Callee, token: str) -> Iterator[Any]:
+    with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
+        yield rpc.membership
+
+
+def refusal(method: Any, **arguments: Any) -> RemoteError:
+    with pytest.raises(RemoteError) as raised:
+        method(**arguments)
+    error: RemoteError = raised.value
+    return error
+
+
+def test_join_is_replayed_by_id_on_both_ways(callee: Callee, membership: Any) -> None:
+    body = joining()
+    member = membership.join(body=body)
+    assert member["id"] == body["id"]
+    assert membership.join(body=body) == member
+    over_http = callee.membership.call("POST", "membership", "/members", body)
+    assert (over_http.status_code, over_http.json()) == (200, member)
+    assert refusal(membership.join, body={**body, "source": "union"}).exc_type == "Conflict"
+
+
+def test_only_the_first_sender_gets_a_replay(callee: Callee, membership: Any) -> None:
+    body = joining()
+    member = callee.membership.call("POST", "membership", "/members", body).json()
+    assert membership.join(body=body) == member
+    with stock_proxy(
+        callee.uri("ombud"), callee.membership.token(subject="other"), EXCHANGE
+    ) as rpc:
+        assert refusal(rpc.membership.join, body=body).exc_type == "Conflict"
+
+
+def test_personal_data_needs_a_purpose_and_is_logged(membership: Any, callee: Callee) -> None:
+    member_id, why = membership.join(body=joining())["id"], {"X-Purpose": "Välkomstsamtal"}
+    assert NAME not in str(membership.get_member(member_id=member_id))
+    assert NAME in str(membership.get_member(member_id=member_id, headers=why))
+    assert "X-Purpose: " in refusal(membership.export_member, member_id=member_id).value
+    rows = Client.of(callee.membership).access_log(member_id)
+    assert ("test", "Välkomstsamtal") in [(row["who"], row["purpose"]) for row in rows]
+
+
+def test_uuids_dates_and_times_may_be_objects(membership: Any) -> None:
+    member_id, union = uuid4(), {"organisation": "Kommunal", "consent_at": datetime.now(UTC)}
+    membership.join(body=joining(id=member_id, joined_on=date(2026, 5, 4), union=union))
+    assert membership.get_member(member_id=member_id)["joined_on"] == "2026-05-04"
+    assert "Send only JSON" in refusal(membership.join, body=joining(name=Decimal(1))).value
+
+
+def test_query_takes_numbers_and_pages_by_cursor(membership: Any) -> None:
+    first = membership.list_units(query={"limit": 2})
+    second = membership.list_units(query={"limit": 1, "cursor": first["next"]})
+    assert first["items"] + second["items"] == membership.list_units(query={"limit": 3})["items"]
+
+
+@pytest.mark.parametrize(
+    ("method", "arguments", "kind", "text"),
+    [
+        ("join", {"body": joining(email=NAME)}, "Invalid", "\nemail: "),
+        ("join", {"body": joining(**{NAME: 1})}, "Invalid", "Unknown"),
+        ("join", {"body": None}, "Invalid", ""),
+        ("join", {}, "Invalid", "\nunit: "),
+        ("get_member", {}, "Invalid", "\nmember_id: "),
+        ("get_member", {"member_id": NAME}, "Invalid", "\nmember_id: "),
+        ("get_member", {"member_id": str(uuid4())}, "NotFound", ""),
+        ("get_unit", {"code": "\0"}, "Invalid", "\ncode: "),
+        ("list_units", {"query": {"limit": [1]}}, "Invalid", "\nlimit: "),
+        ("list_units", {"query": NAME}, "Invalid", "\nquery: "),
+    ],
+)
+def test_error_keeps_its_type_and_names_the_field(
+    callee: Callee, membership: Any, method: str, arguments: dict[str, Any], kind: str, text: str
+) -> None:
+    error = refusal(getattr(membership, method), **arguments)
+    assert (error.exc_type, text in error.value) == (kind, True), error
+    line = callee.logged("call_answered")[-1]
+    assert (line["method"], line["error"], line["caller"]) == (method, kind, "test")
+    assert NAME not in error.value + callee.membership.log.read_text(encoding="utf-8")
+
+
+def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
+    member = membership.join(body=joining(personal_number="19811218-9876"))
+    error = refusal(membership.join, body=joining(personal_number="19811218-9876"))
+    assert (error.exc_type, f"member_id: {member['id']}" in error.value) == ("Conflict", True)
+    assert error.value.startswith("person_registered: This person is already registered.")
+
+
+def test_unsupported_header_is_refused_as_over_http(membership: Any) -> None:
+    error = refusal(membership.join, body=joining(), headers={"Idempotency-Key": "1"})
+    assert "choose the `id`" in error.value
+    assert membership.join(body=joining(), headers={"Prefer": "return=minimal"})["id"]
+
+
+def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> None:
+    with pytest.raises(IncorrectSignature, match="by its name: body"):
+        membership.join(joining())
+    with pytest.raises(IncorrectSignature, match="by its name: body"):
+        membership.join(**joining())
+    with pytest.raises(MethodNotFound, match="/docs"):
+        membership.check_live()
+
+
+def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
+    with stock_proxy(callee.uri("ombud"), None, EXCHANGE) as rpc:
+        error = refusal(rpc.membership.join, body=joining())
+    assert (error.exc_type, "auth_token" in error.value) == ("Unauthorized", True)
+    line = callee.logged("call_answered")[-1]
+    assert (line["error"], line["code"]) == ("Unauthorized", "unauthorized")
+
+
+def test_change_needs_a_passkey_and_is_recorded(callee: Callee, membership: Any) -> None:
+    member_id = membership.join(body=joining())["id"]
+    person = Person(UUID(member_id), uuid4())
+    token = callee.membership.token("me membership:write", "SE", subject=member_id, person=person)
+    departure = {"left_on": joining()["joined_on"], "reason": "own_request"}
+    with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
+        assert "passkey" in refusal(rpc.membership.leave, member_id=member_id, body=departure).value
+        changes = rpc.membership.list_my_changes(query={"routine": True})["items"]
+    assert [each["operation"] for each in changes] == ["join"]

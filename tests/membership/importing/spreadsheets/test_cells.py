@@ -1,0 +1,111 @@
+"""Tests that values mangled by a spreadsheet are restored or refused, never guessed."""
+
+import pytest
+
+from infra.localisation.country.phones import normalise_phone
+from services.membership.importing.spreadsheets import tables
+from services.membership.importing.spreadsheets.cells import DateOrder, clean, iso_day, restore
+from tests.membership.importing.spreadsheets.spreadsheets import SAVED
+
+
+@pytest.mark.parametrize(
+    ("text", "cleaned"),
+    [
+        ("Ã…sa Ã–berg", "Åsa Öberg"),
+        ("Ã\x85sa", "Åsa"),
+        ("M√§rta", "Märta"),
+        ("Å\xa0imiÄ‡", "Šimić"),
+        ("Å\xa0Berg", "Å Berg"),
+        ("JOÃO", "JOÃO"),
+        ("A\u030asa", "Åsa"),
+        ("\u202a070-174\xa006\xa005\u202c", "070-174 06 05"),
+        ("asa@example.org\u200b", "asa@example.org"),
+        ('="0114"', "0114"),
+        ("'0701740605", "0701740605"),
+        ("'t Hooft", "'t Hooft"),
+    ],
+)
+def test_export_artefacts_are_removed_from_cells(text: str, cleaned: str) -> None:
+    assert clean(text) == cleaned
+
+
+@pytest.mark.parametrize(
+    ("field", "text", "value"),
+    [
+        ("personal_number", "101012383", "0101012383"),
+        ("personal_number", "196 101 029 806", "196101029806"),
+        ("member_number", "7003.0", "7003"),
+        ("member_number", "007", "007"),
+        ("member_number", "#A12", "#A12"),
+        ("unit", "114", "0114"),
+        ("unit", "1 280,00", "1280"),
+    ],
+)
+def test_identifiers_formatted_as_numbers_are_restored(field: str, text: str, value: str) -> None:
+    assert restore(field, text) == value
+
+
+@pytest.mark.parametrize("text", ["701740605", "701740605.0", "46701740605", "070 174 06 05"])
+def test_phone_number_without_leading_zero_or_plus_is_restored(text: str) -> None:
+    assert normalise_phone(restore("phone", text)) == "+46701740605"
+
+
+@pytest.mark.parametrize(
+    ("field", "text", "sentence"),
+    [
+        ("member_number", "1,23457E+11", "rounded"),
+        ("member_number", "2026-01-02", "has a date"),
+        ("member_number", "#N/A", "has an error"),
+        ("name", "#SAKNAS!", "has an error"),
+        ("name", "#NAMN?", "has an error"),
+        ("joined_on", "########", "has an error"),
+        ("name", "?imi?", "letter was lost"),
+        ("name", "Bj\ufffdrn", "letter was lost"),
+        ("name", "BjÃ¶rn Öberg", "letter was lost"),
+        ("phone", "4722123456", "lost its plus sign"),
+        ("phone", "-1740629", "calculated"),
+    ],
+)
+def test_irreparably_corrupted_values_are_rejected(field: str, text: str, sentence: str) -> None:
+    with pytest.raises(ValueError, match=sentence):
+        restore(field, clean(text))
+
+
+def test_csv_saved_as_xlsx_is_repaired_or_refused() -> None:
+    first, second, _ = tables.read(SAVED / "opened_csv.xlsx", lambda text: False).rows()
+    assert first.cells["Namn"] == "Åsa Öberg"
+    with pytest.raises(ValueError, match="rounded"):
+        restore("member_number", second.cells["Medlemsnr"])
+
+
+@pytest.mark.parametrize(
+    ("text", "order"),
+    [
+        ("2024-03-01", "mdy"),
+        ("20240301", None),
+        ("2024/3/1", None),
+        ("2024-03-01 13:45", None),
+        ("2024-02-29T23:00:00Z", None),
+        ("1.3.2024", None),
+        ("1/3/2024", "dmy"),
+        ("3/1/2024 1:45 PM", "mdy"),
+    ],
+)
+def test_unambiguous_dates_are_converted_to_iso_format(text: str, order: DateOrder | None) -> None:
+    assert iso_day(text, order) == "2024-03-01"
+
+
+@pytest.mark.parametrize(
+    ("text", "sentence"),
+    [
+        ("1/3/2024", "date order"),
+        ("25/3/2024", "date order"),
+        ("24-03-01", "two digits"),
+        ("240301", "two digits"),
+        ("45352", "Format the column as dates"),
+        ("våren 2024", "YYYY-MM-DD"),
+    ],
+)
+def test_ambiguous_dates_are_rejected(text: str, sentence: str) -> None:
+    with pytest.raises(ValueError, match=sentence):
+        iso_day(text)

@@ -78,7 +78,7 @@ class Conversations:
         with db:
             keep(event)
 
-    @timer(CATCH_UP_SECONDS)
+    @timer(interval=CATCH_UP_SECONDS, eager=True)
     def catch_up_regularly(self):  # Nothing tells you that the queue was purged.
         catch_up()
 

@@ -1,6 +1,6 @@
 """Records who changed what, in the transaction that makes the change. No values are recorded.
 
-`@route` records requests. A job that works on an officer's order uses `on_behalf_of`.
+`@http` records requests. A job that works on an officer's order uses `on_behalf_of`.
 """
 
 from collections.abc import Iterable, Iterator

@@ -1,12 +1,25 @@
-"""The building blocks of a service: dependencies, common routes, subscriptions and jobs.
+"""The building blocks of a service: its base class, its dependencies and its entrypoints.
 
-A service subclasses `Service`, sets `name`, and adds routes, subscriptions and jobs.
-It opens transactions with `self.database.transaction()` and `self.database.read_only()`.
+A service subclasses `Service`, sets `name`, and adds methods with the decorators `@http`,
+`@event_handler`, `@timer` and `@internal_rpc`. docs/contributing/nameko.md says how they differ
+from nameko's own.
 """
 
 from infra.service.base import Service
 from infra.service.dependencies import Provider, Shared
-from infra.service.subscribe import subscribe
+from infra.service.event_handlers import event_handler
+from infra.service.jobs import timer
 from infra.service.token_revocations import TokenRevocations
+from infra.transport.http.entrypoint import http
+from infra.transport.rpc.internal import internal_rpc
 
-__all__ = ["Provider", "Service", "Shared", "TokenRevocations", "subscribe"]
+__all__ = [
+    "Provider",
+    "Service",
+    "Shared",
+    "TokenRevocations",
+    "event_handler",
+    "http",
+    "internal_rpc",
+    "timer",
+]

@@ -38,12 +38,13 @@ from infra.service.dependencies import (
     SubscriptionProvider,
     UnitsProvider,
 )
-from infra.service.job import job
 from infra.service.job_monitor import JobMonitor, JobsReport
+from infra.service.jobs import timer
 from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
-from infra.transport.http import RawResponse, Route, not_found, openapi, route
-from infra.transport.rpc.internal import internal
+from infra.transport.http import RawResponse, Route, not_found, openapi
+from infra.transport.http.entrypoint import http
+from infra.transport.rpc.internal import internal_rpc
 from infra.validation.fields import QueryInt, QueryNames
 
 OVERRIDABLE = (
@@ -133,12 +134,12 @@ class Service(DeadLetters, UnitAccess):
         """Open the transaction that a route's method gets as `session`."""
         return self.database.transaction() if route.writes else self.database.read_only()
 
-    @route("GET", "/health/live", None, polled=True)
+    @http("GET", "/health/live", None, polled=True)
     def check_live(self) -> Liveness:
         """Check that the process responds."""
         return Liveness()
 
-    @route("GET", "/health/ready", None, polled=True)
+    @http("GET", "/health/ready", None, polled=True)
     def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
@@ -156,7 +157,7 @@ class Service(DeadLetters, UnitAccess):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
         return Readiness(units=units, demo=self.settings.is_demo, programme=PROGRAMME.digest)
 
-    @route("GET", "/prometheus", None, polled=True)
+    @http("GET", "/prometheus", None, polled=True)
     def get_prometheus_metrics(self) -> RawResponse:
         """Get this process's metrics in the Prometheus format."""
         return RawResponse(
@@ -170,24 +171,24 @@ class Service(DeadLetters, UnitAccess):
             self.database, lag_report, self.job_monitor, publishing=not self.settings.embedded
         )
 
-    @route("GET", "/openapi.json", None)
+    @http("GET", "/openapi.json", None)
     def get_openapi(self) -> dict[str, Any]:
         """Get the OpenAPI 3.1 document of this service's public operations."""
         service_cls: type = type(self)
         return openapi.document(service_cls, public=True)
 
-    @route("GET", "/docs", None)
+    @http("GET", "/docs", None)
     def docs(self) -> RawResponse:
         """Show this service's API documentation as a web page."""
         page = openapi.page(self.name)
         return RawResponse(page, "text/html; charset=utf-8", headers=openapi.PAGE_HEADERS)
 
-    @route("GET", "/docs/<path:name>", None)
+    @http("GET", "/docs/<path:name>", None)
     def docs_asset(self, name: str) -> RawResponse:
         """Get a static file of the API documentation page."""
         return RawResponse.tagged(*openapi.asset(name))
 
-    @route("GET", "/freshness", "events:read", polled=True)
+    @http("GET", "/freshness", "events:read", polled=True)
     def get_lag(self) -> Lag:
         """Get how far this service is behind in handling each other service's events."""
         lag = self.subscription.lag_report().report()
@@ -196,19 +197,19 @@ class Service(DeadLetters, UnitAccess):
         self.invalidate_caches()
         return lag
 
-    @route("GET", "/jobs", "ops", polled=True)
+    @http("GET", "/jobs", "ops", polled=True)
     def list_jobs(self) -> JobsReport:
         """List the service's background jobs, and whether each fails, skips records or hangs."""
         return self.job_monitor.report()
 
-    @internal(LIST_CHANGES["membership"], "person:export")
+    @internal_rpc(LIST_CHANGES["membership"], "person:export")
     def internal_list_changes(self, body: ChangesRequest) -> Changes:
         """List this service's changes in a unit and its descendants, newest first."""
         with self.database.read_only() as session:
             where = is_within(ChangeEntry.unit, self.unit_tree(session), body.unit)
             return list_changes(session, where, body)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_expired_changes(self) -> bool:
         with self.database.transaction() as session:
             return delete_expired_changes(session)
@@ -216,7 +217,7 @@ class Service(DeadLetters, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @route("GET", "/events", "events:read", response=FeedPage, public=True, polled=True)
+    @http("GET", "/events", "events:read", response=FeedPage, public=True, polled=True)
     def list_events(self, query: EventsQuery) -> RawResponse:
         """List the events that this service has published, in order of position.
 
@@ -228,7 +229,7 @@ class Service(DeadLetters, UnitAccess):
             page = feed_table.read(session, start.after, query.limit, names, start.epoch)
         return RawResponse(feed.render(page), "application/json")
 
-    @route("GET", "/events.jsonl", "events:read", public=True)
+    @http("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> RawResponse:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = feed.select_names(self.name, self.caller.events)

@@ -15,8 +15,8 @@ from infra.database.paging import Page
 from infra.events import dead_letters
 from infra.events.dead_letters import DeadLetter, Selection
 from infra.observability.correlation_ids import split_into_lines
-from infra.service.subscribe import SubscriptionRunner
-from infra.transport.http import route
+from infra.service.event_handlers import SubscriptionRunner
+from infra.transport.http.entrypoint import http
 from infra.validation.fields import QueryBool
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -105,13 +105,13 @@ class DeadLetters:
     database: Database
     subscription: SubscriptionRunner
 
-    @route("GET", "/dead-letters", "ops", response=LetterSummary)
+    @http("GET", "/dead-letters", "ops", response=LetterSummary)
     def list_dead_letters(self, query: LettersQuery) -> Page[DeadLetter]:
         """List the events that this service could not handle, the newest first."""
         with self.database.read_only() as session:
             return dead_letters.list_letters(session, self.name, query, query.type, query.exhausted)
 
-    @route("GET", "/dead-letters/<uuid:letter_id>", "ops")
+    @http("GET", "/dead-letters/<uuid:letter_id>", "ops")
     def get_dead_letter(self, letter_id: UUID) -> LetterResponse:
         """Get a dead letter with its error and message. The log has the traceback."""
         with self.database.read_only() as session:
@@ -119,7 +119,7 @@ class DeadLetters:
         body, is_base64 = _as_text(letter.body)
         return from_attributes(LetterResponse, letter, body=body, body_is_base64=is_base64)
 
-    @route("POST", "/dead-letters/retry", "ops", response=Retried)
+    @http("POST", "/dead-letters/retry", "ops", response=Retried)
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Retry dead letters now. Safe to repeat, because handled letters are deleted."""
         with self.database.transaction() as session:
@@ -128,7 +128,7 @@ class DeadLetters:
         self.subscription.retry(due[:IMMEDIATE_RETRIES])
         return {"retried": len(due)}
 
-    @route("POST", "/dead-letters/discard", "ops", response=Discarded)
+    @http("POST", "/dead-letters/discard", "ops", response=Discarded)
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard dead letters permanently. This service will never handle their events."""
         with self.database.transaction() as session:

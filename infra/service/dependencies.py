@@ -16,7 +16,7 @@ from infra.events.relay import Relay
 from infra.security import context
 from infra.security.caller import Caller
 from infra.security.context import Context
-from infra.service.subscribe import SubscriptionRunner
+from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.api.event_wait import EventWait
 from infra.transport.rabbitmq.publisher import Publisher
 from infra.transport.workers import Resources, spawn_thread

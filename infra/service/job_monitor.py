@@ -20,7 +20,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, job_records, upsert_all
 from infra.localisation import clock
 from infra.service.dependencies import Provider
-from infra.service.job import Job, JobState
+from infra.service.jobs import Job, JobState
 from infra.transport.workers import spawn_thread
 
 RENEW_SECONDS = 5.0

@@ -16,7 +16,7 @@ from infra.security.caller import Caller
 from infra.security.link_tokens import digest
 from infra.security.scopes import PUBLIC_ONLY
 from infra.service.base import Service
-from infra.service.subscribe import subscribe
+from infra.service.event_handlers import event_handler
 from infra.validation.fields import UnitCode
 
 LAST_TOKEN_PERIOD = timedelta(minutes=2)
@@ -62,13 +62,13 @@ class TokenRevocations(Service):
             with database.read_only() as session:
                 _check_token(session, caller)
 
-    @subscribe("access.tokens_revoked.v1")
+    @event_handler("access", "tokens_revoked")
     def revoke_tokens(self, session: Session, events: list[Event[RevokedTokens]]) -> None:
         revocations = [event.data for event in events]
         _store(session, ((str(each.member_id), each.revoked_at) for each in revocations))
         self.revoke_link_tokens(session, revocations)
 
-    @subscribe("access.connection_tokens_revoked.v1")
+    @event_handler("access", "connection_tokens_revoked")
     def revoke_connection_tokens(
         self, session: Session, events: list[Event[RevokedConnectionTokens]]
     ) -> None:

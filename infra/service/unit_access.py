@@ -1,4 +1,4 @@
-"""Checks a caller's access to units in the cases that `@route` does not check automatically."""
+"""Checks a caller's access to units in the cases that `@http` does not check automatically."""
 
 from collections.abc import Callable
 from typing import Any, Protocol, TypeVar

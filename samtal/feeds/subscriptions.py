@@ -7,7 +7,7 @@ from marshmallow import Schema
 
 from infra.config import SERVICES
 from infra.events.event import data_class_of
-from infra.service.subscribe import Subscribe
+from infra.service.event_handlers import EventHandler
 from infra.validation.schema import schema_of
 from samtal.installation.run import service_class
 
@@ -31,7 +31,7 @@ class HandlerInfo(NamedTuple):
 
 
 def subscriptions() -> list[HandlerInfo]:
-    """Return every `@subscribe` handler of the services, sorted by event type and service."""
+    """Return every `@event_handler` handler of the services, sorted by event type and service."""
     rows = [each for service in SERVICES for each in of_class(service_class(service))]
     return sorted(rows, key=lambda each: (each.event_type, each.service, each.method))
 
@@ -43,5 +43,5 @@ def of_class(service: Any) -> list[HandlerInfo]:
         )
         for name, method in inspect.getmembers(service)
         for entrypoint in getattr(method, "nameko_entrypoints", ())
-        if isinstance(entrypoint, Subscribe)
+        if isinstance(entrypoint, EventHandler)
     ]

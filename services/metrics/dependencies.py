@@ -9,7 +9,7 @@ from nameko.extensions import DependencyProvider
 
 from infra.database import DATABASE_ERRORS
 from infra.service import Provider, Service
-from infra.service.subscribe import SubscriptionRunner
+from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
 from services.metrics.goals.lag import LagMonitor
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan

@@ -13,7 +13,7 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
 from infra.events.event import DomainEvent, Event, decode
-from infra.service import subscribe
+from infra.service import event_handler
 from infra.validation.fields import ChoiceField, Code, IsoDate, StrictInt, Text, UnitCode
 from samtal.feeds.catalogue import all_event_classes
 from samtal.feeds.subscriptions import HandlerInfo, of_class, subscriptions
@@ -156,7 +156,7 @@ def test_subscription_to_unpublished_event_is_reported() -> None:
 
         name = "listener"
 
-        @subscribe("sample.thing_happened.v2")
+        @event_handler("sample", "thing_happened.v2")
         def hear(self, session: object, events: list[Event[ThingHappened]]) -> None:
             """Never called."""
 

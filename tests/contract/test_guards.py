@@ -7,7 +7,7 @@ from typing import get_args
 import pytest
 
 from infra.config import SERVICES
-from infra.transport.http.route import HttpEntrypoint
+from infra.transport.http.entrypoint import HttpEntrypoint
 from samtal.installation.command_log import Command
 from samtal.installation.run import service_class
 from services.membership.member_details.audit_log import Effect

@@ -17,7 +17,7 @@ import eventlet
 import eventlet.wsgi
 from eventlet.semaphore import Semaphore
 
-from infra.service.job import Job
+from infra.service.jobs import Job
 from tests.support.process import JOBS_PORT_VARIABLE, SHARED_VARIABLE
 
 REQUEST_JOB_SECONDS = 2

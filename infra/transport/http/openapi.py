@@ -17,10 +17,10 @@ from infra.core.error_codes import ERROR_CODES
 from infra.core.errors import NotFound
 from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
 from infra.transport.api.declaration import PATH_VARIABLE, Route
+from infra.transport.http.entrypoint import HttpEntrypoint
 from infra.transport.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.transport.http.openapi_examples import add_example
 from infra.transport.http.openapi_schemas import SchemaPlugin, Schemas
-from infra.transport.http.route import HttpEntrypoint
 
 PAGE = """<!doctype html>
 <html lang="en">

@@ -1,4 +1,4 @@
-"""The nameko entrypoint that lets a service method marked `@route` be called over RPC too."""
+"""The nameko entrypoint that lets a service method marked `@http` be called over RPC too."""
 
 import re
 import time
@@ -125,7 +125,7 @@ class RpcEntrypoint(Entrypoint):
         if not isinstance(call, dict) or not isinstance(call.get("kwargs"), dict):
             raise MalformedRequest("The message has no `kwargs`.")
         kwargs: dict[str, Any] = call["kwargs"]
-        # `route` marks every argument as sensitive.
+        # `@http` marks every argument as sensitive.
         names = sorted(self.sensitive_arguments)
         if call.get("args") or kwargs.keys() - {*names, "headers"}:
             expected = ", ".join(names) or "none"

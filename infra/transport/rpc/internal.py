@@ -1,4 +1,4 @@
-"""The `@internal` decorator, which exposes a service method to Samtal's own services only."""
+"""The `@internal_rpc` decorator, which exposes a service method to Samtal's own services only."""
 
 from collections.abc import Callable
 from typing import Any
@@ -15,7 +15,7 @@ from infra.transport.rpc.entrypoint import RpcEntrypoint
 Method = Callable[[Any, Request], Response]
 
 
-def internal(
+def internal_rpc(
     call: Call[Request, Response], scope: str
 ) -> Callable[[Method[Request, Response]], Method[Request, Response]]:
     """Make the decorated method answer `call`, for services whose token has `scope`.

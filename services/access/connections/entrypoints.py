@@ -4,8 +4,8 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.formats import json
 from infra.programme.tree import KINDS, Tree, check_open_unit
-from infra.service.job import job
-from infra.transport.http import Created, RawResponse, route
+from infra.service import http, timer
+from infra.transport.http import Created, RawResponse
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection
@@ -19,14 +19,14 @@ from services.access.webhooks.use_cases import check_party_wide
 
 
 class ConnectionEntrypoints(AccessBase):
-    @route("GET", "/connections", "access:settings")
+    @http("GET", "/connections", "access:settings")
     def list_connections(self, session: Session, tree: Tree) -> Page[ConnectionResponse]:
         """List the systems that may call Samtal, by name."""
         use_cases.check_manager(session, self.caller)
         connections = session.scalars(select(Connection).order_by(Connection.name))
         return Page([_describe(tree, each) for each in connections], None)
 
-    @route("POST", "/connections", "access:settings", guard="audited")
+    @http("POST", "/connections", "access:settings", guard="audited")
     def create_connection(
         self, tree: Tree, body: schemas.ConnectionRequest
     ) -> Created[schemas.NewConnection]:
@@ -41,7 +41,7 @@ class ConnectionEntrypoints(AccessBase):
         described, shown = _describe(tree, connection), None if body.secret else secret
         return Created(from_attributes(schemas.NewConnection, described, secret=shown), is_new)
 
-    @route("PATCH", "/connections/<name>", "access:settings", guard="audited")
+    @http("PATCH", "/connections/<name>", "access:settings", guard="audited")
     def change_connection(
         self, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
@@ -62,7 +62,7 @@ class ConnectionEntrypoints(AccessBase):
                 check_party_wide(connection)
         return _describe(tree, connection)
 
-    @route("POST", "/connections/<name>/secret", "access:settings", guard="audited")
+    @http("POST", "/connections/<name>/secret", "access:settings", guard="audited")
     def replace_connection_secret(self, name: str, body: EmptyRequest) -> schemas.ConnectionSecret:
         """Replace a connection's client secret and revoke its tokens. Needs recent authentication.
 
@@ -73,13 +73,13 @@ class ConnectionEntrypoints(AccessBase):
             secret = use_cases.replace_secret(session, self.caller, name)
         return schemas.ConnectionSecret(secret=secret)
 
-    @route("DELETE", "/connections/<name>", "access:settings", guard="audited")
+    @http("DELETE", "/connections/<name>", "access:settings", guard="audited")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:
         """Revoke a system's access, within a minute. Needs recent authentication."""
         use_cases.revoke_connection(session, self.caller, name)
         return EmptyRequest()
 
-    @route("POST", "/oauth/token", None, polled=True)
+    @http("POST", "/oauth/token", None, polled=True)
     def issue_connection_token(
         self, session: Session, headers: schemas.ClientHeaders, parameters: dict[str, str]
     ) -> RawResponse:
@@ -90,7 +90,7 @@ class ConnectionEntrypoints(AccessBase):
             json.dumps(reply.body), "application/json", reply.status, headers=reply.headers
         )
 
-    @job(5)
+    @timer(interval=5, eager=True)
     def sync_suspensions(self) -> bool:
         """Finalise suspensions, and suspend what lost its owner through a change of programme."""
         with self.database.transaction() as session:

@@ -9,8 +9,8 @@ from infra.database.paging import Page
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.programme.tree import ROOT, Tree
 from infra.security.link_tokens import digest, new_token
-from infra.service.job import job
-from infra.transport.http import RawResponse, route
+from infra.service import http, timer
+from infra.transport.http import RawResponse
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.invitations import schemas, use_cases
@@ -29,7 +29,7 @@ from services.access.sign_in.passkeys import add_passkey
 
 
 class InvitationEntrypoints(AccessBase):
-    @route("GET", "/holders", "membership:appoint")
+    @http("GET", "/holders", "membership:appoint")
     def list_holders(
         self, session: Session, tree: Tree, query: schemas.HoldersQuery
     ) -> Page[schemas.Holder]:
@@ -37,7 +37,7 @@ class InvitationEntrypoints(AccessBase):
         check_caller(session, self.caller)
         return list_holders(session, tree, query, is_demo=self.settings.is_demo)
 
-    @route("POST", "/invitations", "membership:appoint", guard="audited")
+    @http("POST", "/invitations", "membership:appoint", guard="audited")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
         """Reset an officer's access, and mail them a new invitation to register a passkey.
 
@@ -66,7 +66,7 @@ class InvitationEntrypoints(AccessBase):
             invitation = use_cases.invite(session, roles[0], "reset", sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
-    @route("POST", "/invitations/setup", "ops", guard="audited")
+    @http("POST", "/invitations/setup", "ops", guard="audited")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
         """Create the party's first chair's invitation to register a passkey, for `samtal setup`.
 
@@ -86,7 +86,7 @@ class InvitationEntrypoints(AccessBase):
             invitation.state, invitation.digest = "invited", digest(token)
             return from_attributes(schemas.SetupInvitation, invitation, token=token)
 
-    @route("POST", "/invitations/preview", None)
+    @http("POST", "/invitations/preview", None)
     def preview_invitation(
         self, headers: BrowserHeaders, body: schemas.InvitationToken
     ) -> schemas.InvitationPreview:
@@ -102,7 +102,7 @@ class InvitationEntrypoints(AccessBase):
             schemas.InvitationPreview, invitation, name=name, unit_name=unit_name, options=options
         )
 
-    @route("POST", "/invitations/accept", None, response=SignedIn)
+    @http("POST", "/invitations/accept", None, response=SignedIn)
     def accept_invitation(
         self, headers: BrowserHeaders, body: schemas.AcceptRequest
     ) -> RawResponse:
@@ -123,7 +123,7 @@ class InvitationEntrypoints(AccessBase):
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=member_id), header)
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def send_invitations(self) -> bool:
         """Mail the next queued invitation, with a new token because tokens are not stored."""
         with self.database.read_only() as session:

@@ -14,8 +14,8 @@ from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import LinkSession
-from infra.transport.http import Created, RawResponse, route
-from infra.transport.rpc.internal import internal
+from infra.service import http, internal_rpc
+from infra.transport.http import Created, RawResponse
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.links import canvasses, consultations, phones
@@ -35,7 +35,7 @@ from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkEntrypoints(AccessBase):
-    @route("POST", "/canvass-links", "access:invite", guard="routine")
+    @http("POST", "/canvass-links", "access:invite", guard="routine")
     def create_canvass_link(
         self, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
@@ -58,7 +58,7 @@ class LinkEntrypoints(AccessBase):
             from_attributes(canvasses.CanvassLinkResponse, link, token=token), token is not None
         )
 
-    @route("GET", "/canvass-links", "access:invite")
+    @http("GET", "/canvass-links", "access:invite")
     def list_canvass_links(
         self, session: Session, tree: Tree, query: canvasses.CanvassLinksQuery
     ) -> Page[canvasses.CanvassLinkResponse]:
@@ -70,7 +70,7 @@ class LinkEntrypoints(AccessBase):
         ]
         return Page(items, links.next)
 
-    @route("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", guard="routine")
+    @http("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", guard="routine")
     def revoke_canvass_link(
         self, session: Session, link: CanvassLink, body: canvasses.RevokeRequest
     ) -> canvasses.CanvassLinkResponse:
@@ -79,7 +79,7 @@ class LinkEntrypoints(AccessBase):
         link.revoked_at = link.revoked_at or clock.now()
         return from_attributes(canvasses.CanvassLinkResponse, link, token=None)
 
-    @route("GET", "/me/canvasses", "me")
+    @http("GET", "/me/canvasses", "me")
     def list_own_canvasses(self) -> Page[OwnCanvass]:
         """List the door-knocking sessions now running in the caller's branch, newest first."""
         member = self._identify_caller()
@@ -95,7 +95,7 @@ class LinkEntrypoints(AccessBase):
             )
             return Page([canvasses.describe_canvass(tree, link) for link in links], None)
 
-    @route("POST", "/me/canvasses/join", "me", response=SessionResponse)
+    @http("POST", "/me/canvasses/join", "me", response=SessionResponse)
     def join_canvass(self, body: JoinCanvassRequest) -> RawResponse:
         """Let a signed-in member's phone join a canvass without scanning the volunteers' link.
 
@@ -124,7 +124,7 @@ class LinkEntrypoints(AccessBase):
         until = link.until + phones.LATE_REPORT_PERIOD
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
-    @route("POST", "/sessions", None, response=phones.SessionResponse)
+    @http("POST", "/sessions", None, response=phones.SessionResponse)
     def open_phone_session(
         self, headers: BrowserHeaders, body: phones.SessionRequest
     ) -> RawResponse:
@@ -142,7 +142,7 @@ class LinkEntrypoints(AccessBase):
         until = link.until + phones.LATE_REPORT_PERIOD
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
-    @route("POST", "/canvass-links/preview", None, writes=False)
+    @http("POST", "/canvass-links/preview", None, writes=False)
     def preview_canvass_link(
         self, session: Session, tree: Tree, body: DeviceRequest
     ) -> CanvassLinkPreview:
@@ -153,7 +153,7 @@ class LinkEntrypoints(AccessBase):
         unit = tree.check_known(link.unit)
         return from_attributes(CanvassLinkPreview, link, unit_name=unit.name, state=state)
 
-    @route("POST", "/token", None)
+    @http("POST", "/token", None)
     def issue_token(
         self, session: Session, tree: Tree, headers: BrowserHeaders, body: EmptyRequest
     ) -> phones.TokenResponse:
@@ -173,7 +173,7 @@ class LinkEntrypoints(AccessBase):
         )
         return phones.TokenResponse(**vars(about), token=token, now=now, ended=ended)
 
-    @route("POST", "/codes", None)
+    @http("POST", "/codes", None)
     def create_device_code(
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
     ) -> phones.CodeResponse:
@@ -182,7 +182,7 @@ class LinkEntrypoints(AccessBase):
         link.check_valid()
         return phones.CodeResponse(code=phones.create_code(session, device))
 
-    @route("POST", "/leave", None, response=EmptyRequest)
+    @http("POST", "/leave", None, response=EmptyRequest)
     def close_phone_session(
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
     ) -> RawResponse:
@@ -190,7 +190,7 @@ class LinkEntrypoints(AccessBase):
         phones.close_session(session, self._phone_secret(headers))
         return with_cookie(body, phones.COOKIE.header(self.settings, "", clock.now()))
 
-    @route("GET", "/sessions", "access:invite")
+    @http("GET", "/sessions", "access:invite")
     def list_sessions(
         self, session: Session, tree: Tree, query: phones.DevicesQuery
     ) -> Page[phones.DeviceResponse]:
@@ -201,7 +201,7 @@ class LinkEntrypoints(AccessBase):
         check_caller(session, self.caller)
         return phones.list_devices(session, tree, query)
 
-    @route(
+    @http(
         "POST",
         "/sessions/<uuid:session_id>/revoke",
         "access:invite",
@@ -221,7 +221,7 @@ class LinkEntrypoints(AccessBase):
         phones.revoke_device(session, device, link)
         return body
 
-    @route("POST", "/consultation-links/token", None, writes=False)
+    @http("POST", "/consultation-links/token", None, writes=False)
     def issue_answer_token(
         self, session: Session, body: consultations.LinkTokenRequest
     ) -> consultations.AnswerTokenResponse:
@@ -241,7 +241,7 @@ class LinkEntrypoints(AccessBase):
         )
         return consultations.AnswerTokenResponse(consultation_id=link.consultation_id, token=token)
 
-    @internal(CREATE_ANSWER_LINKS["access"], "access:mail")
+    @internal_rpc(CREATE_ANSWER_LINKS["access"], "access:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
         """Create each member's link to a consultation. Whoever has the link can answer for them."""
         with self.database.transaction() as session:

@@ -8,8 +8,7 @@ from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.held_roles import EndedData, RoleData
 from infra.events.event import Event
-from infra.service import Service, subscribe
-from infra.transport.rpc.internal import internal
+from infra.service import Service, event_handler, internal_rpc
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
 from services.access.links.revocations import revoke_tokens
@@ -28,16 +27,16 @@ from services.access.roles.holders import sync_roles
 
 
 class MemberEntrypoints(Service):
-    @internal(EXPORT_PERSON["access"], "person:export")
+    @internal_rpc(EXPORT_PERSON["access"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
             return PersonExport(sections=read_sections(session, SECTIONS, body))
 
-    @subscribe("membership.role_started.v1", AppointmentData)
-    @subscribe("membership.role_ended.v1", EndedData)
-    @subscribe("membership.role_voided.v1", RoleData)
-    @subscribe("membership.member_erased.v1", MemberData)
+    @event_handler("membership", "role_started", data_class=AppointmentData)
+    @event_handler("membership", "role_ended", data_class=EndedData)
+    @event_handler("membership", "role_voided", data_class=RoleData)
+    @event_handler("membership", "member_erased", data_class=MemberData)
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
         """Update this service's copy of the members' roles, and then remove erased members."""
         advisory_lock(session, AdvisoryLock.KNOWN_ROLES)
@@ -52,7 +51,7 @@ class MemberEntrypoints(Service):
             erase_members(session, cast("list[Event[MemberData]]", erased))
         sync_suspensions(session)
 
-    @subscribe("membership.address_changed.v1")
+    @event_handler("membership", "address_changed")
     def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
         """End the sessions that relied on a member's former e-mail address or member number."""
         tree = self.units.tree(session)
@@ -61,11 +60,11 @@ class MemberEntrypoints(Service):
         revoke_mailed_sign_ins(session, tree, addresses)
         revoke_single_sign_on_sessions(session, tree, numbers)
 
-    @subscribe("membership.member_left.v1")
+    @event_handler("membership", "member_left")
     def sign_out_former_members(self, session: Session, events: list[Event[LeftData]]) -> None:
         revoke_sign_ins(session, [event for event in events if not event.data.rejoined])
 
-    @subscribe("membership.member_merged.v1")
+    @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
         """Sign out members who were merged into another record, and revoke their passkeys."""
         revoke_sign_ins(session, events)

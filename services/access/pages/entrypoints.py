@@ -10,10 +10,9 @@ from infra.core.errors import Forbidden, NotFound, Unavailable
 from infra.database import upsert_all
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
-from infra.service import Service
+from infra.service import Service, http, internal_rpc
 from infra.transport.api.results import as_json
-from infra.transport.http import RawResponse, route
-from infra.transport.rpc.internal import internal
+from infra.transport.http import RawResponse
 from services.access.pages import covers, files, status, unit_search
 from services.access.pages.branding import (
     DATA_URL,
@@ -35,12 +34,12 @@ class PageEntrypoints(Service):
     def find_page(cls, path: str, settings: Config) -> RawResponse:
         return files.find_page(path, settings.map_tiles, is_demo=settings.is_demo)
 
-    @route("GET", "/web/<path:name>", None, polled=True)
+    @http("GET", "/web/<path:name>", None, polled=True)
     def page_file(self, name: str) -> RawResponse:
         """A file of the web application."""
         return files.find_file(name, is_demo=self.settings.is_demo)
 
-    @route("GET", "/covers/<path:name>", None, polled=True)
+    @http("GET", "/covers/<path:name>", None, polled=True)
     def get_cover(self, name: str) -> RawResponse:
         """A generated cover, as an SVG for a page or as a PNG for a link preview."""
         match = covers.FILE_NAME.fullmatch(name)
@@ -56,7 +55,7 @@ class PageEntrypoints(Service):
         png = covers.draw_preview(colour, covers.background_of(icon, variant), variant)
         return RawResponse.tagged(png, "image/png", covers.HEADERS)
 
-    @route("GET", "/branches", None)
+    @http("GET", "/branches", None)
     def list_branches(self, tree: Tree) -> Page[Branch]:
         """List the party's branches, sorted by name. No token is needed."""
         branches = [
@@ -66,7 +65,7 @@ class PageEntrypoints(Service):
         ]
         return Page(sorted(branches, key=attrgetter("name")), None)
 
-    @route("GET", "/unit-tree", "metrics:read")
+    @http("GET", "/unit-tree", "metrics:read")
     def search_units(self, tree: Tree, query: UnitSearchQuery) -> Page[PlacedUnit]:
         """List up to 50 open units whose name contains a text, the highest level first.
 
@@ -74,19 +73,19 @@ class PageEntrypoints(Service):
         """
         return Page(unit_search.search_units(tree, query), None)
 
-    @route("GET", "/unit-tree/<code>", "metrics:read", checks_itself=("unit",))
+    @http("GET", "/unit-tree/<code>", "metrics:read", checks_itself=("unit",))
     def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
         return unit_search.describe_unit(tree, code)
 
-    @route("GET", "/organisation", None, response=OrganisationResponse)
+    @http("GET", "/organisation", None, response=OrganisationResponse)
     def get_organisation(self, session: Session) -> RawResponse:
         """Get the organisation's name, colour and logo. No token is needed."""
         body = as_json(read_organisation(session), OrganisationResponse)
         # The ETag saves every page from loading the logo again.
         return RawResponse.tagged(body, "application/json")
 
-    @route("GET", "/logo", None, polled=True)
+    @http("GET", "/logo", None, polled=True)
     def get_logo(self, session: Session) -> RawResponse:
         """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
         logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
@@ -94,7 +93,7 @@ class PageEntrypoints(Service):
             return files.find_file("frame/icon.svg")
         return RawResponse.tagged(b64decode(logo[2]), f"image/{logo[1]}")
 
-    @route(
+    @http(
         "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY
     )
     def set_organisation(self, session: Session, body: OrganisationRequest) -> Organisation:
@@ -110,7 +109,7 @@ class PageEntrypoints(Service):
         upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
         return organisation
 
-    @route("GET", "/health", None, polled=True)
+    @http("GET", "/health", None, polled=True)
     def check_health(self, session: Session) -> Health:
         """Check the whole installation, for an uptime monitor. No token is needed.
 
@@ -123,20 +122,20 @@ class PageEntrypoints(Service):
             )
         return Health()
 
-    @route("GET", "/status", "access:settings", polled=True)
+    @http("GET", "/status", "access:settings", polled=True)
     def get_status(self, session: Session) -> InstallationStatus:
         """Report the state of each part of the installation, such as its database and backups."""
         self.authorise_unit(session, ROOT)
         return status.read_status(session, is_demo=self.settings.is_demo)
 
-    @route("PUT", "/status", "ops", polled=True, guard="none")
+    @http("PUT", "/status", "ops", polled=True, guard="none")
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
         """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)
         status.save_report(session, body)
         return status.read_status(session, is_demo=self.settings.is_demo)
 
-    @internal(GET_PARTY, "access:mail")
+    @internal_rpc(GET_PARTY, "access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:
         """Get the party's name, for the signature of messages."""
         with self.database.read_only() as session:

@@ -14,8 +14,8 @@ from infra.contracts.public_pages import (
 )
 from infra.core.errors import NotFound, Problem
 from infra.localisation.texts import ADDRESSES
-from infra.service import Service, Shared
-from infra.transport.http import RawResponse, route
+from infra.service import Service, Shared, http
+from infra.transport.http import RawResponse
 from infra.transport.rpc.client import RpcClient
 from infra.validation.fields import Text
 from services.access.pages import files
@@ -43,33 +43,33 @@ class PublicPageEntrypoints(Service):
     def invalidate_caches(self) -> None:
         self.page_cache.clear()
 
-    @route("GET", ADDRESSES["meet"], None, polled=True)
+    @http("GET", ADDRESSES["meet"], None, polled=True)
     def show_branch_choice(
         self, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
         """The page on which a visitor chooses a branch."""
         return self._serve("meet", "", headers, parameters)
 
-    @route("GET", f"{ADDRESSES['meet']}/<path:name>", None, polled=True)
+    @http("GET", f"{ADDRESSES['meet']}/<path:name>", None, polled=True)
     def show_branch(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
         """The page of a branch, or of an open activity if its id follows the unit's code."""
         return self._serve("meet", name, headers, parameters)
 
-    @route("GET", f"{ADDRESSES['petition']}/<path:name>", None, polled=True)
+    @http("GET", f"{ADDRESSES['petition']}/<path:name>", None, polled=True)
     def show_petition(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
         """The page of a petition."""
         return self._serve("petition", name, headers, parameters)
 
-    @route("GET", ADDRESSES["join"], None, polled=True)
+    @http("GET", ADDRESSES["join"], None, polled=True)
     def show_joining(self, headers: PageHeaders, parameters: Mapping[str, str]) -> RawResponse:
         """The form for joining."""
         return self._serve("join", "", headers, parameters)
 
-    @route("GET", f"{ADDRESSES['join']}/<path:name>", None, polled=True)
+    @http("GET", f"{ADDRESSES['join']}/<path:name>", None, polled=True)
     def show_joining_in_branch(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:

@@ -9,9 +9,8 @@ from infra.domain.organisation.roles import LEADERS
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
-from infra.service import Service
-from infra.service.job import job
-from infra.transport.http import RawResponse, route
+from infra.service import Service, http, timer
+from infra.transport.http import RawResponse
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import delete_expired_labels
@@ -29,7 +28,7 @@ from services.access.sign_in.single_sign_on import SignIn
 
 
 class SessionEntrypoints(Service):
-    @route("GET", "/sign-in", None, polled=True)
+    @http("GET", "/sign-in", None, polled=True)
     def get_sign_in_options(self, session: Session) -> schemas.SignInOptions:
         """Show how people sign in here, and whether the party has a chair yet."""
         return schemas.SignInOptions(
@@ -38,7 +37,7 @@ class SessionEntrypoints(Service):
             has_chair=bool(holder_ids(session, LEADERS, ROOT)),
         )
 
-    @route("POST", "/me/token", None, polled=True)
+    @http("POST", "/me/token", None, polled=True)
     def issue_person_token(
         self,
         session: Session,
@@ -75,7 +74,7 @@ class SessionEntrypoints(Service):
             schemas.PersonToken, sign_in, token=token, unit=unit, roles=described, now=now
         )
 
-    @route("POST", "/sign-out", None, response=EmptyRequest)
+    @http("POST", "/sign-out", None, response=EmptyRequest)
     def sign_out(
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
     ) -> RawResponse:
@@ -84,7 +83,7 @@ class SessionEntrypoints(Service):
         use_cases.end_browser_session(session, self.settings, headers)
         return with_cookie(body, COOKIE.header(self.settings, "", clock.now()))
 
-    @route("GET", "/me/sessions", "me")
+    @http("GET", "/me/sessions", "me")
     def list_own_sessions(self, session: Session) -> Page[schemas.OwnSession]:
         """List the browsers in which the caller is signed in, the last used first."""
         person = self.caller.require_person()
@@ -97,7 +96,7 @@ class SessionEntrypoints(Service):
         ]
         return Page(items, None)
 
-    @route("POST", "/me/sessions/<uuid:session_id>/end", "me", checks_itself=("session_id",))
+    @http("POST", "/me/sessions/<uuid:session_id>/end", "me", checks_itself=("session_id",))
     def end_own_session(
         self, session: Session, session_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
@@ -110,7 +109,7 @@ class SessionEntrypoints(Service):
         session.delete(ended)
         return body
 
-    @job(600)
+    @timer(interval=600, eager=True)
     def delete_expired(self) -> bool:
         with self.database.transaction() as session:
             for model in (Attempt, Challenge, Invitation, SignIn):

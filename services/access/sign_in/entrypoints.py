@@ -16,7 +16,8 @@ from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Person
 from infra.security.link_tokens import new_token
 from infra.security.loopback import is_local_demo
-from infra.transport.http import RawResponse, route
+from infra.service import http
+from infra.transport.http import RawResponse
 from infra.validation.schema import from_attributes, not_none
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
@@ -47,7 +48,7 @@ log = structlog.get_logger("access")
 
 
 class SignInEntrypoints(AccessBase):
-    @route("GET", "/mail-status", None, polled=True)
+    @http("GET", "/mail-status", None, polled=True)
     def show_mail_status(self) -> MailStatus:
         """Show whether sign-in codes can be mailed now, or whether an outage stops them."""
         try:
@@ -55,7 +56,7 @@ class SignInEntrypoints(AccessBase):
         except Unavailable:
             return MailStatus(is_stopped=True)
 
-    @route("POST", "/sign-in/code", None, response=MailStatus)
+    @http("POST", "/sign-in/code", None, response=MailStatus)
     def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> RawResponse:
         """Mail a sign-in code of twelve digits, which is valid for 30 minutes.
 
@@ -77,7 +78,7 @@ class SignInEntrypoints(AccessBase):
         self.send_secret(message)
         return with_cookie(status, codes.COOKIE.header(self.settings, cookie, message.expires_at))
 
-    @route("POST", "/sign-in/code/verify", None, response=codes.VerifyResponse)
+    @http("POST", "/sign-in/code/verify", None, response=codes.VerifyResponse)
     def verify_sign_in_code(
         self, headers: BrowserHeaders, body: codes.VerifyRequest
     ) -> RawResponse:
@@ -116,7 +117,7 @@ class SignInEntrypoints(AccessBase):
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
 
-    @route("POST", "/sign-in/joining", None, response=SignedIn)
+    @http("POST", "/sign-in/joining", None, response=SignedIn)
     def sign_in_after_joining(self, headers: BrowserHeaders, body: JoinerRequest) -> RawResponse:
         """Sign in a new member who has just joined with `POST /membership/joining/confirm`.
 
@@ -132,7 +133,7 @@ class SignInEntrypoints(AccessBase):
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=proof.member_id), header)
 
-    @route("POST", "/sign-in/passkey/options", None)
+    @http("POST", "/sign-in/passkey/options", None)
     def begin_passkey_sign_in(
         self, headers: BrowserHeaders, body: EmptyRequest
     ) -> passkeys.PasskeyOptions:
@@ -146,7 +147,7 @@ class SignInEntrypoints(AccessBase):
             options = passkeys.authentication_options(session, self.settings.site)
         return passkeys.PasskeyOptions(options=options)
 
-    @route("POST", "/sign-in/passkey", None, response=SignedIn)
+    @http("POST", "/sign-in/passkey", None, response=SignedIn)
     def sign_in_with_passkey(
         self, session: Session, headers: BrowserHeaders, body: passkeys.PasskeySignInRequest
     ) -> RawResponse:
@@ -157,14 +158,14 @@ class SignInEntrypoints(AccessBase):
         header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=proof.member_id), header)
 
-    @route("GET", "/me/passkeys", "me", response=passkeys.OwnPasskey)
+    @http("GET", "/me/passkeys", "me", response=passkeys.OwnPasskey)
     def list_own_passkeys(self, session: Session) -> Page[Passkey]:
         """List the caller's passkeys, oldest first."""
         person = self.caller.require_person()
         check_caller(session, self.caller)
         return Page(passkeys.list_passkeys(session, person.member_id), None)
 
-    @route("POST", "/me/passkeys/options", "me")
+    @http("POST", "/me/passkeys/options", "me")
     def begin_own_passkey(self, body: EmptyRequest) -> passkeys.PasskeyOptions:
         """Get the options for `navigator.credentials.create`. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
@@ -178,7 +179,7 @@ class SignInEntrypoints(AccessBase):
             )
         return passkeys.PasskeyOptions(options=options)
 
-    @route("POST", "/me/passkeys", "me", response=passkeys.OwnPasskey)
+    @http("POST", "/me/passkeys", "me", response=passkeys.OwnPasskey)
     def add_own_passkey(
         self, session: Session, headers: BrowserHeaders, body: passkeys.CredentialRequest
     ) -> Passkey:
@@ -189,7 +190,7 @@ class SignInEntrypoints(AccessBase):
         device = describe_device(headers.user_agent)
         return passkeys.add_passkey(session, member_id, reach, verified, device)
 
-    @route("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", checks_itself=("passkey_id",))
+    @http("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", checks_itself=("passkey_id",))
     def remove_own_passkey(
         self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
@@ -206,7 +207,7 @@ class SignInEntrypoints(AccessBase):
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
         return body
 
-    @route("GET", "/sign-in/provider", "ops", polled=True)
+    @http("GET", "/sign-in/provider", "ops", polled=True)
     def check_provider(self) -> single_sign_on.ProviderStatus:
         """Check that this service can use the single sign-on provider."""
         if self.settings.openid_client is None:
@@ -214,7 +215,7 @@ class SignInEntrypoints(AccessBase):
         client, provider = self._provider()
         return single_sign_on.ProviderStatus(issuer=client.issuer, reason=provider.probe())
 
-    @route("POST", "/sign-in/begin", None, response=single_sign_on.ProviderResponse)
+    @http("POST", "/sign-in/begin", None, response=single_sign_on.ProviderResponse)
     def begin_sign_in(
         self, headers: BrowserHeaders, body: single_sign_on.SingleSignOnRequest
     ) -> RawResponse:
@@ -236,7 +237,7 @@ class SignInEntrypoints(AccessBase):
         header = single_sign_on.COOKIE.header(self.settings, secret, sign_in.expires_at)
         return with_cookie(single_sign_on.ProviderResponse(url=url), header)
 
-    @route("GET", "/sign-in/callback", None)
+    @http("GET", "/sign-in/callback", None)
     def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> RawResponse:
         """Handle the provider's callback, and redirect to the start page with the result.
 
@@ -252,7 +253,7 @@ class SignInEntrypoints(AccessBase):
                 "single_sign_on", open_session(session, self.settings, headers, proof)
             )
 
-    @route("GET", "/demo-roles", None, polled=True)
+    @http("GET", "/demo-roles", None, polled=True)
     def list_demo_roles(self, headers: demo_roles.DemoHeaders) -> demo_roles.DemoRolesResponse:
         """List the demo roles. The list is empty unless the demo runs on this computer."""
         if not is_local_demo(self.settings, headers):
@@ -262,7 +263,7 @@ class SignInEntrypoints(AccessBase):
             roles = demo_roles.list_demo_roles(session, self.units.tree(session), progress)
         return demo_roles.DemoRolesResponse(roles=roles, progress=progress)
 
-    @route("POST", "/demo-roles/sign-in", None, response=demo_roles.DemoSignInResponse)
+    @http("POST", "/demo-roles/sign-in", None, response=demo_roles.DemoSignInResponse)
     def sign_in_as_demo_role(
         self, headers: demo_roles.DemoHeaders, body: demo_roles.DemoSignInRequest
     ) -> RawResponse:
@@ -296,7 +297,7 @@ class SignInEntrypoints(AccessBase):
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(demo_roles.DemoSignInResponse(token=None), header)
 
-    @route("POST", "/demo-token", None)
+    @http("POST", "/demo-token", None)
     def issue_demo_token(
         self, headers: demo_roles.DemoHeaders, body: EmptyRequest
     ) -> demo_token.DemoTokenResponse:

@@ -10,9 +10,9 @@ from infra.core.errors import ConfigError, Unavailable, invalid
 from infra.events.feed import END_OF_FEED
 from infra.events.feed_table import Page
 from infra.security.encryption import Cipher
+from infra.service import http
 from infra.service.dependencies import Provider
-from infra.service.subscribe import SubscriptionRunner
-from infra.transport.http import route
+from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
 from services.access.connections.use_cases import check_manager
 from services.access.dependencies import AccessBase
@@ -53,7 +53,7 @@ class DelivererProvider(Provider):
 class WebhookEntrypoints(AccessBase):
     deliverer = DelivererProvider()
 
-    @route("GET", "/webhooks", "access:settings", polled=True)
+    @http("GET", "/webhooks", "access:settings", polled=True)
     def list_webhooks(self, session: Session) -> schemas.WebhookList:
         """List the connections' webhooks, with the status of their deliveries."""
         check_manager(session, self.caller)
@@ -61,7 +61,7 @@ class WebhookEntrypoints(AccessBase):
         items = [use_cases.describe(session, self.deliverer.cipher, each) for each in webhooks]
         return schemas.WebhookList(items=items)
 
-    @route("POST", "/connections/<name>/webhook", "access:settings")
+    @http("POST", "/connections/<name>/webhook", "access:settings")
     def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
         """Create a webhook that posts events to the system `name`. Needs recent authentication."""
         starts = self._check_webhook(body)
@@ -72,7 +72,7 @@ class WebhookEntrypoints(AccessBase):
             use_cases.configure(session, self.caller, self.deliverer.cipher, webhook, body, starts)
         return schemas.WebhookSecret(secret=secret)
 
-    @route("PUT", "/connections/<name>/webhook", "access:settings")
+    @http("PUT", "/connections/<name>/webhook", "access:settings")
     def change_webhook(self, name: str, body: schemas.WebhookChange) -> schemas.WebhookResponse:
         """Change a webhook, keeping its backlog. Needs recent authentication."""
         with self.database.transaction() as session:
@@ -88,13 +88,13 @@ class WebhookEntrypoints(AccessBase):
             use_cases.configure(session, self.caller, self.deliverer.cipher, webhook, body, starts)
             return use_cases.describe(session, self.deliverer.cipher, webhook)
 
-    @route("DELETE", "/connections/<name>/webhook", "access:settings")
+    @http("DELETE", "/connections/<name>/webhook", "access:settings")
     def remove_webhook(self, session: Session, name: str) -> EmptyRequest:
         """Remove a system's webhook, but keep its connection. Needs recent authentication."""
         use_cases.remove(session, self.caller, name)
         return EmptyRequest()
 
-    @route("POST", "/connections/<name>/webhook/secret", "access:settings")
+    @http("POST", "/connections/<name>/webhook/secret", "access:settings")
     def rotate_webhook_secret(
         self, name: str, body: schemas.RotationRequest
     ) -> schemas.WebhookSecret:
@@ -109,7 +109,7 @@ class WebhookEntrypoints(AccessBase):
             secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
         return schemas.WebhookSecret(secret=secret)
 
-    @route("POST", "/connections/<name>/webhook/replay", "access:settings")
+    @http("POST", "/connections/<name>/webhook/replay", "access:settings")
     def replay_webhook(
         self, session: Session, name: str, body: schemas.ReplayRequest
     ) -> schemas.WebhookResponse:
@@ -121,7 +121,7 @@ class WebhookEntrypoints(AccessBase):
         use_cases.replay(session, webhook, body)
         return use_cases.describe(session, self.deliverer.cipher, webhook)
 
-    @route("POST", "/connections/<name>/webhook/test", "access:settings", guard="none")
+    @http("POST", "/connections/<name>/webhook/test", "access:settings", guard="none")
     def send_test_event(self, name: str, body: EmptyRequest) -> schemas.WebhookTestResult:
         """Send a signed test event to a webhook, once. Needs recent authentication."""
         with self.database.transaction() as session:

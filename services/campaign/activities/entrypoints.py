@@ -35,10 +35,9 @@ from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.tree import ROOT, Tree
 from infra.security.encryption import Cipher
-from infra.service import Service, subscribe
+from infra.service import Service, event_handler, http, internal_rpc
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import Created, RawResponse, exports, route
-from infra.transport.rpc.internal import internal
+from infra.transport.http import Created, RawResponse, exports
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
 from services.campaign.activities import (
@@ -129,7 +128,7 @@ class ActivityEntrypoints(Service):
             if faults := find_faults(session, PROGRAMME):
                 raise ProgrammeError(PROGRAMME.folder, faults)
 
-    @route(
+    @http(
         "POST",
         "/activities",
         "campaign:activities",
@@ -148,7 +147,7 @@ class ActivityEntrypoints(Service):
             check_template(session, tree, body.template_id, body.unit)
         return Created(activity, is_new)
 
-    @route("GET", "/activities", "campaign:calendar", public=True)
+    @http("GET", "/activities", "campaign:calendar", public=True)
     def list_activities(
         self, session: Session, tree: Tree, query: schemas.ActivitiesQuery
     ) -> Page[schemas.ListedActivity]:
@@ -162,14 +161,14 @@ class ActivityEntrypoints(Service):
         items = [_listed(tree, activity, counts[activity.id]) for activity in page.items]
         return Page(items, page.next)
 
-    @route("GET", "/activities/counts", "campaign:calendar")
+    @http("GET", "/activities/counts", "campaign:calendar")
     def list_activity_counts(
         self, session: Session, tree: Tree, query: schemas.OrganiserQuery
     ) -> Page[StageCounts]:
         """Count the activities in a unit and below it, by year and by stage, such as `held`."""
         return Page(count_stages(session, tree, query, boards_of_caller(self.caller)), None)
 
-    @route("GET", "/activities/open", None)
+    @http("GET", "/activities/open", None)
     def list_open_activities(
         self, session: Session, tree: Tree, query: schemas.OpenActivitiesQuery
     ) -> Page[schemas.OpenActivity]:
@@ -178,7 +177,7 @@ class ActivityEntrypoints(Service):
         page = queries.list_open_activities(session, tree, query)
         return Page(queries.describe_open(session, tree, page.items, query.unit), page.next)
 
-    @route("GET", "/activities/open/<uuid:activity_id>", None)
+    @http("GET", "/activities/open/<uuid:activity_id>", None)
     def get_open_activity(
         self, session: Session, tree: Tree, activity_id: UUID
     ) -> schemas.OpenActivity:
@@ -186,28 +185,28 @@ class ActivityEntrypoints(Service):
         activity = queries.get_public_activity(session, activity_id)
         return queries.describe_open(session, tree, [activity])[0]
 
-    @internal(LIST_PUBLIC_ACTIVITIES, "pages:read")
+    @internal_rpc(LIST_PUBLIC_ACTIVITIES, "pages:read")
     def internal_list_public_activities(self, body: PublicActivitiesRequest) -> PublicActivities:
         """List the open activities for a public page."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return PublicActivities(items=list_public_activities(session, tree, body))
 
-    @route("GET", "/activities.csv", "campaign:calendar", public=True)
+    @http("GET", "/activities.csv", "campaign:calendar", public=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as CSV."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
         read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/activities.xlsx", "campaign:calendar", public=True)
+    @http("GET", "/activities.xlsx", "campaign:calendar", public=True)
     def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as an Excel file."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
         read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/activities/<uuid:activity_id>", "campaign:calendar", public=True)
+    @http("GET", "/activities/<uuid:activity_id>", "campaign:calendar", public=True)
     def get_activity(
         self, tree: Tree, activity: Annotated[Activity, check_visible]
     ) -> ActivityResponse:
@@ -225,7 +224,7 @@ class ActivityEntrypoints(Service):
             return response
         return replace(response, leader_id=None, leader_answer=None)
 
-    @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
+    @http("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
     def get_activity_summary(
         self, session: Session, tree: Tree, activity: OrganisedActivity
     ) -> schemas.ActivitySummary:
@@ -237,7 +236,7 @@ class ActivityEntrypoints(Service):
             waiting=count_waiting(session, activity),
         )
 
-    @route(
+    @http(
         "PATCH",
         "/activities/<uuid:activity_id>",
         "campaign:activities",
@@ -258,17 +257,17 @@ class ActivityEntrypoints(Service):
             check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
-    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", public=True)
+    @http("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", public=True)
     def get_attendance(self, session: Session, activity: OrganisedActivity) -> Attendees:
         """Show which members and prospects attended an activity."""
         return get_attendees(session, activity)
 
-    @route("GET", "/activities/<uuid:activity_id>/regulars", "campaign:activities")
+    @http("GET", "/activities/<uuid:activity_id>/regulars", "campaign:activities")
     def list_regulars(self, session: Session, activity: OrganisedActivity) -> Regulars:
         """List the members who most often attend the activities of this activity's unit."""
         return list_regulars(session, activity)
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/attendance",
         "campaign:activities",
@@ -283,7 +282,7 @@ class ActivityEntrypoints(Service):
         record_attendance(session, activity, body)
         return activity
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/cancel",
         "campaign:activities",
@@ -298,7 +297,7 @@ class ActivityEntrypoints(Service):
         use_cases.cancel_activity(session, activity, body.reason)
         return activity
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/attendance/void",
         "campaign:activities",
@@ -312,7 +311,7 @@ class ActivityEntrypoints(Service):
         void_attendance(session, activity)
         return activity
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/restore",
         "campaign:activities",
@@ -327,7 +326,7 @@ class ActivityEntrypoints(Service):
         use_cases.restore_activity(session, activity)
         return activity
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:activities",
@@ -341,12 +340,12 @@ class ActivityEntrypoints(Service):
         activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
-    @route("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, public=True)
+    @http("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, public=True)
     def list_activity_kinds(self, session: Session, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
         return list_kinds(session, query)
 
-    @route("POST", "/activity-kinds", "campaign:activities", response=ActivityKindRequest)
+    @http("POST", "/activity-kinds", "campaign:activities", response=ActivityKindRequest)
     def add_activity_kind(
         self, session: Session, body: ActivityKindRequest
     ) -> Created[ActivityKind]:
@@ -354,7 +353,7 @@ class ActivityEntrypoints(Service):
         self.authorise_unit(session, ROOT)
         return Created(*add_kind(session, body))
 
-    @route(
+    @http(
         "POST",
         "/activities/series",
         "campaign:activities",
@@ -374,7 +373,7 @@ class ActivityEntrypoints(Service):
             check_template(session, tree, body.template_id, body.unit)
         return Created(activity, is_new)
 
-    @route(
+    @http(
         "PATCH",
         "/activities/<uuid:activity_id>/series",
         "campaign:activities",
@@ -399,7 +398,7 @@ class ActivityEntrypoints(Service):
             check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/series/cancel",
         "campaign:activities",
@@ -416,7 +415,7 @@ class ActivityEntrypoints(Service):
         series.cancel_series(session, activity, body.reason)
         return activity
 
-    @route(
+    @http(
         "POST", "/activities/<uuid:activity_id>/take-down", CHAIR_SCOPE, response=ActivityResponse
     )
     def take_down_activity(
@@ -426,7 +425,7 @@ class ActivityEntrypoints(Service):
         series.take_down_series(session, activity, tree.subtree(self.caller.unit))
         return activity
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/signups",
         "campaign:activities",
@@ -449,7 +448,7 @@ class ActivityEntrypoints(Service):
             raise unknown_member("member_id")
         return Created(*sign_up(session, activity, body))
 
-    @route(
+    @http(
         "GET",
         "/activities/<uuid:activity_id>/signups",
         "campaign:calendar",
@@ -461,7 +460,7 @@ class ActivityEntrypoints(Service):
         """List an activity's sign-ups in sign-up order."""
         return list_signups(session, activity, query)
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
         "campaign:activities",
@@ -484,20 +483,20 @@ class ActivityEntrypoints(Service):
             raise retry_if_stale(Forbidden(text))
         return cancel_signup(session, activity, signup_id)
 
-    @route("GET", "/me/activities", "me")
+    @http("GET", "/me/activities", "me")
     def list_own_activities(self, session: Session, tree: Tree, query: Paging) -> Page[OwnActivity]:
         """List the activities that the caller can attend, soonest first, with their sign-ups."""
         member = signed_in_member(session, self.caller)
         return own_activities.list_activities(session, tree, member, query)
 
-    @route("POST", "/me/signups", "me", response=OwnSignup)
+    @http("POST", "/me/signups", "me", response=OwnSignup)
     def create_own_signup(self, session: Session, tree: Tree, body: OwnSignupRequest) -> Signup:
         """Sign the caller up. If the activity is full, they join the waiting list."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
         return own_activities.sign_up(session, tree, member, body)
 
-    @route(
+    @http(
         "POST",
         "/me/signups/<uuid:signup_id>/cancel",
         "me",
@@ -511,19 +510,19 @@ class ActivityEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         return own_activities.cancel_signup(session, member, signup_id, series=body.series)
 
-    @route("POST", "/guest-signups/lookup", None, writes=False)
+    @http("POST", "/guest-signups/lookup", None, writes=False)
     def get_guest_signup(self, session: Session, body: GuestTokenRequest) -> GuestSignup:
         """Show a guest's sign-up, identified by the token in the link that they were mailed."""
         return guest_links.get_guest_signup(session, self._guest_cipher(), body.token)
 
-    @route("POST", "/guest-signups/withdraw", None)
+    @http("POST", "/guest-signups/withdraw", None)
     def withdraw_guest_signup(self, session: Session, body: GuestWithdrawalRequest) -> GuestSignup:
         """Cancel a guest's sign-up. The seat goes to the first person on the waiting list."""
         return guest_links.withdraw_guest_signup(
             session, self._guest_cipher(), body.token, series=body.series
         )
 
-    @internal(GET_OCCASION["campaign"], "campaign:mail")
+    @internal_rpc(GET_OCCASION["campaign"], "campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get an activity's current details, for the mail service."""
         with self.database.read_only() as session:
@@ -531,7 +530,7 @@ class ActivityEntrypoints(Service):
             activity = get_row(session, Activity, body.id)
             return mail_lookups.details_of(activity, mail_lookups.later_dates(session, activity))
 
-    @internal(LIST_PARTICIPANTS["campaign"], "campaign:mail")
+    @internal_rpc(LIST_PARTICIPANTS["campaign"], "campaign:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
         """List the people who have a seat in an activity or are on its waiting list.
 
@@ -543,14 +542,14 @@ class ActivityEntrypoints(Service):
             paths = guest_links.create_guest_paths(session, self._guest_cipher(), activity)
             return replace(mail_lookups.participants_of(session, activity), guest_paths=paths)
 
-    @internal(LIST_OCCASIONS["campaign"], "campaign:mail")
+    @internal_rpc(LIST_OCCASIONS["campaign"], "campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
         """List the activities that are planned for a given day and have participants."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=mail_lookups.ids_with_participants(session, body.day))
 
-    @internal(GET_WELCOME_OCCASION["campaign"], "campaign:mail")
+    @internal_rpc(GET_WELCOME_OCCASION["campaign"], "campaign:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
         """Get the next public activity near a unit, to suggest in a new member's welcome mail."""
         with self.database.read_only() as session:
@@ -562,7 +561,7 @@ class ActivityEntrypoints(Service):
             ids = [*people.seated, *people.waiting]
             return WelcomeOccasion(occasion=mail_lookups.details_of(upcoming), participant_ids=ids)
 
-    @internal(GET_CAMPAIGN_WEEK, "campaign:mail")
+    @internal_rpc(GET_CAMPAIGN_WEEK, "campaign:mail")
     def internal_get_week(self, body: WeekRequest) -> Calendars:
         """Get the dates of the last and the next activity, for a unit and each unit below it."""
         with self.database.read_only() as session:
@@ -579,7 +578,7 @@ class ActivityEntrypoints(Service):
                 proposals=summarise_inboxes(session, body.units(tree)),
             )
 
-    @subscribe("membership.prospect_signed_up.v1")
+    @event_handler("membership", "prospect_signed_up")
     def sign_up_prospects(self, session: Session, events: list[Event[SignedUpData]]) -> None:
         # Lock activities in a fixed order, so that two batches cannot deadlock.
         for event in sorted(events, key=lambda event: event.data.activity_id):
@@ -594,7 +593,7 @@ class ActivityEntrypoints(Service):
             if joined := session.get(JoinedProspect, data.prospect_id):
                 move_prospect_records(session, [(data.prospect_id, joined.member_id)])
 
-    @subscribe("membership.prospect_signup_withdrawn.v1")
+    @event_handler("membership", "prospect_signup_withdrawn")
     def withdraw_public_signups(
         self, session: Session, events: list[Event[WithdrawnSignupData]]
     ) -> None:

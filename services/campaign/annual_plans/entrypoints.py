@@ -11,10 +11,10 @@ from infra.formats.ical import CONTENT_TYPE, render
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.service import Service
+from infra.service import Service, http
 from infra.service.token_revocations import check_may_create_link_token
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import Created, RawResponse, route
+from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.annual_plans import (
@@ -82,7 +82,7 @@ def check_template_visible(caller: Caller, tree: Tree, template: Template) -> No
 
 
 class AnnualPlanEntrypoints(Service):
-    @route(
+    @http(
         "POST",
         "/annual-plans",
         "campaign:write",
@@ -95,7 +95,7 @@ class AnnualPlanEntrypoints(Service):
         """Create a draft annual plan."""
         return Created(*use_cases.plan_annual_plan(session, tree, body))
 
-    @route("GET", "/annual-plans", "campaign:read", response=schemas.AnnualPlanResponse)
+    @http("GET", "/annual-plans", "campaign:read", response=schemas.AnnualPlanResponse)
     def list_annual_plans(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[AnnualPlan]:
@@ -105,7 +105,7 @@ class AnnualPlanEntrypoints(Service):
         drafts_of = None if own == ROOT else [*tree.subtree(own), *tree.path(own)[1:2]]
         return queries.list_annual_plans(session, tree, query, drafts_of)
 
-    @route("GET", "/annual-plans/<uuid:plan_id>", "campaign:read")
+    @http("GET", "/annual-plans/<uuid:plan_id>", "campaign:read")
     def get_annual_plan(
         self,
         session: Session,
@@ -126,7 +126,7 @@ class AnnualPlanEntrypoints(Service):
         ]
         return from_attributes(schemas.AnnualPlanWhole, plan, phases=phases, entries=entries)
 
-    @route(
+    @http(
         "POST",
         "/annual-plans/<uuid:plan_id>/publish",
         "campaign:write",
@@ -139,7 +139,7 @@ class AnnualPlanEntrypoints(Service):
         """Publish an annual plan, making it visible to the units that it covers."""
         return use_cases.publish_annual_plan(session, plan)
 
-    @route(
+    @http(
         "POST",
         "/annual-plans/<uuid:plan_id>/unpublish",
         "campaign:write",
@@ -153,7 +153,7 @@ class AnnualPlanEntrypoints(Service):
         plan.published_at = None
         return plan
 
-    @route(
+    @http(
         "POST",
         "/annual-plans/<uuid:plan_id>/next",
         "campaign:write",
@@ -166,7 +166,7 @@ class AnnualPlanEntrypoints(Service):
         """Copy an annual plan and its entries to a later period."""
         return Created(*copy_annual_plan(session, tree, plan, body))
 
-    @route(
+    @http(
         "POST",
         "/annual-plans/<uuid:plan_id>/entries",
         "campaign:write",
@@ -179,7 +179,7 @@ class AnnualPlanEntrypoints(Service):
         """Add an entry to an annual plan, which can be a draft or published."""
         return Created(*add_entry(session, tree, plan, body))
 
-    @route(
+    @http(
         "GET",
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
         "campaign:read",
@@ -198,7 +198,7 @@ class AnnualPlanEntrypoints(Service):
         entry = queries.get_entry(session, plan.id, entry_id)
         return entry_for_unit(session, tree, plan, entry, unit)
 
-    @route(
+    @http(
         "PATCH",
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
         "campaign:write",
@@ -212,7 +212,7 @@ class AnnualPlanEntrypoints(Service):
         """Change, withdraw or restore a plan entry. Units keep their activities and overrides."""
         return change_entry(session, plan, entry_id, body)
 
-    @route(
+    @http(
         "PUT",
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>/adaptations/<unit>",
         "campaign:write",
@@ -232,7 +232,7 @@ class AnnualPlanEntrypoints(Service):
         """Create or replace a unit's own version of an entry in an annual plan."""
         return adapt_entry(session, tree, plan, entry_id, unit, body)
 
-    @route("GET", "/annual-plans/<uuid:plan_id>/adoption", "campaign:read")
+    @http("GET", "/annual-plans/<uuid:plan_id>/adoption", "campaign:read")
     def get_annual_plan_adoption(
         self,
         session: Session,
@@ -244,7 +244,7 @@ class AnnualPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
-    @route("POST", "/templates", "campaign:activities", guard="routine")
+    @http("POST", "/templates", "campaign:activities", guard="routine")
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -252,7 +252,7 @@ class AnnualPlanEntrypoints(Service):
         template, new = templates.add_template(session, tree, body)
         return Created(describe_template(session, template), new)
 
-    @route(
+    @http(
         "POST",
         "/templates/<uuid:template_id>/versions",
         "campaign:activities",
@@ -265,7 +265,7 @@ class AnnualPlanEntrypoints(Service):
         """Add a version to a template."""
         return Created(*templates.add_version(session, template, body))
 
-    @route("POST", "/templates/<uuid:template_id>/share", "campaign:activities", guard="routine")
+    @http("POST", "/templates/<uuid:template_id>/share", "campaign:activities", guard="routine")
     def share_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -273,7 +273,7 @@ class AnnualPlanEntrypoints(Service):
         template.share()
         return describe_template(session, template)
 
-    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", guard="routine")
+    @http("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", guard="routine")
     def unshare_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -281,7 +281,7 @@ class AnnualPlanEntrypoints(Service):
         template.unshare()
         return describe_template(session, template)
 
-    @route("PUT", "/templates/<uuid:template_id>/hosting", "campaign:activities", guard="routine")
+    @http("PUT", "/templates/<uuid:template_id>/hosting", "campaign:activities", guard="routine")
     def set_template_hosting(
         self, session: Session, template: Template, body: templates.TemplateHosting
     ) -> TemplateResponse:
@@ -289,7 +289,7 @@ class AnnualPlanEntrypoints(Service):
         template.set_hosting(is_allowed=body.members_may_host)
         return describe_template(session, template)
 
-    @route("POST", "/templates/<uuid:template_id>/take-down", CHAIR_SCOPE)
+    @http("POST", "/templates/<uuid:template_id>/take-down", CHAIR_SCOPE)
     def take_down_template(
         self, session: Session, template: Template, body: TakedownRequest
     ) -> TemplateResponse:
@@ -297,7 +297,7 @@ class AnnualPlanEntrypoints(Service):
         templates.take_down(session, template, body.part)
         return describe_template(session, template)
 
-    @route("GET", "/templates", "campaign:calendar", public=True)
+    @http("GET", "/templates", "campaign:calendar", public=True)
     def list_templates(
         self, session: Session, tree: Tree, query: TemplatesQuery
     ) -> Page[TemplateListed]:
@@ -305,7 +305,7 @@ class AnnualPlanEntrypoints(Service):
         page = templates.list_templates(session, tree, query)
         return Page(with_results(session, page.items), page.next)
 
-    @route("GET", "/templates/<uuid:template_id>", "campaign:calendar", public=True)
+    @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", public=True)
     def get_template(
         self,
         session: Session,
@@ -315,7 +315,7 @@ class AnnualPlanEntrypoints(Service):
         """Show a template with its material and its versions."""
         return describe_with_versions(session, template, query.version)
 
-    @route(
+    @http(
         "POST",
         "/templates/<uuid:template_id>/reviews",
         "campaign:activities",
@@ -332,7 +332,7 @@ class AnnualPlanEntrypoints(Service):
         """Store a unit's review of a template version, replacing any earlier review."""
         return review_template(session, tree, template, body)
 
-    @route(
+    @http(
         "GET", "/templates/<uuid:template_id>/reviews", "campaign:calendar", response=ReviewResponse
     )
     def list_template_reviews(
@@ -341,7 +341,7 @@ class AnnualPlanEntrypoints(Service):
         """List a template's reviews, latest version first."""
         return list_reviews(session, template.id, query)
 
-    @route(
+    @http(
         "POST",
         "/conferences/<uuid:activity_id>/attendance",
         "campaign:write",
@@ -361,14 +361,14 @@ class AnnualPlanEntrypoints(Service):
             units=body.units, activity_id=activity.id, held_on=activity.held_on
         )
 
-    @route("GET", "/conferences/<int:year>", "campaign:read")
+    @http("GET", "/conferences/<int:year>", "campaign:read")
     def get_conference(
         self, session: Session, tree: Tree, year: int, query: UnitQuery
     ) -> ConferenceResponse:
         """Show the party's yearly conference, with attendance for a unit and the units below."""
         return conferences.conference_of_year(session, tree, year, query.unit)
 
-    @route(
+    @http(
         "GET",
         "/units/<code>/calendar.ics",
         "campaign:read",
@@ -390,7 +390,7 @@ class AnnualPlanEntrypoints(Service):
         text = render(code, name, clock.today(), occasions)
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @route("POST", "/units/<code>/calendar", "campaign:write", guard="routine")
+    @http("POST", "/units/<code>/calendar", "campaign:write", guard="routine")
     def create_calendar_token(
         self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
     ) -> Created[CalendarTokenMade]:
@@ -404,14 +404,14 @@ class AnnualPlanEntrypoints(Service):
             token is not None,
         )
 
-    @route("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)
+    @http("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)
     def list_calendar_tokens(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[CalendarToken]:
         """List the calendar tokens of a unit and all units below it."""
         return list_tokens(session, tree, query)
 
-    @route(
+    @http(
         "POST",
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",

@@ -6,10 +6,9 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.service import Service
-from infra.service.job import job
+from infra.service import Service, http, timer
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import MAX_BODY, Created, route
+from infra.transport.http import MAX_BODY, Created
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.use_cases import unlist_area
@@ -34,7 +33,7 @@ EXPIRY_BATCH_SIZE = 500
 
 
 class AreaEntrypoints(Service):
-    @route("POST", "/areas", "campaign:write", guard="routine")
+    @http("POST", "/areas", "campaign:write", guard="routine")
     def create_area(
         self, session: Session, tree: Tree, body: schemas.AreaRequest
     ) -> Created[schemas.AreaResponse]:
@@ -42,20 +41,20 @@ class AreaEntrypoints(Service):
         area, new = use_cases.create_area(session, tree, body)
         return Created(_response(session, area), new)
 
-    @route("GET", "/areas", "campaign:read")
+    @http("GET", "/areas", "campaign:read")
     def list_areas(
         self, session: Session, tree: Tree, query: schemas.AreasQuery
     ) -> Page[schemas.AreaResponse]:
         """List the areas of a unit and all units below it, oldest first."""
         return queries.list_areas(session, tree, query)
 
-    @route("GET", "/areas/<uuid:area_id>", "campaign:read")
+    @http("GET", "/areas/<uuid:area_id>", "campaign:read")
     def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
         """Show a door-knocking area, who is assigned to it, and each round of knocking there."""
         rounds = rounds_of_area(session, area.id, area.door_count)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
-    @route("PATCH", "/areas/<uuid:area_id>", "campaign:write", guard="routine")
+    @http("PATCH", "/areas/<uuid:area_id>", "campaign:write", guard="routine")
     def change_area(
         self,
         session: Session,
@@ -71,7 +70,7 @@ class AreaEntrypoints(Service):
         use_cases.change_area(session, tree, area, body)
         return _response(session, area)
 
-    @route("DELETE", "/areas/<uuid:area_id>", "campaign:write", guard="routine")
+    @http("DELETE", "/areas/<uuid:area_id>", "campaign:write", guard="routine")
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
         response = _response(session, area)
@@ -79,7 +78,7 @@ class AreaEntrypoints(Service):
         use_cases.delete_area(session, area)
         return response
 
-    @route("POST", "/areas/<uuid:area_id>/reopen", "campaign:write", guard="routine")
+    @http("POST", "/areas/<uuid:area_id>/reopen", "campaign:write", guard="routine")
     def reopen_area(
         self, session: Session, area: Area, body: schemas.ReopenRequest
     ) -> schemas.AreaResponse:
@@ -87,14 +86,14 @@ class AreaEntrypoints(Service):
         use_cases.reopen_area(session, area)
         return _response(session, area)
 
-    @route("GET", "/areas/<uuid:area_id>/assignments", "campaign:read")
+    @http("GET", "/areas/<uuid:area_id>/assignments", "campaign:read")
     def list_area_assignments(
         self, session: Session, area: Area, query: Paging
     ) -> Page[schemas.AreaAssignmentResponse]:
         """List an area's assignments, latest first."""
         return queries.list_assignments(session, area.id, query)
 
-    @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write", guard="routine")
+    @http("POST", "/areas/<uuid:area_id>/rounds", "campaign:write", guard="routine")
     def begin_area_round(
         self, session: Session, area: Area, body: schemas.RoundRequest
     ) -> schemas.AreaResponse:
@@ -102,7 +101,7 @@ class AreaEntrypoints(Service):
         use_cases.begin_round(session, area, body.round)
         return _response(session, area)
 
-    @route(
+    @http(
         "POST",
         "/areas/<uuid:area_id>/assignments",
         "campaign:write",
@@ -115,7 +114,7 @@ class AreaEntrypoints(Service):
         """Assign a free area to a volunteer."""
         return Created(*assign_area(session, tree, area, body))
 
-    @route(
+    @http(
         "POST",
         "/areas/<uuid:area_id>/release",
         "campaign:report",
@@ -132,7 +131,7 @@ class AreaEntrypoints(Service):
             check_done(session, self.caller, assignment)
         return assignment
 
-    @route("GET", "/areas/<uuid:area_id>/next", "campaign:read")
+    @http("GET", "/areas/<uuid:area_id>/next", "campaign:read")
     def get_next_doors(
         self, session: Session, area: Area, query: schemas.DoorsQuery
     ) -> schemas.DoorsResponse:
@@ -149,19 +148,19 @@ class AreaEntrypoints(Service):
             area_id=area.id, round=area.round, doors=doors, truncated=len(next_doors) > query.limit
         )
 
-    @route("GET", "/areas/progress", "campaign:read")
+    @http("GET", "/areas/progress", "campaign:read")
     def get_unit_progress(
         self, session: Session, tree: Tree, query: UnitQuery
     ) -> schemas.UnitProgressResponse:
         """Show the combined progress of all areas in a unit and the units below it, by round."""
         return unit_progress(session, tree, query.unit)
 
-    @route("GET", "/election-districts", "campaign:read")
+    @http("GET", "/election-districts", "campaign:read")
     def get_election_districts(self, session: Session, query: UnitQuery) -> DistrictsResponse:
         """Show a unit's own election districts, with their turnout and the party's vote share."""
         return describe_districts(session, query.unit)
 
-    @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY, guard="routine")
+    @http("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY, guard="routine")
     def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
         """Replace a unit's election districts, without changing its door-knocking areas.
 
@@ -174,7 +173,7 @@ class AreaEntrypoints(Service):
             election_districts.replace_districts(session, tree, body.unit, districts)
             return describe_districts(session, body.unit)
 
-    @route("PUT", "/election-results", "campaign:write", max_body=MAX_BODY, guard="routine")
+    @http("PUT", "/election-results", "campaign:write", max_body=MAX_BODY, guard="routine")
     def replace_election_results(
         self, session: Session, body: ElectionResultsRequest
     ) -> DistrictsResponse:
@@ -182,7 +181,7 @@ class AreaEntrypoints(Service):
         election_districts.replace_results(session, body)
         return describe_districts(session, body.unit)
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def expire_assignments(self) -> bool:
         with self.database.transaction() as session:
             return expire_assignments(session, clock.now(), EXPIRY_BATCH_SIZE) == EXPIRY_BATCH_SIZE

@@ -4,9 +4,9 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
-from infra.service import Service
+from infra.service import Service, http
 from infra.transport.api.arguments import UNLOCKED, check_related
-from infra.transport.http import Created, route
+from infra.transport.http import Created
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns import campaigns, topics
@@ -40,19 +40,19 @@ from services.campaign.known_members import signed_in_member
 
 
 class CampaignEntrypoints(Service):
-    @route("POST", "/campaigns", "campaign:write", response=CampaignResponse, guard="routine")
+    @http("POST", "/campaigns", "campaign:write", response=CampaignResponse, guard="routine")
     def create_campaign(
         self, session: Session, tree: Tree, body: CampaignRequest
     ) -> Created[Campaign]:
         """Create a campaign for a unit and all units below it."""
         return Created(*campaigns.create_campaign(session, tree, body))
 
-    @route("GET", "/campaigns", "campaign:read", response=CampaignResponse, public=True)
+    @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, public=True)
     def list_campaigns(self, session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
         """List the campaigns of a unit and the units above and below it, latest start first."""
         return campaigns.list_campaigns(session, tree, query)
 
-    @route(
+    @http(
         "GET",
         "/campaigns/<uuid:campaign_id>",
         "campaign:read",
@@ -63,7 +63,7 @@ class CampaignEntrypoints(Service):
         """Show a campaign."""
         return campaign
 
-    @route(
+    @http(
         "PATCH",
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
@@ -77,7 +77,7 @@ class CampaignEntrypoints(Service):
         campaigns.change_campaign(session, tree, campaign, body)
         return campaign
 
-    @route(
+    @http(
         "POST",
         "/campaigns/<uuid:campaign_id>/end",
         "campaign:write",
@@ -91,7 +91,7 @@ class CampaignEntrypoints(Service):
         campaign.end(body.ended_on)
         return campaign
 
-    @route(
+    @http(
         "DELETE",
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
@@ -103,7 +103,7 @@ class CampaignEntrypoints(Service):
         delete_unused_campaign(session, campaign)
         return campaign
 
-    @route("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write", guard="routine")
+    @http("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write", guard="routine")
     def set_campaign_goal(
         self,
         session: Session,
@@ -115,38 +115,38 @@ class CampaignEntrypoints(Service):
         """Set or remove a unit's goal in a campaign."""
         return set_campaign_goal(session, tree, campaign, unit, body.target)
 
-    @route("GET", "/me/campaigns", "me", response=OwnCampaign)
+    @http("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
         """List ongoing campaigns with texts or arguments that the caller can share online."""
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 
-    @route("GET", "/topics", "campaign:read", response=TopicResponse, public=True)
+    @http("GET", "/topics", "campaign:read", response=TopicResponse, public=True)
     def list_topics(self, session: Session, query: Paging) -> Page[Topic]:
         """List the topics that a conversation can have."""
         return topics.list_topics(session, query)
 
-    @route("POST", "/topics", "campaign:write", guard="routine")
+    @http("POST", "/topics", "campaign:write", guard="routine")
     def add_topics(self, session: Session, body: TopicsRequest) -> TopicsResponse:
         """Add topics for the whole party."""
         self.authorise_unit(session, ROOT)
         added = topics.add_topics(session, body.words)
         return TopicsResponse(items=[from_attributes(TopicResponse, topic) for topic in added])
 
-    @route("PATCH", "/topics/<word>", "campaign:write", response=TopicResponse)
+    @http("PATCH", "/topics/<word>", "campaign:write", response=TopicResponse)
     def change_topic(self, session: Session, word: str, body: TopicChange) -> Topic:
         """Retire or reinstate a conversation topic for the whole party, keeping its statistics."""
         self.authorise_unit(session, ROOT)
         return topics.retire_topic(session, word, retired=body.retired)
 
-    @route("GET", "/guides", "me")
+    @http("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:
         """List the guides to roles and campaign methods. For officers and confirmed members."""
         if not self.caller.require_person().roles:
             signed_in_member(session, self.caller).require_confirmed_unit()
         return list_guides(session, query)
 
-    @route("PUT", "/guides/<word>", "campaign:write")
+    @http("PUT", "/guides/<word>", "campaign:write")
     def replace_guide(self, session: Session, word: str, body: GuideRequest) -> GuideResponse:
         """Replace a guide for the whole party."""
         self.authorise_unit(session, ROOT)

@@ -11,10 +11,8 @@ from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_rem
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
-from infra.service import Service
-from infra.service.job import job
-from infra.transport.http import Created, RawResponse, exports, route
-from infra.transport.rpc.internal import internal
+from infra.service import Service, http, internal_rpc, timer
+from infra.transport.http import Created, RawResponse, exports
 from infra.validation.schema import from_attributes
 from services.campaign.consultations import board_answers, drafts, schemas, use_cases
 from services.campaign.consultations.models import Consultation
@@ -39,7 +37,7 @@ def check_consultation_visible(caller: Caller, tree: Tree, consultation: Consult
 
 
 class ConsultationEntrypoints(Service):
-    @route("POST", "/consultations", "campaign:write", guard="lasting")
+    @http("POST", "/consultations", "campaign:write", guard="lasting")
     def plan_consultation(
         self, session: Session, tree: Tree, body: schemas.ConsultationRequest
     ) -> Created[schemas.ConsultationResponse]:
@@ -47,7 +45,7 @@ class ConsultationEntrypoints(Service):
         consultation, is_new = use_cases.plan_consultation(session, tree, body)
         return Created(describe_consultation(tree, consultation), is_new)
 
-    @route("GET", "/consultations", "campaign:read")
+    @http("GET", "/consultations", "campaign:read")
     def list_consultations(
         self, session: Session, tree: Tree, query: schemas.ConsultationsQuery
     ) -> Page[schemas.ConsultationResponse]:
@@ -55,7 +53,7 @@ class ConsultationEntrypoints(Service):
         found = list_consultations(session, tree, query)
         return Page([describe_consultation(tree, each) for each in found.items], found.next)
 
-    @route("GET", "/consultations/<uuid:consultation_id>", "campaign:read")
+    @http("GET", "/consultations/<uuid:consultation_id>", "campaign:read")
     def get_consultation(
         self,
         session: Session,
@@ -65,7 +63,7 @@ class ConsultationEntrypoints(Service):
         """Show a consultation."""
         return describe_consultation(tree, consultation)
 
-    @route("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write", guard="routine")
+    @http("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write", guard="routine")
     def change_draft(
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
     ) -> schemas.ConsultationResponse:
@@ -74,7 +72,7 @@ class ConsultationEntrypoints(Service):
         consultation.question = body.question
         return describe_consultation(tree, consultation)
 
-    @route(
+    @http(
         "POST",
         "/consultations/<uuid:consultation_id>/statements",
         "campaign:write",
@@ -91,7 +89,7 @@ class ConsultationEntrypoints(Service):
         drafts.add_statement(session, consultation, body.text, statement_id=body.id)
         return describe_consultation(tree, consultation)
 
-    @route(
+    @http(
         "PATCH",
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
@@ -110,7 +108,7 @@ class ConsultationEntrypoints(Service):
         drafts.reword_statement(consultation, statement_id, body.text)
         return describe_consultation(tree, consultation)
 
-    @route(
+    @http(
         "DELETE",
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
@@ -124,7 +122,7 @@ class ConsultationEntrypoints(Service):
         drafts.remove_statement(consultation, statement_id)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/open", "campaign:write", guard="lasting")
+    @http("POST", "/consultations/<uuid:consultation_id>/open", "campaign:write", guard="lasting")
     def open_consultation(
         self,
         session: Session,
@@ -136,7 +134,7 @@ class ConsultationEntrypoints(Service):
         use_cases.open_draft(session, tree, consultation, body)
         return describe_consultation(tree, consultation)
 
-    @route(
+    @http(
         "POST", "/consultations/<uuid:consultation_id>/withdraw", "campaign:write", guard="lasting"
     )
     def withdraw_consultation(
@@ -151,9 +149,7 @@ class ConsultationEntrypoints(Service):
         release_proposals(session, consultation)
         return describe_consultation(tree, consultation)
 
-    @route(
-        "POST", "/consultations/<uuid:consultation_id>/extend", "campaign:write", guard="lasting"
-    )
+    @http("POST", "/consultations/<uuid:consultation_id>/extend", "campaign:write", guard="lasting")
     def extend_consultation(
         self,
         session: Session,
@@ -165,7 +161,7 @@ class ConsultationEntrypoints(Service):
         consultation.extend(body.closes_at)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write", guard="lasting")
+    @http("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write", guard="lasting")
     def close_consultation(
         self,
         session: Session,
@@ -177,7 +173,7 @@ class ConsultationEntrypoints(Service):
         close_early(session, tree, self._cipher(), consultation)
         return describe_consultation(tree, consultation)
 
-    @route(
+    @http(
         "POST",
         "/consultations/<uuid:consultation_id>/board-answer",
         "campaign:write",
@@ -194,7 +190,7 @@ class ConsultationEntrypoints(Service):
         board_answers.publish_board_answer(session, consultation, body.text)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/take-down", CHAIR_SCOPE)
+    @http("POST", "/consultations/<uuid:consultation_id>/take-down", CHAIR_SCOPE)
     def take_down_consultation(
         self, session: Session, tree: Tree, consultation: Consultation, body: TakedownRequest
     ) -> schemas.ConsultationResponse:
@@ -211,7 +207,7 @@ class ConsultationEntrypoints(Service):
             release_proposals(session, consultation)
         return describe_consultation(tree, consultation)
 
-    @route("GET", "/board-answers/latest", "campaign:report")
+    @http("GET", "/board-answers/latest", "campaign:report")
     def get_latest_board_answer(
         self, session: Session, tree: Tree
     ) -> schemas.LatestBoardAnswerResponse:
@@ -220,7 +216,7 @@ class ConsultationEntrypoints(Service):
         latest = board_answers.latest_board_answer(session, tree, self.caller.unit)
         return schemas.LatestBoardAnswerResponse(latest=latest)
 
-    @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
+    @http("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
     def get_consultation_question(
         self,
         session: Session,
@@ -235,7 +231,7 @@ class ConsultationEntrypoints(Service):
         current_id = use_cases.resolve_respondent(session, member_id).id
         return show_question(session, tree, consultation, current_id)
 
-    @route(
+    @http(
         "POST",
         "/consultations/<uuid:consultation_id>/answers",
         "campaign:answer",
@@ -252,7 +248,7 @@ class ConsultationEntrypoints(Service):
         """
         return self._answer(consultation_id, body, self._member_with_link())
 
-    @route("GET", "/me/consultations", "me")
+    @http("GET", "/me/consultations", "me")
     def list_own_consultations(
         self, session: Session, tree: Tree
     ) -> Page[schemas.OwnQuestionResponse]:
@@ -260,14 +256,14 @@ class ConsultationEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         return Page(list_own_questions(session, tree, member), None)
 
-    @route("POST", "/me/consultation-answers", "me", anonymous=True)
+    @http("POST", "/me/consultation-answers", "me", anonymous=True)
     def answer_own_consultation(
         self, body: schemas.OwnAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation as the signed-in member. Each member can answer only once."""
         return self._answer(body.consultation_id, body, self.caller.require_person().member_id)
 
-    @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
+    @http("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def get_consultation_results(
         self,
         session: Session,
@@ -277,7 +273,7 @@ class ConsultationEntrypoints(Service):
         """Show a consultation's result, which covers everybody who was asked."""
         return show_results(session, tree, consultation)
 
-    @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
+    @http("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
     def export_consultation_workbook(
         self,
         session: Session,
@@ -287,7 +283,7 @@ class ConsultationEntrypoints(Service):
         """Export a consultation's results as an Excel file."""
         return exports.table_as_workbook(results_table(show_results(session, tree, consultation)))
 
-    @internal(GET_QUESTION["campaign"], "campaign:mail")
+    @internal_rpc(GET_QUESTION["campaign"], "campaign:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
         """Get the details of a consultation that are needed to mail about it."""
         with self.database.read_only() as session:
@@ -305,7 +301,7 @@ class ConsultationEntrypoints(Service):
             board_answer=None if is_removed(row.answer_text) else row.answer_text,
         )
 
-    @job(5)
+    @timer(interval=5, eager=True)
     def open_and_close(self) -> bool:
         with self.database.transaction() as session:
             return open_or_close_one(session, self.units.tree(session), self._cipher())

@@ -9,10 +9,9 @@ from infra.database.job_records import take_unless_failed
 from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.service import Service
-from infra.service.job import job
+from infra.service import Service, http, timer
 from infra.transport.api.arguments import UNLOCKED, check_related
-from infra.transport.http import Created, RawResponse, batch, exports, route
+from infra.transport.http import Created, RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
@@ -72,7 +71,7 @@ class ConversationsBatch(Batch):
 
 
 class ConversationEntrypoints(Service):
-    @route("POST", "/conversations", "campaign:report", public=True, guard="none")
+    @http("POST", "/conversations", "campaign:report", public=True, guard="none")
     def log_conversation(
         self, session: Session, tree: Tree, body: schemas.ConversationRequest
     ) -> Created[schemas.LoggedResponse]:
@@ -85,12 +84,12 @@ class ConversationEntrypoints(Service):
         stored, new = outcome.result()
         return Created(_response(body, stored), new)
 
-    @route("POST", "/conversations/batch", "campaign:report", public=True, guard="none")
+    @http("POST", "/conversations/batch", "campaign:report", public=True, guard="none")
     def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
         """Log up to 1,000 conversation reports and return a result for each."""
         return self._log_all(body.items)
 
-    @route(
+    @http(
         "GET", "/conversations", "campaign:read", response=schemas.ConversationResponse, public=True
     )
     def list_conversations(
@@ -99,7 +98,7 @@ class ConversationEntrypoints(Service):
         """List the conversation reports of a unit and the units below it, newest day first."""
         return queries.list_conversations(session, tree, query)
 
-    @route(
+    @http(
         "GET",
         "/conversations/<uuid:conversation_id>",
         "campaign:read",
@@ -110,19 +109,19 @@ class ConversationEntrypoints(Service):
         """Read a conversation report, even if it was voided."""
         return conversation
 
-    @route("GET", "/conversations.csv", "campaign:read", public=True)
+    @http("GET", "/conversations.csv", "campaign:read", public=True)
     def export_conversations(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as CSV."""
         read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/conversations.xlsx", "campaign:read", public=True)
+    @http("GET", "/conversations.xlsx", "campaign:read", public=True)
     def export_conversation_workbook(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as an Excel file."""
         read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @route(
+    @http(
         "POST",
         "/conversations/<uuid:conversation_id>/void",
         "campaign:report",
@@ -144,7 +143,7 @@ class ConversationEntrypoints(Service):
         check_day(self.caller, "id", conversation.held_on)
         return void_conversation_at_door(session, conversation.id, body.reason)
 
-    @route(
+    @http(
         "POST",
         "/conversations/<uuid:conversation_id>/correct",
         "campaign:write",
@@ -162,13 +161,13 @@ class ConversationEntrypoints(Service):
         stored, new = use_cases.correct_conversation(session, tree, conversation.id, body)
         return Created(_response(body, stored), new)
 
-    @route("GET", "/me/conversations", "me")
+    @http("GET", "/me/conversations", "me")
     def list_own_conversations(self, session: Session, query: Paging) -> Page[OwnConversation]:
         """List the caller's conversation reports that are not voided, newest day first."""
         member = signed_in_member(session, self.caller)
         return own_conversations.list_conversations(session, member, query)
 
-    @route("POST", "/me/conversations", "me")
+    @http("POST", "/me/conversations", "me")
     def log_own_conversation(
         self, session: Session, tree: Tree, body: OwnConversationRequest
     ) -> Created[OwnConversation]:
@@ -176,7 +175,7 @@ class ConversationEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         return Created(*own_conversations.log_conversation(session, tree, member, body))
 
-    @route(
+    @http(
         "POST",
         "/me/conversations/<uuid:conversation_id>/void",
         "me",
@@ -192,13 +191,13 @@ class ConversationEntrypoints(Service):
             report = void_conversation_at_door(session, report.id, "mistake")
         return own_conversations.describe_report(report)
 
-    @route("GET", "/me/conversation-topics", "me", response=TopicResponse)
+    @http("GET", "/me/conversation-topics", "me", response=TopicResponse)
     def list_own_conversation_topics(self, session: Session, query: Paging) -> Page[Topic]:
         """List the topics that the caller can choose from when reporting conversations."""
         signed_in_member(session, self.caller)
         return list_topics(session, query)
 
-    @route("GET", "/conversations/topics", "campaign:read", response=TopicMonthResponse)
+    @http("GET", "/conversations/topics", "campaign:read", response=TopicMonthResponse)
     def list_topic_months(self, session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
         """List the number of conversations by topic and month.
 
@@ -206,7 +205,7 @@ class ConversationEntrypoints(Service):
         """
         return list_topic_months(session, tree, query, is_demo=self.settings.is_demo)
 
-    @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
+    @http("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
     def get_campaign_progress(
         self,
         session: Session,
@@ -217,7 +216,7 @@ class ConversationEntrypoints(Service):
         """Show the campaign progress of a unit and its direct children."""
         return campaign_progress(session, tree, campaign, query.unit)
 
-    @route("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
+    @http("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
     def list_silent_branches(
         self,
         session: Session,
@@ -229,7 +228,7 @@ class ConversationEntrypoints(Service):
         branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
         return Page(branches, None)
 
-    @route("GET", "/workplaces/reached", "campaign:read")
+    @http("GET", "/workplaces/reached", "campaign:read")
     def count_reached_workplaces(
         self, session: Session, tree: Tree, query: ReachedQuery
     ) -> ReachedResponse:
@@ -237,28 +236,28 @@ class ConversationEntrypoints(Service):
         year = query.year or clock.today().year
         return workplaces_reached(session, tree, query.unit, year)
 
-    @route("POST", "/workplaces", "campaign:write", response=WorkplaceRequest, guard="none")
+    @http("POST", "/workplaces", "campaign:write", response=WorkplaceRequest, guard="none")
     def add_workplace(
         self, session: Session, tree: Tree, body: WorkplaceRequest
     ) -> Created[Workplace]:
         """Add a workplace to the party's list."""
         return Created(*workplaces.add_workplace(session, tree, body))
 
-    @route("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, public=True)
+    @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, public=True)
     def list_workplaces(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[Workplace]:
         """List the workplaces of a unit and the units above and below it, by name."""
         return workplaces.list_workplaces(session, tree, query)
 
-    @route("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
+    @http("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
     def get_workplace(
         self, session: Session, tree: Tree, workplace: Annotated[Workplace, check_related]
     ) -> WorkplaceResponse:
         """Show a workplace, and the activities there that the caller has access to."""
         return workplaces.describe_workplace(session, tree, workplace, self.caller.unit)
 
-    @route(
+    @http(
         "PATCH",
         "/workplaces/<uuid:workplace_id>",
         "campaign:write",
@@ -272,7 +271,7 @@ class ConversationEntrypoints(Service):
         workplaces.rename_workplace(session, tree, workplace, body.name)
         return workplace
 
-    @route(
+    @http(
         "DELETE",
         "/workplaces/<uuid:workplace_id>",
         "campaign:write",
@@ -284,7 +283,7 @@ class ConversationEntrypoints(Service):
         workplaces.delete_workplace(session, workplace)
         return workplace
 
-    @job(600)
+    @timer(interval=600, eager=True)
     def count_years(self) -> bool:
         with self.database.read_only() as session:
             years = years_to_count(session, clock.today())

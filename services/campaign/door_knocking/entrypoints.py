@@ -11,9 +11,8 @@ from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.service import Service
-from infra.service.job import job
-from infra.transport.http import Created, batch, route
+from infra.service import Service, http, timer
+from infra.transport.http import Created, batch
 from infra.transport.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
@@ -69,7 +68,7 @@ class VisitsBatch(Batch):
 
 
 class DoorKnockingEntrypoints(Service):
-    @route("GET", "/areas/held", "campaign:report")
+    @http("GET", "/areas/held", "campaign:report")
     def list_held_areas(
         self, session: Session, tree: Tree, query: HeldAreasQuery
     ) -> Page[HeldAreaResponse]:
@@ -79,7 +78,7 @@ class DoorKnockingEntrypoints(Service):
         assignee = query.assignee or self.caller.subject
         return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
 
-    @route(
+    @http(
         "POST",
         "/areas/hand-out",
         "campaign:report",
@@ -101,14 +100,14 @@ class DoorKnockingEntrypoints(Service):
         self.caller.require_access(tree, activity.unit)
         return Created(*hand_out_area_of_activity(session, tree, activity, body))
 
-    @route("POST", "/areas/take-back", "campaign:write", guard="routine")
+    @http("POST", "/areas/take-back", "campaign:write", guard="routine")
     def take_back_areas(
         self, session: Session, tree: Tree, body: TakeBackRequest
     ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
         return take_back_areas(session, tree, body)
 
-    @route("POST", "/visits/batch", "campaign:report", guard="none")
+    @http("POST", "/visits/batch", "campaign:report", guard="none")
     def log_visits(self, body: VisitsBatch) -> ConversationReportsResponse:
         """Log up to 1,000 visits to doors and return a result for each.
 
@@ -133,7 +132,7 @@ class DoorKnockingEntrypoints(Service):
         response = batch.store_items(schemas.VisitRequest, body.items, store, self.event_wait)
         return with_dropped_topics(response, dropped)
 
-    @route(
+    @http(
         "POST",
         "/areas/<uuid:area_id>/tallies",
         "campaign:report",
@@ -157,7 +156,7 @@ class DoorKnockingEntrypoints(Service):
         )
         return Created(response, new)
 
-    @route(
+    @http(
         "POST",
         "/visits/<uuid:visit_id>/void",
         "campaign:report",
@@ -176,7 +175,7 @@ class DoorKnockingEntrypoints(Service):
         door = session.get_one(Door, visit.door_id).reference
         return from_attributes(schemas.VisitResponse, visit, area_id=area.id, door=door)
 
-    @route(
+    @http(
         "POST",
         "/tallies/<uuid:tally_id>/void",
         "campaign:report",
@@ -193,7 +192,7 @@ class DoorKnockingEntrypoints(Service):
         void.void_tally(session, area, tally, body.reason)
         return tally
 
-    @route("POST", "/conversations/void", "campaign:write", guard="lasting")
+    @http("POST", "/conversations/void", "campaign:write", guard="lasting")
     def void_device_reports(
         self, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:
@@ -211,14 +210,14 @@ class DoorKnockingEntrypoints(Service):
             voided["conversations"] += count
         return schemas.DeviceVoidResponse(**voided)
 
-    @route("GET", "/door-results", "campaign:read")
+    @http("GET", "/door-results", "campaign:read")
     def get_door_results(
         self, session: Session, tree: Tree, query: DoorResultsQuery
     ) -> DoorResultsResponse:
         """Show one day's door-knocking results for a unit and the units below it."""
         return door_results(session, tree, query.unit, query.on)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_outcomes(self) -> bool:
         with self.database.transaction() as session:
             return delete_outcomes(session, clock.now(), RETENTION_BATCH_SIZE) > 0

@@ -7,9 +7,8 @@ from sqlalchemy.orm import Session
 from infra.core.errors import NotFound, invalid
 from infra.domain.organisation.roles import boards_of_caller
 from infra.programme.tree import Tree
-from infra.service import Service
-from infra.service.job import job
-from infra.transport.http import Created, route
+from infra.service import Service, http, timer
+from infra.transport.http import Created
 from infra.validation.fields import Text
 from infra.validation.query_strings import UnitQuery
 from services.campaign.hosting import offers, queries
@@ -25,12 +24,12 @@ class HostAnswerRequest:
 
 
 class HostingEntrypoints(Service):
-    @route("GET", "/me/hosting", "me")
+    @http("GET", "/me/hosting", "me")
     def get_own_hosting(self, session: Session, tree: Tree) -> queries.OwnHosting:
         """Show the templates that the caller may host, and the caller's waiting offers."""
         return queries.get_own_hosting(session, tree, signed_in_member(session, self.caller))
 
-    @route("POST", "/me/host-offers", "me")
+    @http("POST", "/me/host-offers", "me")
     def offer_to_host(
         self, session: Session, tree: Tree, body: offers.HostOfferRequest
     ) -> Created[HostOfferResponse]:
@@ -40,7 +39,7 @@ class HostingEntrypoints(Service):
         offer, is_new = offers.make_offer(session, tree, member, body)
         return Created(describe_offer(session, offer), is_new)
 
-    @route("DELETE", "/me/host-offers/<uuid:offer_id>", "me", checks_itself=("offer_id",))
+    @http("DELETE", "/me/host-offers/<uuid:offer_id>", "me", checks_itself=("offer_id",))
     def withdraw_host_offer(self, session: Session, offer_id: UUID) -> HostOfferResponse:
         """Withdraw one of the caller's waiting offers."""
         member = signed_in_member(session, self.caller)
@@ -50,12 +49,12 @@ class HostingEntrypoints(Service):
         session.delete(offer)
         return describe_offer(session, offer)
 
-    @route("GET", "/hosting", "campaign:activities")
+    @http("GET", "/hosting", "campaign:activities")
     def get_hosting(self, session: Session, tree: Tree, query: UnitQuery) -> queries.Hosting:
         """Show the offers to host, and the activities without a host, that wait for a unit."""
         return queries.get_hosting(session, tree, query.unit, boards_of_caller(self.caller))
 
-    @route("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", guard="routine")
+    @http("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", guard="routine")
     def answer_host_offer(
         self, session: Session, tree: Tree, offer: HostOffer, body: HostAnswerRequest
     ) -> HostOfferResponse:
@@ -65,7 +64,7 @@ class HostingEntrypoints(Service):
         offers.answer_offer(session, tree, offer, body.answer)
         return describe_offer(session, offer)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def expire_host_offers(self) -> bool:
         with self.database.transaction() as session:
             offers.expire_offers(session)

@@ -16,9 +16,8 @@ from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.events.event import Event
 from infra.security.encryption import Cipher
-from infra.service import subscribe
+from infra.service import event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
-from infra.transport.rpc.internal import internal
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.annual_plans.calendars import revoke_tokens_of
 from services.campaign.known_members import (
@@ -56,7 +55,7 @@ class MemberEntrypoints(TokenRevocations):
         for each in revocations:
             revoke_tokens_of(session, tree, each.member_id, each.made_before, each.kept_units)
 
-    @internal(EXPORT_PERSON["campaign"], "person:export")
+    @internal_rpc(EXPORT_PERSON["campaign"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
@@ -67,13 +66,13 @@ class MemberEntrypoints(TokenRevocations):
                 sections["proposals"] = export_own(session, cipher, body.ids)
             return PersonExport(sections=sections)
 
-    @internal(GET_HISTORY["campaign"], "person:export")
+    @internal_rpc(GET_HISTORY["campaign"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
         """Get this service's part of a person's history."""
         with self.database.read_only() as session:
             return History(entries=history_of(session, body.ids))
 
-    @subscribe("membership.member_joined.v1")
+    @event_handler("membership", "member_joined")
     def store_new_memberships(
         self, session: Session, events: list[Event[JoinedProspectData]]
     ) -> None:
@@ -84,20 +83,20 @@ class MemberEntrypoints(TokenRevocations):
         )
         forget_erased(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.prospect_linked.v1")
+    @event_handler("membership", "prospect_linked")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
         move_prospect_records(
             session, [(each.data.prospect_id, each.data.member_id) for each in events]
         )
 
-    @subscribe("membership.member_confirmed.v1")
+    @event_handler("membership", "member_confirmed")
     def confirm_members(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
         store_confirmations(
             session, [(each.data.member_id, each.data.confirmed_at) for each in events]
         )
         forget_erased(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.address_changed.v1")
+    @event_handler("membership", "address_changed")
     def follow_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
         imposed = [each for each in events if each.data.is_imposed]
         store_imposed_addresses(
@@ -105,39 +104,39 @@ class MemberEntrypoints(TokenRevocations):
         )
         forget_erased(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.member_left.v1")
+    @event_handler("membership", "member_left")
     def store_departures(self, session: Session, events: list[Event[LeftData]]) -> None:
         apply_membership_changes(session, events)
         forget_erased(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.member_transferred.v1")
+    @event_handler("membership", "member_transferred")
     def store_transfers(self, session: Session, events: list[Event[TransferredData]]) -> None:
         store_units(session, events, lambda data: (data.on, data.to_unit))
         forget_erased(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.unit_merged.v1")
+    @event_handler("membership", "unit_merged")
     def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
             hand_over(session, resolve_merge(session, event.data))
 
-    @subscribe("membership.role_started.v1", StartedSeatData)
-    @subscribe("membership.role_ended.v1", EndedSeatData)
-    @subscribe("membership.role_voided.v1")
+    @event_handler("membership", "role_started", data_class=StartedSeatData)
+    @event_handler("membership", "role_ended", data_class=EndedSeatData)
+    @event_handler("membership", "role_voided")
     def follow_boards(self, session: Session, events: list[Event[SeatData]]) -> None:
         apply_board_changes(session, events)
 
-    @subscribe("membership.member_erased.v1")
+    @event_handler("membership", "member_erased")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
         member_ids = {event.data.member_id for event in events}
         erase_members(session, member_ids)
         erase_authors(session, Cipher(self.settings.secrets.data_keys), member_ids)
 
-    @subscribe("membership.prospect_erased.v1")
-    @subscribe("membership.prospect_withdrawn.v1")
+    @event_handler("membership", "prospect_erased")
+    @event_handler("membership", "prospect_withdrawn")
     def forget_prospects(self, session: Session, events: list[Event[WithdrawnData]]) -> None:
         erase_members(session, {event.data.prospect_id for event in events})
 
-    @subscribe("membership.member_merged.v1")
+    @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
             merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
@@ -145,7 +144,7 @@ class MemberEntrypoints(TokenRevocations):
                 cipher = Cipher(self.settings.secrets.data_keys)
                 erase_authors(session, cipher, [event.data.member_id])
 
-    @subscribe("membership.merge_voided.v1")
+    @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
             if void_merge(session, event.data.member_id, event.data.revision):

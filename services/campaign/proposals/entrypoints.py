@@ -7,11 +7,9 @@ from infra.contracts.recipients import GET_AUTHORS, Authors, AuthorsRequest
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
 from infra.security.encryption import Cipher
-from infra.service import Service
-from infra.service.job import job
+from infra.service import Service, http, internal_rpc, timer
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import Created, route
-from infra.transport.rpc.internal import internal
+from infra.transport.http import Created
 from infra.validation.query_strings import Paging, UnitQuery
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import check_organiser
@@ -26,7 +24,7 @@ from services.campaign.proposals.schemas import ProposalCount, ProposalReceipt, 
 class ProposalEntrypoints(Service):
     """Routes that an author calls are `anonymous`, so that no log or trace shows who called."""
 
-    @route("POST", "/me/proposals", "me", response=ProposalReceipt, anonymous=True)
+    @http("POST", "/me/proposals", "me", response=ProposalReceipt, anonymous=True)
     def submit_own_proposal(
         self, session: Session, tree: Tree, body: ProposalRequest
     ) -> Created[Proposal]:
@@ -39,7 +37,7 @@ class ProposalEntrypoints(Service):
         cipher = Cipher(self.settings.secrets.data_keys)
         return Created(*submissions.receive_from_member(session, tree, cipher, member, body))
 
-    @route("GET", "/me/proposals", "me", anonymous=True)
+    @http("GET", "/me/proposals", "me", anonymous=True)
     def list_own_proposals(
         self, session: Session, tree: Tree, query: Paging
     ) -> Page[schemas.ProposalResponse]:
@@ -48,7 +46,7 @@ class ProposalEntrypoints(Service):
         cipher = Cipher(self.settings.secrets.data_keys)
         return queries.list_own(session, tree, cipher, member.id, query)
 
-    @route(
+    @http(
         "DELETE",
         "/me/proposals/<uuid:proposal_id>",
         "me",
@@ -62,14 +60,14 @@ class ProposalEntrypoints(Service):
         submissions.delete_own(session, cipher, member.id, proposal_id)
         return ProposalReceipt(id=proposal_id)
 
-    @route("POST", "/door-proposals", "campaign:report", response=ProposalReceipt, anonymous=True)
+    @http("POST", "/door-proposals", "campaign:report", response=ProposalReceipt, anonymous=True)
     def submit_door_proposal(
         self, session: Session, tree: Tree, body: schemas.DoorProposalRequest
     ) -> Created[Proposal]:
         """Pass on what voters said at the doors. Only the unit and the week are stored with it."""
         return Created(*submissions.receive_from_doors(session, tree, body))
 
-    @route(
+    @http(
         "POST",
         "/activities/<uuid:activity_id>/proposals",
         "campaign:activities",
@@ -86,7 +84,7 @@ class ProposalEntrypoints(Service):
         """Record a proposal from a meeting that has begun, for the unit that held it."""
         return Created(*submissions.receive_from_meeting(session, tree, activity, body))
 
-    @route(
+    @http(
         "POST",
         "/me/led-activities/<uuid:activity_id>/proposals",
         "me",
@@ -100,34 +98,34 @@ class ProposalEntrypoints(Service):
         activity = get_accepted(session, signed_in_member(session, self.caller).id, activity_id)
         return Created(*submissions.receive_from_meeting(session, tree, activity, body))
 
-    @route("GET", "/proposals", "campaign:read")
+    @http("GET", "/proposals", "campaign:read")
     def list_proposals(
         self, session: Session, tree: Tree, query: schemas.ProposalsQuery
     ) -> Page[schemas.ProposalResponse]:
         """List the proposals that wait for a unit, or those that it has handled."""
         return queries.list_proposals(session, tree, query)
 
-    @route("GET", "/proposals/waiting", "campaign:read")
+    @http("GET", "/proposals/waiting", "campaign:read")
     def count_waiting_proposals(self, session: Session, query: UnitQuery) -> ProposalCount:
         """Count the proposals that wait for a unit. Joined duplicates count as one."""
         waiting = queries.summarise_inboxes(session, [query.unit]).get(query.unit)
         return ProposalCount(count=waiting.count if waiting else 0)
 
-    @route("POST", "/proposals/answer", "campaign:write", guard="routine")
+    @http("POST", "/proposals/answer", "campaign:write", guard="routine")
     def answer_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalAnswerRequest
     ) -> ProposalCount:
         """Answer proposals, or decline them with a reason. This is final."""
         return ProposalCount(count=outcomes.answer_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/pass", "campaign:write", guard="routine")
+    @http("POST", "/proposals/pass", "campaign:write", guard="routine")
     def pass_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalPassRequest
     ) -> ProposalCount:
         """Pass proposals to a unit above, which then gives the outcome."""
         return ProposalCount(count=outcomes.pass_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/include", "campaign:write", guard="routine")
+    @http("POST", "/proposals/include", "campaign:write", guard="routine")
     def include_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalInclusionRequest
     ) -> ProposalCount:
@@ -137,28 +135,28 @@ class ProposalEntrypoints(Service):
         """
         return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/join", "campaign:write", guard="routine")
+    @http("POST", "/proposals/join", "campaign:write", guard="routine")
     def join_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalJoinRequest
     ) -> ProposalCount:
         """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
         return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/classify", "campaign:write", guard="routine")
+    @http("POST", "/proposals/classify", "campaign:write", guard="routine")
     def classify_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalTopicRequest
     ) -> ProposalCount:
         """Set the topic of proposals. Those from the doors can arrive without one."""
         return ProposalCount(count=outcomes.classify_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/delete", "campaign:write", guard="lasting")
+    @http("POST", "/proposals/delete", "campaign:write", guard="lasting")
     def delete_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalSelection
     ) -> ProposalCount:
         """Delete proposals before they expire, for example because they name a person."""
         return ProposalCount(count=outcomes.delete_proposals(session, tree, self.caller, body.ids))
 
-    @internal(GET_AUTHORS, "campaign:mail")
+    @internal_rpc(GET_AUTHORS, "campaign:mail")
     def internal_get_authors(self, body: AuthorsRequest) -> Authors:
         """Get the members who wrote proposals, in order to mail them about the outcome."""
         with self.database.read_only() as session:
@@ -166,7 +164,7 @@ class ProposalEntrypoints(Service):
             cipher = Cipher(self.settings.secrets.data_keys)
             return Authors(member_ids=find_authors(session, cipher, body.proposal_ids))
 
-    @job(5)
+    @timer(interval=5, eager=True)
     def announce_included_proposals(self) -> bool:
         with self.database.read_only() as session:
             is_due = bool(outcomes.find_newly_opened(session))
@@ -175,13 +173,13 @@ class ProposalEntrypoints(Service):
                 outcomes.announce_opened(session)
         return False
 
-    @job(3600, at_start=False)
+    @timer(interval=3600)
     def pass_up_from_closed_units(self) -> bool:
         with self.database.transaction() as session:
             outcomes.pass_up_from_closed_units(session, self.units.tree(session))
         return False
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_expired_proposals(self) -> bool:
         with self.database.transaction() as session:
             return outcomes.delete_abandoned_draft(session) or submissions.delete_expired(session)

@@ -5,9 +5,7 @@ from infra.database.job_records import take_unless_failed
 from infra.events.event import Event
 from infra.programme.tree import ROOT
 from infra.security.encryption import Cipher
-from infra.service import subscribe
-from infra.service.job import job
-from infra.transport.rpc.internal import internal
+from infra.service import event_handler, internal_rpc, timer
 from services.mail.automatic import schemas
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (
@@ -29,7 +27,7 @@ from services.mail.messages.kinds import TO_FORMER_ADDRESSES
 
 
 class AutomaticMailEntrypoints(MailBase):
-    @internal(SEND_SECRET, "mail:secrets")
+    @internal_rpc(SEND_SECRET, "mail:secrets")
     def internal_send_secret(self, body: SecretMessage) -> Accepted:
         """Mail a sign-in code or an invitation to create a passkey, ahead of all other mail."""
         with self.database.transaction() as session:
@@ -37,7 +35,7 @@ class AutomaticMailEntrypoints(MailBase):
             queue_secret(session, Cipher(self.settings.secrets.data_keys), body)
         return Accepted()
 
-    @subscribe("membership.member_joined.v1")
+    @event_handler("membership", "member_joined")
     def welcome_members(self, session: Session, events: list[Event[schemas.JoinedData]]) -> None:
         joins = [event.data for event in events]
         merge_joined_prospects(
@@ -45,58 +43,58 @@ class AutomaticMailEntrypoints(MailBase):
         )
         queue_welcomes(session, events)
 
-    @subscribe("membership.application_submitted.v1")
+    @event_handler("membership", "application_submitted")
     def confirm_applications(
         self, session: Session, events: list[Event[schemas.ApplicationData]]
     ) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "joining", [event.data.application_id])
 
-    @subscribe("membership.application_declined.v1")
+    @event_handler("membership", "application_declined")
     def notify_declined_applicants(
         self, session: Session, events: list[Event[schemas.ApplicationData]]
     ) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "joining_declined", [event.data.application_id])
 
-    @subscribe("membership.subscription_requested.v1")
+    @event_handler("membership", "subscription_requested")
     def confirm_subscriptions(self, session: Session, events: list[Event[ProspectData]]) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "subscription", [event.data.prospect_id])
 
-    @subscribe("membership.signature_submitted.v1")
+    @event_handler("membership", "signature_submitted")
     def send_signature_codes(
         self, session: Session, events: list[Event[schemas.SignatureData]]
     ) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "signature_code", [event.data.signature_id])
 
-    @subscribe("membership.petition_outcome_written.v1")
+    @event_handler("membership", "petition_outcome_written")
     def notify_signers(self, session: Session, events: list[Event[schemas.OutcomeData]]) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "petition_outcome", event.data.signature_ids)
 
-    @subscribe("campaign.proposal_authors_alerted.v1")
+    @event_handler("campaign", "proposal_authors_alerted")
     def notify_authors(self, session: Session, events: list[Event[schemas.AuthorsData]]) -> None:
         for event in new_events(session, events):
             # The deliveries have the proposals' ids, so that this service never stores an author.
             queue_notice(session, event, "proposal_outcome", event.data.proposal_ids)
 
-    @subscribe("membership.panel_sample_drawn.v1")
+    @event_handler("membership", "panel_sample_drawn")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
         for event in new_events(session, events):
             invite_panel(session, event)
 
-    @subscribe("campaign.board_answer_published.v1")
+    @event_handler("campaign", "board_answer_published")
     def send_board_answers(
         self, session: Session, events: list[Event[schemas.BoardAnswerData]]
     ) -> None:
         for event in new_events(session, events):
             queue_board_answer(session, event)
 
-    @subscribe("campaign.signup_recorded.v1", schemas.SignupData)
-    @subscribe("campaign.seat_released.v1", schemas.ActivityReleaseData)
-    @subscribe("campaign.seat_assigned.v1")
+    @event_handler("campaign", "signup_recorded", data_class=schemas.SignupData)
+    @event_handler("campaign", "seat_released", data_class=schemas.ActivityReleaseData)
+    @event_handler("campaign", "seat_assigned")
     def confirm_signups(
         self, session: Session, events: list[Event[schemas.ActivitySeatData]]
     ) -> None:
@@ -104,9 +102,9 @@ class AutomaticMailEntrypoints(MailBase):
             seat = event.data
             notify_participant(session, event, _kind_of(seat), seat.member_id or seat.prospect_id)
 
-    @subscribe("training.enrolment_recorded.v1", schemas.EnrolmentData)
-    @subscribe("training.seat_released.v1", schemas.SessionReleaseData)
-    @subscribe("training.seat_assigned.v1")
+    @event_handler("training", "enrolment_recorded", data_class=schemas.EnrolmentData)
+    @event_handler("training", "seat_released", data_class=schemas.SessionReleaseData)
+    @event_handler("training", "seat_assigned")
     def confirm_enrolments(
         self, session: Session, events: list[Event[schemas.SessionSeatData]]
     ) -> None:
@@ -114,17 +112,17 @@ class AutomaticMailEntrypoints(MailBase):
             seat = event.data
             notify_participant(session, event, _kind_of(seat), seat.member_id)
 
-    @subscribe("campaign.leader_asked.v1")
+    @event_handler("campaign", "leader_asked")
     def ask_leaders(self, session: Session, events: list[Event[schemas.LeaderData]]) -> None:
         for event in new_events(session, events):
             notify_participant(session, event, "leader_request", event.data.member_id)
 
-    @subscribe("campaign.host_accepted.v1")
+    @event_handler("campaign", "host_accepted")
     def confirm_hosts(self, session: Session, events: list[Event[schemas.LeaderData]]) -> None:
         for event in new_events(session, events):
             notify_participant(session, event, "host_accepted", event.data.member_id)
 
-    @subscribe("campaign.host_declined.v1")
+    @event_handler("campaign", "host_declined")
     def notify_declined_hosts(
         self, session: Session, events: list[Event[schemas.DeclinedHostData]]
     ) -> None:
@@ -132,35 +130,35 @@ class AutomaticMailEntrypoints(MailBase):
             ids, day = [event.data.member_id], event.data.day.isoformat()
             queue_notice(session, event, "host_declined", ids, unit=event.data.unit, subject=day)
 
-    @subscribe("campaign.activity_moved.v1")
+    @event_handler("campaign", "activity_moved")
     def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
             notify_participants(session, event, "moved")
 
-    @subscribe("campaign.activity_cancelled.v1")
+    @event_handler("campaign", "activity_cancelled")
     def announce_cancelled_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
             notify_participants(session, event, "cancelled")
 
-    @subscribe("training.session_moved.v1")
+    @event_handler("training", "session_moved")
     def announce_moved_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
             notify_participants(session, event, "moved")
 
-    @subscribe("training.session_cancelled.v1")
+    @event_handler("training", "session_cancelled")
     def announce_cancelled_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
             notify_participants(session, event, "cancelled")
 
-    @subscribe("membership.address_requested.v1")
+    @event_handler("membership", "address_requested")
     def send_address_codes(
         self, session: Session, events: list[Event[schemas.AddressRequestData]]
     ) -> None:
@@ -170,7 +168,7 @@ class AutomaticMailEntrypoints(MailBase):
                 session, event, "address_code", [request.member_id], about_id=request.request_id
             )
 
-    @subscribe("membership.address_changed.v1")
+    @event_handler("membership", "address_changed")
     def warn_former_addresses(
         self, session: Session, events: list[Event[schemas.AddressData]]
     ) -> None:
@@ -181,14 +179,14 @@ class AutomaticMailEntrypoints(MailBase):
                 kind = TO_FORMER_ADDRESSES.get(change.cause, "address_changed")
                 queue_notice(session, event, kind, [change.change_id])
 
-    @subscribe("access.passkey_registered.v1")
+    @event_handler("access", "passkey_registered")
     def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
         for event in new_events(session, events):
             queue_notice(
                 session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit
             )
 
-    @subscribe("access.connection_changed.v1")
+    @event_handler("access", "connection_changed")
     def report_connections(
         self, session: Session, events: list[Event[schemas.ConnectionData]]
     ) -> None:
@@ -198,30 +196,30 @@ class AutomaticMailEntrypoints(MailBase):
                 kind = "connection_suspended" if data.change == "suspended" else "connection_added"
                 queue_notice(session, event, kind, data.chair_ids, unit=ROOT, subject=data.name)
 
-    @subscribe("membership.mentor_alerted.v1")
+    @event_handler("membership", "mentor_alerted")
     def alert_mentors(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "new_mentee", [event.data.member_id])
 
-    @subscribe("membership.reading_limit_passed.v1")
+    @event_handler("membership", "reading_limit_passed")
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
         for event in new_events(session, events):
             read, day = event.data, event.data.day.isoformat()
             queue_notice(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
 
-    @subscribe("membership.list_exported.v1")
+    @event_handler("membership", "list_exported")
     def report_exports(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
         for event in new_events(session, events):
             queue_notice(
                 session, event, "list_exported", event.data.chair_ids, unit=event.data.unit
             )
 
-    @subscribe("membership.members_alerted.v1")
+    @event_handler("membership", "members_alerted")
     def alert_members(self, session: Session, events: list[Event[schemas.NoticesData]]) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "membership_changed", event.data.notice_ids)
 
-    @subscribe("membership.payment_details_changed.v1")
+    @event_handler("membership", "payment_details_changed")
     def report_payment_details(
         self, session: Session, events: list[Event[schemas.ChairsData]]
     ) -> None:
@@ -231,7 +229,7 @@ class AutomaticMailEntrypoints(MailBase):
             )
 
     # Not at the start, when the other services may not be listening yet.
-    @job(600, at_start=False)
+    @timer(interval=600)
     def remind_participants(self) -> bool:
         with self.database.read_only() as session:
             day = reminder_day(session)
@@ -243,7 +241,7 @@ class AutomaticMailEntrypoints(MailBase):
                 queue_reminders(session, source, occasion_ids, day)
         return False
 
-    @job(600, at_start=False)
+    @timer(interval=600)
     def remind_officers(self) -> bool:
         with self.database.read_only() as session:
             is_time = is_monday_mail_due(session)

@@ -5,8 +5,8 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.merges import follow_merges
 from infra.localisation.texts import ADDRESSES
-from infra.service import Service
-from infra.transport.http import RawResponse, route
+from infra.service import Service, http
+from infra.transport.http import RawResponse
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (
@@ -25,12 +25,12 @@ from services.mail.choices.unsubscribe_links import (
 
 
 class ChoiceEntrypoints(Service):
-    @route("GET", "/me/choices", "me")
+    @http("GET", "/me/choices", "me")
     def get_my_choices(self, session: Session) -> Choices:
         """Get the signed-in member's choices of which mail and calls to receive."""
         return Choices(**read_choices(session, self.caller.require_person().member_id))
 
-    @route("PATCH", "/me/choices", "me")
+    @http("PATCH", "/me/choices", "me")
     def update_my_choices(self, session: Session, body: ChoicesPatch) -> Choices:
         """Change the signed-in member's choices of which mail and calls to receive."""
         own_id = self.caller.require_person().member_id
@@ -39,7 +39,7 @@ class ChoiceEntrypoints(Service):
         save_choices(session, member_id, provided_fields(body))
         return Choices(**read_choices(session, member_id))
 
-    @route("POST", "/unsubscribe", None)
+    @http("POST", "/unsubscribe", None)
     def unsubscribe(self, session: Session, query: LinkTokenRequest) -> ChoicesResponse:
         """Unsubscribe in one click (RFC 8058) from mail like the message that held the token.
 
@@ -47,19 +47,19 @@ class ChoiceEntrypoints(Service):
         """
         return unsubscribe_links.unsubscribe(session, query.token)
 
-    @route("GET", "/unsubscribe", None)
+    @http("GET", "/unsubscribe", None)
     def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> RawResponse:
         """Redirect to the unsubscribe page. Nothing changes, because mail scanners follow links."""
         token = quote(parameters.get("token", "")[:100], safe="")
         location = f"{ADDRESSES['unsubscribe']}#k={token}"
         return RawResponse(b"", "text/plain", 303, headers={"Location": location})
 
-    @route("POST", "/choices/lookup", None, writes=False)
+    @http("POST", "/choices/lookup", None, writes=False)
     def get_choices(self, session: Session, body: LinkTokenRequest) -> ChoicesResponse:
         """Get which mail and calls a person accepts, given their unsubscribe link's token."""
         return unsubscribe_links.get_choices(session, body.token)
 
-    @route("PATCH", "/choices", None)
+    @http("PATCH", "/choices", None)
     def update_choices(self, session: Session, body: ChoicesRequest) -> ChoicesResponse:
         """Change which mail and calls a person accepts, given their unsubscribe link's token."""
         return unsubscribe_links.update_choices(session, body)

@@ -24,10 +24,8 @@ from infra.events.event import Event
 from infra.formats.markdown import format_text
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.service import subscribe
-from infra.service.job import job
-from infra.transport.http import Created, route
-from infra.transport.rpc.internal import internal
+from infra.service import event_handler, http, internal_rpc, timer
+from infra.transport.http import Created
 from infra.validation.query_strings import Paging, UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, fee_reminders, missed, news, schemas, use_cases
@@ -42,7 +40,7 @@ OfficersMessage = Annotated[Message, use_cases.check_visible]
 
 
 class MailingEntrypoints(MailBase):
-    @route("POST", "/audience", "mail:send", guard="none")
+    @http("POST", "/audience", "mail:send", guard="none")
     def count_audience(self, tree: Tree, body: schemas.Addressees) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
@@ -50,12 +48,12 @@ class MailingEntrypoints(MailBase):
         counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
-    @route("POST", "/mailings/preview", "mail:invite", max_body=100_000, guard="none")
+    @http("POST", "/mailings/preview", "mail:invite", max_body=100_000, guard="none")
     def preview_text(self, body: schemas.PreviewRequest) -> schemas.PreviewResponse:
         """Format the text of a mailing or an invitation, as its recipients will see it."""
         return schemas.PreviewResponse(html=format_text(body.text).html)
 
-    @route("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY, guard="none")
+    @http("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY, guard="none")
     def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
         """Send a test of a mailing at once, to the person who has signed in."""
         tree.check_active_on(body.unit, clock.today())
@@ -76,7 +74,7 @@ class MailingEntrypoints(MailBase):
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
         return schemas.SentTestResponse(local_mailbox=self._is_local())
 
-    @route("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, guard="lasting")
+    @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, guard="lasting")
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
@@ -88,7 +86,7 @@ class MailingEntrypoints(MailBase):
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
-    @route("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY, guard="routine")
+    @http("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY, guard="routine")
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
     ) -> Created[schemas.MessageResponse]:
@@ -107,14 +105,14 @@ class MailingEntrypoints(MailBase):
             return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
         return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
 
-    @route("GET", "/fee-reminders/preview", "membership:fees")
+    @http("GET", "/fee-reminders/preview", "membership:fees")
     def preview_fee_reminder(
         self, tree: Tree, query: UnitQuery
     ) -> fee_reminders.FeeReminderPreview:
         """Show the text of a reminder of the fee, and count the members who would get it."""
         return self._preview_reminder(tree, query.unit)
 
-    @route("POST", "/fee-reminders", "membership:fees", guard="lasting")
+    @http("POST", "/fee-reminders", "membership:fees", guard="lasting")
     def send_fee_reminder(
         self, tree: Tree, body: fee_reminders.FeeReminderRequest
     ) -> Created[schemas.MessageResponse]:
@@ -122,7 +120,7 @@ class MailingEntrypoints(MailBase):
         preview = self._preview_reminder(tree, body.unit)
         return self._create(tree, fee_reminders.new_reminder(body, preview))
 
-    @route("GET", "/me/mailings", "me")
+    @http("GET", "/me/mailings", "me")
     def list_my_mailings(self, tree: Tree) -> Page[news.OwnMailing]:
         """List the latest mailings that the signed-in member's units sent to all their members.
 
@@ -133,7 +131,7 @@ class MailingEntrypoints(MailBase):
         with self.database.read_only() as session:
             return Page(news.list_news(session, tree, units), None)
 
-    @route("GET", "/me/past-week", "me")
+    @http("GET", "/me/past-week", "me")
     def get_my_past_week(self, tree: Tree) -> PastWeek:
         """Get the past week of the caller's branch. It is empty for an unconfirmed member."""
         request = SendersRequest(member_id=self.caller.require_person().member_id)
@@ -143,19 +141,19 @@ class MailingEntrypoints(MailBase):
                 return self.lookups().ask(GET_PAST_WEEK, WeekRequest(unit=unit))
         return PastWeek()
 
-    @route("GET", "/messages", "mail:send")
+    @http("GET", "/messages", "mail:send")
     def list_messages(
         self, session: Session, tree: Tree, query: schemas.MessagesQuery
     ) -> Page[schemas.MessageResponse]:
         """List the mailings and invitations of a unit and the units below, newest first."""
         return use_cases.list_messages(session, tree, self.caller, query)
 
-    @route("GET", "/messages/<uuid:message_id>", "mail:invite")
+    @http("GET", "/messages/<uuid:message_id>", "mail:invite")
     def get_message(self, session: Session, message: OfficersMessage) -> schemas.MessageResponse:
         """Get a mailing or an invitation, with its deliveries counted by state."""
         return use_cases.with_results(session, [message])[0]
 
-    @route("POST", "/messages/<uuid:message_id>/stop", "mail:send", guard="lasting")
+    @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", guard="lasting")
     def stop_message(
         self, session: Session, message: OfficersMessage, body: schemas.StopRequest
     ) -> schemas.MessageResponse:
@@ -163,7 +161,7 @@ class MailingEntrypoints(MailBase):
         stopping.stop_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
-    @route("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
+    @http("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
     def confirm_message(
         self, session: Session, message: OfficersMessage, body: schemas.ResendRequest
     ) -> schemas.MessageResponse:
@@ -174,7 +172,7 @@ class MailingEntrypoints(MailBase):
         stopping.confirm_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
-    @route("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)
+    @http("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)
     def take_down_message(
         self, session: Session, message: OfficersMessage
     ) -> schemas.MessageResponse:
@@ -182,12 +180,12 @@ class MailingEntrypoints(MailBase):
         use_cases.take_down_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
-    @job(60, at_start=False)
+    @timer(interval=60)
     def pause_messages(self) -> bool:
         stopping.pause_messages(self.database, self.lookups())
         return False
 
-    @route("GET", "/messages/<uuid:message_id>/missed", "mail:send")
+    @http("GET", "/messages/<uuid:message_id>/missed", "mail:send")
     def list_missed_members(
         self, message: OfficersMessage, query: Paging
     ) -> Page[missed.MissedMember]:
@@ -198,7 +196,7 @@ class MailingEntrypoints(MailBase):
         """
         return missed.list_missed(self.database, self.lookups(), message, query)
 
-    @route(
+    @http(
         "POST",
         "/messages/<uuid:message_id>/resend",
         "mail:send",
@@ -219,13 +217,13 @@ class MailingEntrypoints(MailBase):
             recipients=missed.resend(self.database, self.lookups(), message)
         )
 
-    @internal(GET_PAPER_COPY, "person:export")
+    @internal_rpc(GET_PAPER_COPY, "person:export")
     def internal_get_paper_copy(self, body: PaperRequest) -> PaperResponse:
         """List the members who can get a message only as a letter."""
         copy = missed.read_paper_copy(self.database, self.lookups(), body.message_id)
         return PaperResponse(copy=copy)
 
-    @subscribe("membership.unit_merged.v1")
+    @event_handler("membership", "unit_merged")
     def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
             use_cases.hand_over(session, resolve_merge(session, event.data))

@@ -14,9 +14,8 @@ from infra.contracts.privacy import (
 from infra.domain.organisation.erasures import store_erasures
 from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
-from infra.service import subscribe
+from infra.service import event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
-from infra.transport.rpc.internal import internal
 from services.mail.choices.preferences import OptOutData, apply_opt_outs
 from services.mail.members.changes import (
     ErasedData,
@@ -37,22 +36,22 @@ class MemberEntrypoints(TokenRevocations):
             if each.includes_own:
                 revoke_unsubscribe_tokens(session, each.member_id, each.revoked_at)
 
-    @internal(EXPORT_PERSON["mail"], "person:export")
+    @internal_rpc(EXPORT_PERSON["mail"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
             return PersonExport(sections=read_sections(session, SECTIONS, body))
 
-    @internal(GET_HISTORY["mail"], "person:export")
+    @internal_rpc(GET_HISTORY["mail"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
         """List the messages sent to a person, for the timeline of their history in the party."""
         with self.database.read_only() as session:
             return History(entries=history_of(session, body.ids))
 
-    @subscribe("membership.member_merged.v1", MergeData)
-    @subscribe("membership.merge_voided.v1", MergeData)
-    @subscribe("membership.opt_out_recorded.v1", OptOutData)
-    @subscribe("membership.member_erased.v1", ErasedData)
+    @event_handler("membership", "member_merged", data_class=MergeData)
+    @event_handler("membership", "merge_voided", data_class=MergeData)
+    @event_handler("membership", "opt_out_recorded", data_class=OptOutData)
+    @event_handler("membership", "member_erased", data_class=ErasedData)
     def merge_and_erase_members(
         self, session: Session, events: list[Event[MergeData | OptOutData | ErasedData]]
     ) -> None:
@@ -66,12 +65,12 @@ class MemberEntrypoints(TokenRevocations):
             store_erasures(session, erased)
         forget_erased(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.prospect_linked.v1")
+    @event_handler("membership", "prospect_linked")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
         links = {event.data.prospect_id: event.data.member_id for event in events}
         merge_joined_prospects(session, links)
 
-    @subscribe("membership.prospect_erased.v1")
-    @subscribe("membership.prospect_withdrawn.v1")
+    @event_handler("membership", "prospect_erased")
+    @event_handler("membership", "prospect_withdrawn")
     def erase_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
         erase_people(session, {event.data.prospect_id for event in events})

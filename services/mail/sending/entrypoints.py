@@ -9,10 +9,7 @@ from infra.database.job_records import job_has_failed_records, take_unless_faile
 from infra.observability import outages
 from infra.programme.tree import ROOT
 from infra.security.loopback import HostHeader, is_local_demo
-from infra.service import Shared
-from infra.service.job import job
-from infra.transport.http import route
-from infra.transport.rpc.internal import internal
+from infra.service import Shared, http, internal_rpc, timer
 from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
 from services.mail.messages import deliveries
@@ -43,7 +40,7 @@ _mailbox_of = cache(Mailbox)
 class SendingEntrypoints(MailBase):
     limiter = Shared(lambda resources: RateLimiter(resources.settings.mail.rate))
 
-    @route("GET", "/status", "ops", polled=True)
+    @http("GET", "/status", "ops", polled=True)
     def get_mail_status(self) -> StatusResponse:
         """Test the logins to the mail server and bounce mailbox, and report the waiting mail."""
         try:
@@ -66,7 +63,7 @@ class SendingEntrypoints(MailBase):
             wait_seconds=seconds,
         )
 
-    @route("GET", "/transport", "mail:invite")
+    @http("GET", "/transport", "mail:invite")
     def get_transport(self, session: Session) -> TransportResponse:
         """Say whether mail is stored locally instead of sent, and whether mailings are paused."""
         return TransportResponse(
@@ -74,7 +71,7 @@ class SendingEntrypoints(MailBase):
             pause=find_pause(session, self.settings.mail.quota, BULK),
         )
 
-    @internal(GET_CODE_STATUS, "mail:secrets")
+    @internal_rpc(GET_CODE_STATUS, "mail:secrets")
     def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
         """Say whether sign-in codes are now delayed by a mail outage or a pause in sending."""
         mail = self.settings.mail
@@ -83,7 +80,7 @@ class SendingEntrypoints(MailBase):
             is_paused = not mail.rate or find_pause(session, mail.quota, OTHER_SECRET) is not None
         return MailStatus(is_stopped=is_paused or _probe.is_refused(self.settings))
 
-    @route("GET", "/mailbox", None)
+    @http("GET", "/mailbox", None)
     def list_mailbox(self, headers: HostHeader, query: MailboxQuery) -> MailboxPage:
         """List the messages in the demo's mailbox, newest first.
 
@@ -94,26 +91,26 @@ class SendingEntrypoints(MailBase):
             raise NotFound("Only the demo shows its mailbox, on the computer that runs it.")
         return local_mailbox.list_messages(self.settings.home / "mailbox", query)
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def prepare_messages(self) -> bool:
         return prepare_messages(self.database, self._lookups())
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def send_secrets(self) -> bool:
         """Send sign-in codes and links on a separate SMTP connection, since a user is waiting."""
         return self._send(CODE, OTHER_SECRET)
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def send_urgent_mail(self) -> bool:
         """Send urgent mail over its own connection, so that it never waits for a mailing."""
         return self._send(URGENT)
 
-    @job(1, concurrency=4)
+    @timer(interval=1, eager=True, concurrency=4)
     def send_other_mail(self) -> bool:
         """Send non-urgent mail. Several senders run, since each mostly waits for the server."""
         return self._send(TIMELY, BULK)
 
-    @job(5)
+    @timer(interval=5, eager=True)
     def end_interrupted_deliveries(self) -> bool:
         with self.database.read_only() as session:
             ids = deliveries.interrupted_ids(session)
@@ -124,7 +121,7 @@ class SendingEntrypoints(MailBase):
                     deliveries.settle(session, delivery, "unknown", "interrupted")
         return False
 
-    @job(5)
+    @timer(interval=5, eager=True)
     def delete_expired_secrets(self) -> bool:
         """Mark unsent sign-in codes and invitations as failed once they expire."""
         with self.database.read_only() as session:
@@ -134,7 +131,7 @@ class SendingEntrypoints(MailBase):
                 deliveries.settle_waiting(session, Delivery.id.in_(ids), "failed", "expired")
         return bool(ids)
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def read_bounces(self) -> bool:
         server, address = self.settings.mail.bounce_mailbox, self.settings.mail.bounce_address
         if server is None or address is None:

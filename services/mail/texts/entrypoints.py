@@ -1,14 +1,13 @@
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import ROOT
-from infra.service import Service
-from infra.transport.http import route
+from infra.service import Service, http
 from services.mail.texts import templates
 from services.mail.texts.templates import REPLACEABLE
 
 
 class TextEntrypoints(Service):
-    @route("GET", "/templates", "mail:templates")
+    @http("GET", "/templates", "mail:templates")
     def list_mail_templates(
         self, session: Session, query: templates.LanguageQuery
     ) -> templates.TemplatesResponse:
@@ -17,7 +16,7 @@ class TextEntrypoints(Service):
         items = [templates.describe_template(session, kind, query.language) for kind in REPLACEABLE]
         return templates.TemplatesResponse(items=items)
 
-    @route("PUT", "/templates/<kind>", "mail:templates")
+    @http("PUT", "/templates/<kind>", "mail:templates")
     def replace_mail_template(
         self,
         session: Session,
@@ -30,7 +29,7 @@ class TextEntrypoints(Service):
         templates.replace_template(session, kind, query.language, body)
         return templates.describe_template(session, kind, query.language)
 
-    @route("DELETE", "/templates/<kind>", "mail:templates")
+    @http("DELETE", "/templates/<kind>", "mail:templates")
     def reset_mail_template(
         self, session: Session, kind: str, query: templates.LanguageQuery
     ) -> templates.TemplateResponse:
@@ -39,7 +38,7 @@ class TextEntrypoints(Service):
         templates.reset_template(session, kind, query.language)
         return templates.describe_template(session, kind, query.language)
 
-    @route("POST", "/templates/<kind>/preview", "mail:templates", writes=False, guard="none")
+    @http("POST", "/templates/<kind>/preview", "mail:templates", writes=False, guard="none")
     def preview_mail_template(
         self,
         session: Session,

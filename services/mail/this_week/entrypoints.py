@@ -3,7 +3,7 @@ from functools import partial
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import KINDS, Tree, check_open_unit
-from infra.transport.http import route
+from infra.service import http
 from infra.validation.query_strings import UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.mailings.fee_reminders import suggest_reminder
@@ -13,7 +13,7 @@ from services.mail.this_week.skipped_steps import StepChoice, list_skipped, save
 
 
 class WeekEntrypoints(MailBase):
-    @route("GET", "/week", "membership:read")
+    @http("GET", "/week", "membership:read")
     def get_week(self, tree: Tree, query: UnitQuery) -> WeekResponse:
         """Get the things to do in a unit, with only those that the caller's scopes allow."""
         roles = self.caller.person.roles if self.caller.person else ()
@@ -27,14 +27,14 @@ class WeekEntrypoints(MailBase):
         with self.database.read_only() as session:
             return list_for_reader(week, list_skipped(session, query.unit), is_listed)
 
-    @route("PUT", "/week/steps", "membership:appoint", guard="routine")
+    @http("PUT", "/week/steps", "membership:appoint", guard="routine")
     def skip_step(self, session: Session, tree: Tree, body: StepChoice) -> StepChoice:
         """Skip a step of the first day or of the turn of the year for this year, or restore it."""
         check_open_unit(tree, body.unit, KINDS)
         save_step_choice(session, body)
         return body
 
-    @route("GET", "/week/undone", "membership:read")
+    @http("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:
         """Get the overdue items on the weekly to-do lists of a unit and its direct sub-units."""
         return read_undone(self.lookups(), tree, query.unit)

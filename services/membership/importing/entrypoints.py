@@ -10,8 +10,8 @@ from infra.database.queries import get_row
 from infra.formats import csv
 from infra.programme.tree import ROOT, Tree, check_open_unit
 from infra.security.caller import Caller
-from infra.service.job import job
-from infra.transport.http import Created, RawResponse, exports, route
+from infra.service import http, timer
+from infra.transport.http import Created, RawResponse, exports
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.importing import column_mappings, queries, sample, schemas, use_cases
@@ -64,14 +64,14 @@ class ReaderProvider(DependencyProvider):
 class ImportingEntrypoints(EntrypointsBase):
     import_reader = ReaderProvider()
 
-    @route("GET", "/column-mappings", "campaign:write")
+    @http("GET", "/column-mappings", "campaign:write")
     def get_column_mappings(
         self, session: Session, vault: Vault, query: UnitQuery
     ) -> column_mappings.ColumnMappings:
         """Read how a unit has mapped the columns of address lists, borders and election results."""
         return column_mappings.read_mappings(session, vault, query.unit)
 
-    @route("PUT", "/column-mappings", "campaign:write", guard="routine")
+    @http("PUT", "/column-mappings", "campaign:write", guard="routine")
     def remember_column_mapping(
         self, session: Session, vault: Vault, body: column_mappings.ColumnMappingRequest
     ) -> column_mappings.ColumnMappings:
@@ -79,7 +79,7 @@ class ImportingEntrypoints(EntrypointsBase):
         column_mappings.store_mapping(session, vault, body)
         return column_mappings.read_mappings(session, vault, body.unit)
 
-    @route("POST", "/imports", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports", FEES_SCOPE, guard="routine")
     def create_import(
         self, session: Session, tree: Tree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
@@ -97,7 +97,7 @@ class ImportingEntrypoints(EntrypointsBase):
         upload, new = use_cases.create_import(session, vault, self.caller, body)
         return Created(queries.describe_import(vault, self.caller, upload), new)
 
-    @route(
+    @http(
         "POST",
         "/imports/<uuid:import_id>/parts",
         FEES_SCOPE,
@@ -118,7 +118,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, guard="routine")
     def read_import(
         self,
         session: Session,
@@ -131,7 +131,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_reading(vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, guard="routine")
     def preview_import(
         self,
         session: Session,
@@ -144,7 +144,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/apply", FEES_SCOPE)
+    @http("POST", "/imports/<uuid:import_id>/apply", FEES_SCOPE)
     def apply_import(
         self,
         session: Session,
@@ -161,7 +161,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, guard="routine")
     def cancel_import(
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:
@@ -169,33 +169,33 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.cancel_import(session, member_import)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("GET", "/imports", FEES_SCOPE)
+    @http("GET", "/imports", FEES_SCOPE)
     def list_imports(
         self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
     ) -> Page[ImportResponse]:
         """List the last seven days' imports into a unit and its descendants, newest first."""
         return queries.list_imports(session, tree, vault, self.caller, query)
 
-    @route("GET", "/imports/<uuid:import_id>", FEES_SCOPE, polled=True)
+    @http("GET", "/imports/<uuid:import_id>", FEES_SCOPE, polled=True)
     def get_import(self, vault: Vault, member_import: VisibleImport) -> ImportResponse:
         """Get an import's status, progress and row counts."""
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("GET", "/imports/<uuid:import_id>/table", FEES_SCOPE)
+    @http("GET", "/imports/<uuid:import_id>/table", FEES_SCOPE)
     def get_import_table(
         self, vault: Vault, member_import: VisibleImport
     ) -> schemas.ImportTableResponse:
         """Get the file's sheets and columns, with a proposed field for each column."""
         return queries.describe_table(vault, member_import)
 
-    @route("GET", "/imports/<uuid:import_id>/findings", FEES_SCOPE)
+    @http("GET", "/imports/<uuid:import_id>/findings", FEES_SCOPE)
     def list_import_findings(
         self, tree: Tree, vault: Vault, member_import: VisibleImport, query: schemas.LanguageQuery
     ) -> schemas.ImportFindingsResponse:
         """List the questions, warnings and errors from an import's preview, grouped by cause."""
         return queries.list_findings(tree, vault, member_import, query.language)
 
-    @route("GET", "/imports/<uuid:import_id>/rows", FEES_SCOPE)
+    @http("GET", "/imports/<uuid:import_id>/rows", FEES_SCOPE)
     def list_import_rows(
         self,
         session: Session,
@@ -208,7 +208,7 @@ class ImportingEntrypoints(EntrypointsBase):
         self.caller.require_recent_auth()
         return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
-    @route("GET", "/imports/<uuid:import_id>/rejected.csv", FEES_SCOPE)
+    @http("GET", "/imports/<uuid:import_id>/rejected.csv", FEES_SCOPE)
     def export_rejected_rows(
         self,
         vault: Vault,
@@ -229,22 +229,22 @@ class ImportingEntrypoints(EntrypointsBase):
 
         return RawResponse.streamed(read, csv.CONTENT_TYPE)
 
-    @route("GET", "/imports/sample.csv", FEES_SCOPE)
+    @http("GET", "/imports/sample.csv", FEES_SCOPE)
     def export_import_sample(self) -> RawResponse:
         """Download a sample file of invented people. It is the only file the demo imports."""
         return RawResponse(sample.CONTENT, csv.CONTENT_TYPE)
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def read_imports(self) -> bool:
         """Read and preview uploaded files, one at a time to limit memory use."""
         return bool(self.import_reader.step(self._runner()))
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def apply_imports(self) -> bool:
         """Apply the imports whose preview was accepted."""
         return self._runner().apply_step()
 
-    @job(10)
+    @timer(interval=10, eager=True)
     def delete_imports(self) -> bool:
         """Delete obsolete files and rows, and imports that are older than seven days."""
         return self._runner().delete_step()

@@ -18,9 +18,8 @@ from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
-from infra.service.job import job
-from infra.transport.http import Created, route
-from infra.transport.rpc.internal import internal
+from infra.service import http, internal_rpc, timer
+from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase
@@ -80,7 +79,7 @@ MAX_BODY = 2000
 
 
 class JoiningEntrypoints(EntrypointsBase):
-    @route(
+    @http(
         "POST",
         "/prospects",
         "membership:prospect",
@@ -111,7 +110,7 @@ class JoiningEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
         return Created(prospect, new)
 
-    @route("GET", "/prospects", "membership:read", public=True)
+    @http("GET", "/prospects", "membership:read", public=True)
     def list_prospects(
         self, session: Session, tree: Tree, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:
@@ -140,14 +139,14 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return Page(items, page.next)
 
-    @route("GET", "/prospects/<uuid:prospect_id>", "membership:read", public=True)
+    @http("GET", "/prospects/<uuid:prospect_id>", "membership:read", public=True)
     def get_prospect(
         self, prospect: Annotated[Prospect, check_prospect]
     ) -> schemas.ProspectResponse:
         """Read a prospect, without personal data."""
         return from_attributes(schemas.ProspectResponse, prospect)
 
-    @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome", guard="routine")
+    @http("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome", guard="routine")
     def change_prospect(
         self,
         session: Session,
@@ -173,7 +172,7 @@ class JoiningEntrypoints(EntrypointsBase):
             consent_at=not_none(prospect.consent_at),
         )
 
-    @route(
+    @http(
         "POST",
         "/prospects/<uuid:prospect_id>/asks",
         "membership:welcome",
@@ -189,7 +188,7 @@ class JoiningEntrypoints(EntrypointsBase):
         """Record that a prospect was asked to join."""
         return Created(*contact_prospect(session, prospect, body))
 
-    @route(
+    @http(
         "POST",
         "/asks/<uuid:ask_id>/void",
         "membership:welcome",
@@ -204,7 +203,7 @@ class JoiningEntrypoints(EntrypointsBase):
         void_ask(session, prospect, ask)
         return prospect
 
-    @route("POST", "/interest", None, max_body=MAX_BODY)
+    @http("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(
         self, session: Session, tree: Tree, vault: Vault, body: interest_form.InterestRequest
     ) -> proofs.FormResponse:
@@ -221,7 +220,7 @@ class JoiningEntrypoints(EntrypointsBase):
         is_confirmed = proofs.is_valid_proof(vault, body.proof, body.email)
         return proofs.FormResponse(is_confirmed=is_confirmed)
 
-    @route("POST", "/interest/confirm", None, max_body=MAX_BODY)
+    @http("POST", "/interest/confirm", None, max_body=MAX_BODY)
     def confirm_subscription(
         self, session: Session, vault: Vault, body: interest_form.SubscriptionRequest
     ) -> proofs.ConfirmationResponse:
@@ -229,7 +228,7 @@ class JoiningEntrypoints(EntrypointsBase):
         confirmed = interest_form.confirm_subscription(session, vault, body)
         return proofs.ConfirmationResponse(confirmed=confirmed)
 
-    @route("POST", "/interest/invited", None, max_body=MAX_BODY)
+    @http("POST", "/interest/invited", None, max_body=MAX_BODY)
     def sign_up_invited(
         self, session: Session, vault: Vault, body: interest_form.InvitedSignupRequest
     ) -> interest_form.InterestResponse:
@@ -240,7 +239,7 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.sign_up_invited(session, vault, body)
         return interest_form.InterestResponse()
 
-    @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
+    @http("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
@@ -248,7 +247,7 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
-    @route("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", guard="routine")
+    @http("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", guard="routine")
     def discard_interest(
         self, session: Session, prospect: Prospect, body: interest_form.DiscardRequest
     ) -> interest_form.InterestResponse:
@@ -260,12 +259,12 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.discard_requests(session, prospect)
         return interest_form.InterestResponse()
 
-    @route("GET", "/me/link", "me")
+    @http("GET", "/me/link", "me")
     def get_my_link(self, session: Session, vault: Vault) -> personal_links.PersonalLink:
         """Get the token of the signed-in member's personal link, for recruiting friends."""
         return personal_links.get_link(vault, get_own_member(session).id)
 
-    @route("POST", "/joining", None, max_body=MAX_BODY)
+    @http("POST", "/joining", None, max_body=MAX_BODY)
     def submit_joining_form(
         self, session: Session, vault: Vault, body: JoiningRequest
     ) -> JoiningResponse:
@@ -283,7 +282,7 @@ class JoiningEntrypoints(EntrypointsBase):
             session, tree, vault, body, client.address if client else ""
         )
 
-    @route("POST", "/joining/preview", None, max_body=MAX_BODY)
+    @http("POST", "/joining/preview", None, max_body=MAX_BODY)
     def preview_joining_form(self, vault: Vault, body: proofs.MailedLinkRequest) -> JoiningPreview:
         """Show what the link in a mail with a code for joining would confirm, without doing so."""
         with self.database.transaction() as session:
@@ -292,7 +291,7 @@ class JoiningEntrypoints(EntrypointsBase):
             raise wrong_code()
         return preview
 
-    @route("POST", "/joining/confirm", None, max_body=MAX_BODY)
+    @http("POST", "/joining/confirm", None, max_body=MAX_BODY)
     def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ConfirmedApplication:
         """Confirm a joining form. The applicant becomes a member, or awaits a registrar's approval.
 
@@ -312,18 +311,18 @@ class JoiningEntrypoints(EntrypointsBase):
                 )
         return from_attributes(ConfirmedApplication, application, confirmed=accepted.confirmed)
 
-    @route("GET", "/joining/fee", None)
+    @http("GET", "/joining/fee", None)
     def get_joining_fee(self, session: Session) -> settings.JoiningFee:
         """Tell what membership costs, and where a new member pays."""
         return from_attributes(settings.JoiningFee, settings.get_rule(session))
 
-    @route("GET", "/joining/rule", "membership:appoint")
+    @http("GET", "/joining/rule", "membership:appoint")
     def get_joining_rule(self, session: Session) -> settings.JoiningRule:
         """Show the fee, and whether new members need approval. Needs a party-wide token."""
         self.authorise_unit(session, ROOT)
         return settings.get_rule(session)
 
-    @route("PUT", "/joining/rule", "membership:appoint")
+    @http("PUT", "/joining/rule", "membership:appoint")
     def set_joining_rule(
         self, session: Session, body: settings.JoiningRule
     ) -> settings.JoiningRule:
@@ -339,7 +338,7 @@ class JoiningEntrypoints(EntrypointsBase):
         settings.set_rule(session, body)
         return body
 
-    @route("GET", "/applications", PERSONAL_SCOPE)
+    @http("GET", "/applications", PERSONAL_SCOPE)
     def list_applications(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
     ) -> ApplicationsResponse:
@@ -362,7 +361,7 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return response
 
-    @route(
+    @http(
         "POST", "/applications/<uuid:application_id>/approve", "membership:write", guard="routine"
     )
     def approve_application(
@@ -377,7 +376,7 @@ class JoiningEntrypoints(EntrypointsBase):
         admissions.approve(session, tree, vault, application)
         return from_attributes(ApplicationStatus, application)
 
-    @route(
+    @http(
         "POST", "/applications/<uuid:application_id>/decline", "membership:write", guard="lasting"
     )
     def decline_application(
@@ -390,7 +389,7 @@ class JoiningEntrypoints(EntrypointsBase):
         forms.decline(session, application)
         return from_attributes(ApplicationStatus, application)
 
-    @internal(GET_APPLICANT_LETTER, "membership:mail")
+    @internal_rpc(GET_APPLICANT_LETTER, "membership:mail")
     def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
         """Get the e-mail address and confirmation code of a person who applied to join."""
         vault = self.open_vault()
@@ -398,14 +397,14 @@ class JoiningEntrypoints(EntrypointsBase):
             tree = self.authorise_unit(session, ROOT)
             return letter_to(session, tree, vault, body.application_id)
 
-    @internal(IDENTIFY_JOINER, "membership:identify")
+    @internal_rpc(IDENTIFY_JOINER, "membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
         """Return the member who has just joined with this joining form's token, for sign-in."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return Joiner(member_id=forms.redeem_sign_in_token(session, body.token))
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_old_prospects(self) -> bool:
         """Delete prospects who did not join within the retention period."""
         before = clock.today() - RETENTION.prospects
@@ -413,7 +412,7 @@ class JoiningEntrypoints(EntrypointsBase):
             deleted = retention.delete_old_prospects(session, before, DELETE_BATCH_SIZE)
         return deleted == DELETE_BATCH_SIZE
 
-    @job(600)
+    @timer(interval=600, eager=True)
     def delete_expired_applications(self) -> bool:
         """Delete the joining forms whose retention period has passed."""
         with self.database.transaction() as session:

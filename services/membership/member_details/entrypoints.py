@@ -6,8 +6,8 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.programme.tree import ROOT, Tree
-from infra.service import subscribe
-from infra.transport.http import Created, route
+from infra.service import event_handler, http
+from infra.transport.http import Created
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details import privacy_notice, queries, vocabulary
 from services.membership.member_details.member import Member
@@ -25,7 +25,7 @@ from services.membership.member_details.vocabulary import (
 
 
 class MemberRecordEntrypoints(EntrypointsBase):
-    @route("GET", "/members", "membership:read", public=True)
+    @http("GET", "/members", "membership:read", public=True)
     def list_members(
         self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
@@ -40,7 +40,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         page = list_in_union(view.vault, query, read, attrgetter("personal"))
         return Page(view.show_members(page.items, "list"), page.next)
 
-    @route("GET", "/members/<uuid:member_id>", "membership:read", public=True)
+    @http("GET", "/members/<uuid:member_id>", "membership:read", public=True)
     def get_member(
         self, session: Session, member: Member, headers: OptionalPurpose
     ) -> ShownMemberResponse:
@@ -51,18 +51,18 @@ class MemberRecordEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose)
         return view.show_members([member], "read")[0]
 
-    @route("GET", "/vocabulary", "membership:read", response=WordResponse, public=True)
+    @http("GET", "/vocabulary", "membership:read", response=WordResponse, public=True)
     def list_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the vocabulary of interests and competences."""
         return vocabulary.list_words(session, query)
 
-    @route("POST", "/vocabulary", "membership:write", response=WordResponse)
+    @http("POST", "/vocabulary", "membership:write", response=WordResponse)
     def add_vocabulary_word(self, session: Session, body: WordRequest) -> Created[VocabularyWord]:
         """Add an interest or competence to the vocabulary that the whole party shares."""
         self.authorise_unit(session, ROOT)
         return Created(*vocabulary.add_word(session, body))
 
-    @route("GET", "/privacy-notice", None)
+    @http("GET", "/privacy-notice", None)
     def get_privacy_notice(
         self, session: Session, query: privacy_notice.NoticeQuery
     ) -> privacy_notice.NoticeResponse:
@@ -73,13 +73,13 @@ class MemberRecordEntrypoints(EntrypointsBase):
         """
         return privacy_notice.read_notice(session, query.version)
 
-    @route("GET", "/privacy-notice/source", "membership:appoint")
+    @http("GET", "/privacy-notice/source", "membership:appoint")
     def get_privacy_notice_source(self, session: Session) -> privacy_notice.NoticeSource:
         """Read the privacy notice with its placeholders, for editing. Needs a party-wide token."""
         self.authorise_unit(session, ROOT)
         return privacy_notice.read_source(session)
 
-    @route("PUT", "/privacy-notice/source", "membership:appoint", max_body=privacy_notice.MAX_BODY)
+    @http("PUT", "/privacy-notice/source", "membership:appoint", max_body=privacy_notice.MAX_BODY)
     def publish_privacy_notice(
         self, session: Session, body: privacy_notice.NoticeRequest
     ) -> privacy_notice.NoticeResponse:
@@ -88,6 +88,6 @@ class MemberRecordEntrypoints(EntrypointsBase):
         privacy_notice.publish_notice(session, body.texts)
         return privacy_notice.read_notice(session)
 
-    @subscribe("campaign.topic_added.v1")
+    @event_handler("campaign", "topic_added")
     def add_topics(self, session: Session, events: list[Event[TopicData]]) -> None:
         add_interests(session, {event.data.word for event in events})

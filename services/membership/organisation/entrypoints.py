@@ -14,11 +14,9 @@ from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
-from infra.service import subscribe
-from infra.service.job import job
+from infra.service import event_handler, http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
-from infra.transport.http import Created, RawResponse, route
-from infra.transport.rpc.internal import internal
+from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining import public_pages
@@ -73,12 +71,12 @@ class OrganisationEntrypoints(EntrypointsBase):
             # ready.
             outbox.sequence(session)
 
-    @route("GET", "/units", "membership:read", response=units.UnitResponse, public=True)
+    @http("GET", "/units", "membership:read", response=units.UnitResponse, public=True)
     def list_units(self, session: Session, query: units.UnitsQuery) -> Page[Unit]:
         """List units in code order, optionally filtered by kind or parent."""
         return units.list_units(session, query)
 
-    @route(
+    @http(
         "GET",
         "/units/<code>",
         "membership:read",
@@ -90,7 +88,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Read a unit. Every token may read every unit."""
         return units.get_unit(session, code)
 
-    @route(
+    @http(
         "POST",
         "/units",
         "membership:appoint",
@@ -104,7 +102,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.require_access(tree, body.parent)
         return Created(*units.register_unit(session, tree, body))
 
-    @route(
+    @http(
         "PATCH",
         "/units/<code>",
         "membership:appoint",
@@ -125,7 +123,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         unit, _ = units.change_unit(session, tree, code, body)
         return unit
 
-    @route(
+    @http(
         "POST",
         "/units/<code>/merge",
         "membership:appoint",
@@ -143,14 +141,14 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.require_access(tree, tree.check_known(body.into, "into").code)
         return merge_on_request(session, tree, code, body.into)
 
-    @route("GET", "/units/<code>/contact-address", None, checks_itself=("unit",))
+    @http("GET", "/units/<code>/contact-address", None, checks_itself=("unit",))
     def get_contact_address(
         self, session: Session, tree: Tree, vault: Vault, code: str
     ) -> ContactAddressResponse:
         """Read a unit's contact e-mail address, which may be inherited from a unit above."""
         return find_contact_address(session, tree, vault, get_unit(session, code).code)
 
-    @internal(GET_PUBLIC_DETAILS, "pages:read")
+    @internal_rpc(GET_PUBLIC_DETAILS, "pages:read")
     def internal_get_public_details(self, body: PublicDetailsRequest) -> PublicDetails:
         """Get the details for a public page. The campaign service checks the leaders' consent."""
         vault = self.open_vault()
@@ -159,7 +157,7 @@ class OrganisationEntrypoints(EntrypointsBase):
             bylines = {str(each): get_byline(session, vault, each).text for each in body.leader_ids}
         return replace(details, leaders={key: text for key, text in bylines.items() if text})
 
-    @route("PUT", "/units/<code>/contact-address", "membership:appoint")
+    @http("PUT", "/units/<code>/contact-address", "membership:appoint")
     def set_contact_address(
         self, session: Session, tree: Tree, vault: Vault, code: str, body: ContactAddressRequest
     ) -> ContactAddressResponse:
@@ -167,26 +165,26 @@ class OrganisationEntrypoints(EntrypointsBase):
         set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
         return find_contact_address(session, tree, vault, code)
 
-    @route("GET", "/me/harassment-contacts", "me")
+    @http("GET", "/me/harassment-contacts", "me")
     def get_my_harassment_contacts(
         self, session: Session, tree: Tree, vault: Vault
     ) -> HarassmentContacts:
         """Read whom the member who has signed in can contact about harassment."""
         return find_harassment_contacts(session, tree, vault, get_own_member(session).unit)
 
-    @route("PUT", "/harassment-text", "membership:appoint")
+    @http("PUT", "/harassment-text", "membership:appoint")
     def set_harassment_text(self, session: Session, body: HarassmentTextBody) -> HarassmentTextBody:
         """Replace the text about whom to contact about harassment. Needs a party-wide token."""
         self.authorise_unit(session, ROOT)
         set_harassment_text(session, body.text)
         return body
 
-    @route("GET", "/units/<code>/public-page", None)
+    @http("GET", "/units/<code>/public-page", None)
     def get_public_page(self, session: Session, tree: Tree, code: str) -> PublicPage:
         """Read the picture, rounded number of members and open petitions of an open unit."""
         return public_pages.describe_page(session, tree, code)
 
-    @route("PUT", "/units/<code>/public-page", "membership:appoint")
+    @http("PUT", "/units/<code>/public-page", "membership:appoint")
     def set_public_page(
         self, session: Session, tree: Tree, code: str, body: PageSettingsRequest
     ) -> PublicPage:
@@ -194,12 +192,12 @@ class OrganisationEntrypoints(EntrypointsBase):
         public_pages.set_page(session, tree, get_unit(session, code).code, body)
         return public_pages.describe_page(session, tree, code)
 
-    @route("GET", "/units/<code>/picture", None)
+    @http("GET", "/units/<code>/picture", None)
     def get_unit_picture(self, session: Session, tree: Tree, code: str) -> PictureResponse:
         """Read the URLs and the alternative text of an open unit's picture."""
         return describe_picture(session, picture_owner(tree, code))
 
-    @route(
+    @http(
         "PUT",
         "/units/<code>/picture",
         "membership:appoint",
@@ -210,19 +208,19 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Upload or replace the picture of an open unit. Anybody can see it."""
         return upload_picture(self.database, picture_owner(tree, code), body)
 
-    @route("DELETE", "/units/<code>/picture", "membership:appoint", guard="lasting")
+    @http("DELETE", "/units/<code>/picture", "membership:appoint", guard="lasting")
     def delete_unit_picture(self, session: Session, tree: Tree, code: str) -> PictureResponse:
         """Remove a unit's picture, if it has one."""
         return delete_picture(session, picture_owner(tree, code))
 
-    @route("GET", "/units/<code>/picture/<name>", None, polled=True)
+    @http("GET", "/units/<code>/picture/<name>", None, polled=True)
     def get_unit_picture_file(
         self, session: Session, tree: Tree, code: str, name: str
     ) -> RawResponse:
         """An open unit's picture as a JPEG."""
         return serve_picture(session, picture_owner(tree, code), name)
 
-    @route("GET", "/commitments", "membership:read")
+    @http("GET", "/commitments", "membership:read")
     def list_commitments(
         self, session: Session, tree: Tree, query: commitments.CommitmentsQuery
     ) -> Page[commitments.CommitmentResponse]:
@@ -230,7 +228,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         year = query.year or clock.today().year
         return Page(commitments.list_commitments(session, tree, query, year), None)
 
-    @route(
+    @http(
         "POST",
         "/units/<code>/commitments/<commitment>",
         "membership:organise",
@@ -249,7 +247,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         unit = get_unit(session, code).code
         return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
 
-    @route(
+    @http(
         "POST",
         "/units/<code>/commitments/<commitment>/void",
         "membership:organise",
@@ -265,26 +263,26 @@ class OrganisationEntrypoints(EntrypointsBase):
             unit=code, key=commitment, fulfilled_on=body.fulfilled_on
         )
 
-    @route("GET", "/support-needs", "membership:read")
+    @http("GET", "/support-needs", "membership:read")
     def list_support_needs(
         self, session: Session, tree: Tree, query: UnitQuery
     ) -> Page[support.NeedResponse]:
         """List child units in order of their need for support."""
         return Page(list_support_needs(session, tree, query.unit, clock.today()), None)
 
-    @route("GET", "/units/<code>/support-need", "membership:read")
+    @http("GET", "/units/<code>/support-need", "membership:read")
     def get_support_need(self, session: Session, tree: Tree, code: str) -> support.UnitNeedResponse:
         """Show how much support a unit and each of its child units need."""
         return get_support_need(session, tree, get_unit(session, code).code, clock.today())
 
-    @route("GET", "/support-agreements", "membership:read")
+    @http("GET", "/support-agreements", "membership:read")
     def list_support_agreements(
         self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
     ) -> Page[support.ListedSupportAgreement]:
         """List the support agreements of a unit and its descendants, latest first."""
         return support.list_support_agreements(session, tree, query, vault)
 
-    @route("POST", "/support-agreements", "membership:appoint", guard="routine")
+    @http("POST", "/support-agreements", "membership:appoint", guard="routine")
     def start_support_agreement(
         self, session: Session, tree: Tree, vault: Vault, body: support.SupportAgreementRequest
     ) -> Created[support.SupportAgreementResponse]:
@@ -293,7 +291,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         agreement, new = support.create_support_agreement(session, tree, body, vault, can_access)
         return Created(support.decrypt_support_agreement(vault, agreement), new)
 
-    @route(
+    @http(
         "POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint", guard="routine"
     )
     def end_support_agreement(
@@ -307,7 +305,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         agreement.end(body.ended_on)
         return support.decrypt_support_agreement(vault, agreement)
 
-    @route(
+    @http(
         "POST",
         "/support-agreements/<uuid:agreement_id>/reopen",
         "membership:appoint",
@@ -324,7 +322,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         agreement.reopen()
         return support.decrypt_support_agreement(vault, agreement)
 
-    @route(
+    @http(
         "POST",
         "/support-agreements/<uuid:agreement_id>/void",
         "membership:appoint",
@@ -345,45 +343,45 @@ class OrganisationEntrypoints(EntrypointsBase):
         support.void_support_agreement(session, agreement)
         return support.decrypt_support_agreement(vault, agreement)
 
-    @subscribe("campaign.conversation_logged.v1")
+    @event_handler("campaign", "conversation_logged")
     def count_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:
         activity_counts.count_facts(session, activity_counts.held_facts("conversation", events))
 
-    @subscribe("campaign.conversation_voided.v1")
+    @event_handler("campaign", "conversation_voided")
     def take_back_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:
         activity_counts.count_facts(session, activity_counts.held_facts("conversation", events), -1)
 
-    @subscribe("campaign.activity_held.v1")
+    @event_handler("campaign", "activity_held")
     def count_activities(self, session: Session, events: list[Event[HeldActivityData]]) -> None:
         # A corrected attendance belongs to an activity that is already counted.
         new = [event for event in events if not event.data.corrected]
         activity_counts.count_facts(session, activity_counts.activity_facts(new))
 
-    @subscribe("campaign.activity_reopened.v1")
+    @event_handler("campaign", "activity_reopened")
     def take_back_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:
         activity_counts.count_facts(session, activity_counts.activity_facts(events), -1)
 
-    @subscribe("campaign.conference_attended.v1")
+    @event_handler("campaign", "conference_attended")
     def count_attendance(self, session: Session, events: list[Event[HeldData]]) -> None:
         activity_counts.count_facts(
             session, activity_counts.held_facts("conference_attended", events)
         )
 
-    @subscribe("metrics.goal_status_changed.v1")
+    @event_handler("metrics", "goal_status_changed")
     def count_targets(self, session: Session, events: list[Event[GoalStatusData]]) -> None:
         activity_counts.count_facts(session, activity_counts.target_facts(session, events))
 
-    @subscribe("metrics.target_broken_down.v1")
+    @event_handler("metrics", "target_broken_down")
     def count_breakdowns(self, session: Session, events: list[Event[BreakdownData]]) -> None:
         activity_counts.count_facts(session, activity_counts.breakdown_facts(events))
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_expired_pictures(self) -> bool:
         with self.database.transaction() as session:
             public_pages.delete_expired_pictures(session, self.unit_tree(session))
         return False
 
-    @job(1)
+    @timer(interval=1, eager=True)
     def publish_commitments(self) -> bool:
         """Publish events for units' commitments (duties) automatically marked as done or undone."""
         with self.database.read_only() as session:

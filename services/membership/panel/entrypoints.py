@@ -15,9 +15,8 @@ from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.service.job import job
-from infra.transport.http import Created, route
-from infra.transport.rpc.internal import internal
+from infra.service import http, internal_rpc, timer
+from infra.transport.http import Created
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -41,7 +40,7 @@ PartyWave = Annotated[Wave, check_party_wide]
 
 
 class PanelEntrypoints(EntrypointsBase):
-    @route("POST", "/panel/waves", "membership:organise", guard="lasting")
+    @http("POST", "/panel/waves", "membership:organise", guard="lasting")
     def plan_wave(
         self, session: Session, body: schemas.WaveRequest
     ) -> Created[schemas.WaveResponse]:
@@ -50,21 +49,19 @@ class PanelEntrypoints(EntrypointsBase):
         wave, new = use_cases.plan_wave(session, body)
         return Created(_with_counts(session, wave), new)
 
-    @route("GET", "/panel/waves", "membership:read")
+    @http("GET", "/panel/waves", "membership:read")
     def list_waves(self, session: Session, query: Paging) -> Page[schemas.WaveResponse]:
         """List the survey waves, latest opening date first."""
         self.authorise_unit(session, ROOT)
         waves = list_waves(session, query)
         return Page(waves_with_counts(session, waves.items), waves.next)
 
-    @route("GET", "/panel/waves/<uuid:wave_id>", "membership:read")
+    @http("GET", "/panel/waves/<uuid:wave_id>", "membership:read")
     def get_wave(self, session: Session, wave: PartyWave) -> schemas.WaveResponse:
         """Read a survey wave."""
         return _with_counts(session, wave)
 
-    @route(
-        "POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:organise", guard="lasting"
-    )
+    @http("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:organise", guard="lasting")
     def invite_to_wave(
         self, session: Session, tree: Tree, wave: PartyWave, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
@@ -76,14 +73,14 @@ class PanelEntrypoints(EntrypointsBase):
         draw, new = invite_sample(session, tree, wave, body)
         return Created(from_attributes(schemas.InvitationsResponse, draw), new)
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", guard="lasting")
+    @http("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", guard="lasting")
     def close_wave(
         self, session: Session, wave: PartyWave, body: schemas.CloseRequest
     ) -> schemas.WaveResponse:
         """Close a round of the member survey, and publish its answers as anonymous events."""
         return _with_counts(session, use_cases.close_wave(session, wave))
 
-    @route("POST", "/panel/answers", None, anonymous=True, max_body=2000)
+    @http("POST", "/panel/answers", None, anonymous=True, max_body=2000)
     def answer_panel(
         self, session: Session, vault: Vault, body: schemas.PanelRequest
     ) -> Created[schemas.PanelTaken]:
@@ -91,14 +88,14 @@ class PanelEntrypoints(EntrypointsBase):
         use_cases.record_answer(session, vault, body)
         return Created(schemas.PanelTaken(taken=True), new=True)
 
-    @internal(GET_QUESTION["membership"], "membership:mail")
+    @internal_rpc(GET_QUESTION["membership"], "membership:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
         """Return the details of a survey round that the mail service needs for invitations."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return question_of(get_row(session, Wave, body.id))
 
-    @internal(CREATE_ANSWER_LINKS["membership"], "membership:mail")
+    @internal_rpc(CREATE_ANSWER_LINKS["membership"], "membership:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
         """Create the links with which the sampled members answer a round of the survey."""
         vault = self.open_vault()
@@ -106,7 +103,7 @@ class PanelEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return use_cases.create_answer_links(session, vault, body)
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def close_waves(self) -> bool:
         with self.database.transaction() as session:
             return close_finished_wave(session, clock.today())

@@ -24,10 +24,8 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.programme.tree import Tree
-from infra.service import subscribe
+from infra.service import event_handler, http, timer
 from infra.service.base import LIST_CHANGES
-from infra.service.job import job
-from infra.transport.http import route
 from infra.validation.partial_dates import first_day
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
@@ -105,7 +103,7 @@ def _own_ids(session: Session) -> list[UUID]:
 
 
 class PrivacyEntrypoints(EntrypointsBase):
-    @route("GET", "/me/access-log", "me")
+    @http("GET", "/me/access-log", "me")
     def list_my_access_log(
         self, session: Session, tree: Tree, vault: Vault, query: AccessQuery
     ) -> Page[AccessResponse]:
@@ -113,9 +111,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         page = accesses_to_member(session, _own_ids(session), query)
         return Page(describe_accesses(session, vault, tree, page.items), page.next)
 
-    @route(
-        "GET", "/members/<uuid:member_id>/export", "membership:personal", response=ExportResponse
-    )
+    @http("GET", "/members/<uuid:member_id>/export", "membership:personal", response=ExportResponse)
     def export_member(
         self, vault: Vault, member: Annotated[Member, check_exportable], headers: RequiredPurpose
     ) -> Mapping[str, object]:
@@ -136,7 +132,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             record(session, "member_exported", member.unit, [member.id])
             return self._combine_exports(session, export_member(session, vault, member.id), others)
 
-    @route("GET", "/me/export", "me", response=ExportResponse)
+    @http("GET", "/me/export", "me", response=ExportResponse)
     def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
@@ -156,7 +152,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             own = export_member(session, vault, member_id, is_own=is_own)
             return self._combine_exports(session, own, others)
 
-    @route(
+    @http(
         "GET",
         "/prospects/<uuid:prospect_id>/export",
         "membership:personal",
@@ -182,7 +178,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             record(session, "prospect_exported", prospect.unit, [None])
             return self._combine_exports(session, export_prospect(session, vault, prospect), others)
 
-    @route(
+    @http(
         "POST",
         "/prospects/<uuid:prospect_id>/erase",
         "membership:erase",
@@ -202,7 +198,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         erase_prospect(session, vault, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/erase",
         "membership:erase",
@@ -231,7 +227,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         erase_member(session, vault, member, can_access)
         return describe_member(member)
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/pseudonymise",
         "membership:erase",
@@ -251,7 +247,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         self.caller.require("membership:write")
         return pseudonymise(session, tree, vault, member)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def erase_former_members(self) -> bool:
         """Erase the former members whose retention period has passed."""
         with self.database.read_only() as session:
@@ -261,30 +257,30 @@ class PrivacyEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             return expiry.erase_expired_members(session, vault)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_expired_log_entries(self) -> bool:
         with self.database.transaction() as session:
             return expiry.delete_expired_log_entries(session)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def anonymise_expired_calls(self) -> bool:
         with self.database.transaction() as session:
             return anonymise_expired_calls(session)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_expired_notes(self) -> bool:
         with self.database.transaction() as session:
             delete_expired_notes(session)
         return False
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_officer_names(self) -> bool:
         """Delete officers' earlier names, which are kept for the logs, after a year."""
         with self.database.transaction() as session:
             delete_old_names(session)
         return False
 
-    @route("GET", "/members/<uuid:member_id>/history", "history:read")
+    @http("GET", "/members/<uuid:member_id>/history", "history:read")
     def get_member_history(
         self, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose
     ) -> HistoryResponse:
@@ -308,7 +304,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             ids += without_members(session, prospect_ids)
         return self._complete_history(tree, entries, ids)
 
-    @route("GET", "/prospects/<uuid:prospect_id>/history", "history:read")
+    @http("GET", "/prospects/<uuid:prospect_id>/history", "history:read")
     def get_prospect_history(
         self, tree: Tree, prospect: Annotated[Prospect, check_prospect], headers: RequiredPurpose
     ) -> HistoryResponse:
@@ -322,7 +318,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             ids = [] if has_joined else without_members(session, [prospect.id])
         return self._complete_history(tree, entries, ids)
 
-    @route("GET", "/audit", "membership:appoint")
+    @http("GET", "/audit", "membership:appoint")
     def list_audit(
         self, tree: Tree, vault: Vault, query: UnitChangeLogQuery, headers: OptionalPurpose
     ) -> GatheredAuditPage:
@@ -343,7 +339,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         missing = sorted(calls.keys() - replies)
         return GatheredAuditPage(items=items, next=page.next, missing=missing)
 
-    @route("GET", "/me/changes", "me")
+    @http("GET", "/me/changes", "me")
     def list_my_changes(
         self, session: Session, tree: Tree, vault: Vault, query: ChangeLogQuery
     ) -> Page[AuditResponse]:
@@ -351,22 +347,22 @@ class PrivacyEntrypoints(EntrypointsBase):
         is_own = ChangeEntry.record.in_([str(each) for each in _own_ids(session)])
         return describe_changes(session, vault, tree, list_changes(session, is_own, query))
 
-    @subscribe("access.invitation_issued.v1")
+    @event_handler("access", "invitation_issued")
     def follow_invitations(self, session: Session, events: list[Event[InvitationData]]) -> None:
         for event in events:
             record_invitation(session, event)
 
-    @subscribe("access.passkey_registered.v1")
+    @event_handler("access", "passkey_registered")
     def follow_passkeys(self, session: Session, events: list[Event[PasskeyData]]) -> None:
         for event in events:
             record_passkey(session, event)
 
-    @subscribe("access.connection_changed.v1")
+    @event_handler("access", "connection_changed")
     def follow_connections(self, session: Session, events: list[Event[ConnectionData]]) -> None:
         for event in events:
             record_connection(session, event)
 
-    @job(2)
+    @timer(interval=2, eager=True)
     def check_readings(self) -> bool:
         """Alert the chairs about anybody who has read too many people's details in one day."""
         with self.database.read_only() as session:

@@ -11,8 +11,8 @@ from infra.database.change_log import record_effects
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.programme.tree import Tree
-from infra.service.job import job
-from infra.transport.http import Created, route
+from infra.service import http, timer
+from infra.transport.http import Created
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
@@ -88,7 +88,7 @@ class MembersBatch(Batch):
 
 
 class RegisterEntrypoints(EntrypointsBase):
-    @route("POST", "/members", "membership:join", public=True, guard="routine")
+    @http("POST", "/members", "membership:join", public=True, guard="routine")
     def join(
         self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
@@ -112,7 +112,7 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return Created(describe_member(member), new)
 
-    @route("POST", "/members/batch", "membership:write", public=True, guard="lasting")
+    @http("POST", "/members/batch", "membership:write", public=True, guard="lasting")
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.is_demo and self.caller.subject != DEMO_CALLER:
@@ -134,7 +134,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
         return store_items(MemberRequest, body.items, store, self.event_wait)
 
-    @route("POST", "/members/<uuid:member_id>/confirm", "membership:welcome", guard="routine")
+    @http("POST", "/members/<uuid:member_id>/confirm", "membership:welcome", guard="routine")
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
@@ -143,14 +143,14 @@ class RegisterEntrypoints(EntrypointsBase):
             record(session, "member_confirmed", member.unit, [member.id])
         return describe_member(member)
 
-    @route("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
+    @http("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
     def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
         """End a membership. Record a departure on its day or later: a future day is refused."""
         check_revision(member, body.revision)
         end_membership(session, member, body)
         return describe_member(member)
 
-    @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
+    @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_departure(
         self, session: Session, tree: Tree, member: Member, body: VoidDepartureRequest
     ) -> RestoredMemberResponse:
@@ -161,7 +161,7 @@ class RegisterEntrypoints(EntrypointsBase):
         ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
         return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/correct",
         "membership:write",
@@ -180,7 +180,7 @@ class RegisterEntrypoints(EntrypointsBase):
             self.caller.require_recent_auth()
         return describe_member(member)
 
-    @route("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
+    @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
     def transfer_member(
         self, session: Session, tree: Tree, member: Member, body: TransferRequest
     ) -> MemberResponse:
@@ -189,7 +189,7 @@ class RegisterEntrypoints(EntrypointsBase):
         transfer_member(session, tree, member, body)
         return describe_member(member)
 
-    @route("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
+    @http("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
     def list_movers(
         self,
         session: Session,
@@ -205,7 +205,7 @@ class RegisterEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose)
         return Page(movers.list_movers(view, tree, member, query.to), None)
 
-    @route(
+    @http(
         "POST", "/members/<uuid:member_id>/rejoin", "membership:write", public=True, guard="lasting"
     )
     def rejoin(
@@ -216,7 +216,7 @@ class RegisterEntrypoints(EntrypointsBase):
         rejoin_member(session, tree, member, body)
         return describe_member(member)
 
-    @route(
+    @http(
         "PATCH",
         "/members/<uuid:member_id>",
         "membership:welcome",
@@ -257,7 +257,7 @@ class RegisterEntrypoints(EntrypointsBase):
         awaits = bool(body.paid_until) and member.awaits_reinstatement
         return ChangedMemberResponse(**vars(describe_member(member)), awaits_reinstatement=awaits)
 
-    @route("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
+    @http("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
     def get_member_address(self, session: Session, vault: Vault, member: Member) -> AddressResponse:
         """Show a member's e-mail address and who set it, to check before making them an officer.
 
@@ -265,7 +265,7 @@ class RegisterEntrypoints(EntrypointsBase):
         """
         return read_address(session, vault, member, self.caller.subject)
 
-    @route("GET", "/duplicates", PERSONAL_SCOPE)
+    @http("GET", "/duplicates", PERSONAL_SCOPE)
     def list_duplicates(
         self, tree: Tree, vault: Vault, query: PairsQuery, headers: OptionalPurpose
     ) -> PairsResponse:
@@ -295,21 +295,21 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return PairsResponse(items=pairs, next=page.next, total=total)
 
-    @route("POST", "/duplicates/dismiss", "membership:write", guard="routine")
+    @http("POST", "/duplicates/dismiss", "membership:write", guard="routine")
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         duplicates.dismiss_duplicate(session, body, require_access)
         return body
 
-    @route("POST", "/duplicates/dismiss/void", "membership:write", guard="routine")
+    @http("POST", "/duplicates/dismiss/void", "membership:write", guard="routine")
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Undo the decision that two members are different, so they are listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         duplicates.void_dismissal(session, body, require_access)
         return body
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/merge",
         "membership:write",
@@ -338,7 +338,7 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return describe_member(member)
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/merge/void",
         "membership:write",
@@ -355,7 +355,7 @@ class RegisterEntrypoints(EntrypointsBase):
         member, _ = void_merge(session, tree, vault, member_id, require_access)
         return describe_member(member)
 
-    @route("GET", "/union-contacts", "membership:union")
+    @http("GET", "/union-contacts", "membership:union")
     def list_union_contacts(
         self,
         session: Session,
@@ -370,7 +370,7 @@ class RegisterEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
         return page
 
-    @route("PUT", "/members/<uuid:member_id>/union-contact", "membership:union", guard="none")
+    @http("PUT", "/members/<uuid:member_id>/union-contact", "membership:union", guard="none")
     def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
         """Record that a member agreed to be contacted about union work, or no longer does.
 
@@ -381,13 +381,13 @@ class RegisterEntrypoints(EntrypointsBase):
         union_contacts.set_union_consent(session, member, agreed=body.agreed)
         return body
 
-    @route("GET", "/me/union-contact", "me")
+    @http("GET", "/me/union-contact", "me")
     def get_my_union_contact(self, session: Session) -> UnionChoice:
         """Show whether the member who has signed in agreed to be contacted about union work."""
         member = get_own_member(session)
         return UnionChoice(agreed=session.get(UnionConsent, member.id) is not None)
 
-    @route("PUT", "/me/union-contact", "me")
+    @http("PUT", "/me/union-contact", "me")
     def set_my_union_contact(self, session: Session, body: UnionChoice) -> UnionChoice:
         """Agree to be contacted about union work, or withdraw that consent."""
         member, version = get_own_member(session, lock=True), current_version(session)
@@ -396,14 +396,14 @@ class RegisterEntrypoints(EntrypointsBase):
         )
         return body
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_former_addresses(self) -> bool:
         """Delete members' replaced and unconfirmed e-mail addresses when they are old enough."""
         with self.database.transaction() as session:
             delete_old_addresses(session)
         return False
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_merge_details(self) -> bool:
         """Delete the data that is kept for undoing member merges, once it is 30 days old."""
         with self.database.transaction() as session:

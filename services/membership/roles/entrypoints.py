@@ -8,9 +8,9 @@ from infra.database.paging import Page
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
-from infra.service.job import job
+from infra.service import http, timer
 from infra.service.token_revocations import TokenRevocations
-from infra.transport.http import Created, route
+from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase
@@ -51,9 +51,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
                 check_still_holder(session, caller.person, caller.unit)
         super().check_caller(database, caller)
 
-    @route(
-        "POST", "/roles", "membership:welcome", response=held_roles.RoleResponse, guard="routine"
-    )
+    @http("POST", "/roles", "membership:welcome", response=held_roles.RoleResponse, guard="routine")
     def start_role(
         self, session: Session, tree: Tree, body: held_roles.RoleRequest
     ) -> Created[HeldRole]:
@@ -66,7 +64,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self._check_appointer(body.role)
         return Created(*held_roles.start_role(session, tree, body))
 
-    @route(
+    @http(
         "POST",
         "/roles/<uuid:role_id>/end",
         "membership:welcome",
@@ -81,7 +79,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_roles.end_role(session, held_role, body.ended_on)
         return held_role
 
-    @route(
+    @http(
         "PUT",
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
@@ -99,7 +97,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_role.grade, held_role.experience = body.grade, body.experience
         return held_role
 
-    @route(
+    @http(
         "POST",
         "/roles/<uuid:role_id>/void",
         "membership:welcome",
@@ -114,7 +112,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_roles.void_role(session, held_role)
         return held_role
 
-    @route("POST", "/boards", APPOINT_SCOPE, guard="audited")
+    @http("POST", "/boards", APPOINT_SCOPE, guard="audited")
     def record_board(
         self, session: Session, tree: Tree, body: boards.BoardRequest
     ) -> boards.BoardResponse:
@@ -127,12 +125,12 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         items = [from_attributes(held_roles.RoleResponse, each) for each in board]
         return boards.BoardResponse(items=items)
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def expire_terms(self) -> bool:
         with self.database.transaction() as session:
             return terms.expire_terms(session) == terms.BATCH_SIZE
 
-    @route("GET", "/roles", "membership:read", public=True)
+    @http("GET", "/roles", "membership:read", public=True)
     def list_roles(
         self,
         session: Session,
@@ -169,17 +167,17 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         ]
         return Page(items, page.next)
 
-    @route("GET", "/roles/<uuid:role_id>", "membership:read", public=True)
+    @http("GET", "/roles/<uuid:role_id>", "membership:read", public=True)
     def get_role(self, held_role: HeldRole) -> held_roles.RoleResponse:
         """Read a role, even if it has ended or was voided."""
         return from_attributes(held_roles.RoleResponse, held_role)
 
-    @route("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest, guard="routine")
+    @http("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest, guard="routine")
     def add_task(self, session: Session, tree: Tree, body: tasks.TaskRequest) -> Created[LocalTask]:
         """Define a task for a unit."""
         return Created(*tasks.add_task(session, tree, body))
 
-    @route(
+    @http(
         "PATCH",
         "/tasks/<uuid:task_id>",
         "membership:welcome",
@@ -191,7 +189,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         tasks.change_task(session, task, body)
         return task
 
-    @route(
+    @http(
         "POST",
         "/tasks/<uuid:task_id>/withdraw",
         "membership:welcome",
@@ -205,19 +203,19 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         tasks.withdraw_task(session, task)
         return task
 
-    @route("GET", "/open-tasks", "membership:read")
+    @http("GET", "/open-tasks", "membership:read")
     def list_open_tasks(
         self, session: Session, tree: Tree, query: tasks.OpenTasksQuery
     ) -> Page[tasks.OpenTaskResponse]:
         """List the volunteer tasks that nobody holds, each with members whose interests match."""
         return list_open_tasks(session, tree, query)
 
-    @route("GET", "/tasks/counts", "membership:read")
+    @http("GET", "/tasks/counts", "membership:read")
     def get_task_counts(self, session: Session, tree: Tree, query: UnitQuery) -> TaskCounts:
         """Count a unit's volunteer tasks, mentors and nominations. This reads no personal data."""
         return count_lists(session, tree, query.unit)
 
-    @route("GET", "/willing-members", "membership:read")
+    @http("GET", "/willing-members", "membership:read")
     def list_willing_members(
         self,
         session: Session,
@@ -238,7 +236,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
             items.append(from_attributes(willingness.WillingMember, each, name=name, contact=shown))
         return Page(items, page.next)
 
-    @route(
+    @http(
         "PUT",
         "/members/<uuid:member_id>/willingness",
         "membership:welcome",
@@ -251,7 +249,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         """Set whether a member is willing to be considered for tasks and elected offices."""
         return set_consent(session, member, body)
 
-    @route("GET", "/nominations", "membership:read")
+    @http("GET", "/nominations", "membership:read")
     def get_nominations(
         self,
         session: Session,
@@ -279,13 +277,13 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
             holders=published_numbers.office_holders(session, tree, query.unit),
         )
 
-    @route("GET", "/me/units", "me")
+    @http("GET", "/me/units", "me")
     def list_my_units(self, session: Session, tree: Tree) -> Page[nominees.OwnUnit]:
         """List the units in which the caller can nominate: their own, and those above it."""
         units = map(tree.check_known, tree.path(get_own_member(session).unit))
         return Page([from_attributes(nominees.OwnUnit, unit) for unit in units], None)
 
-    @route("POST", "/me/nominees", "me", response=NominationResponse, checks_itself=("unit",))
+    @http("POST", "/me/nominees", "me", response=NominationResponse, checks_itself=("unit",))
     def nominate(
         self, session: Session, tree: Tree, vault: Vault, body: nominees.NominationRequest
     ) -> Created[Nomination]:
@@ -293,7 +291,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         member = get_own_member(session, lock=True)
         return Created(*nominees.nominate(session, tree, vault, member, body))
 
-    @route("GET", "/nominees", NOMINATIONS_SCOPE)
+    @http("GET", "/nominees", NOMINATIONS_SCOPE)
     def list_nominees(
         self,
         session: Session,
@@ -306,7 +304,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         view = self.member_view(session, headers.purpose, NOMINATIONS_SCOPE)
         return nominees.list_nominations(view, tree, vault, query)
 
-    @route(
+    @http(
         "POST",
         "/nominees/<uuid:nomination_id>/match",
         NOMINATIONS_SCOPE,
@@ -323,7 +321,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 
-    @route("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE, guard="none")
+    @http("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE, guard="none")
     def discard_nominee(
         self, session: Session, nomination: Nomination, body: nominees.DiscardNominationRequest
     ) -> NominationResponse:
@@ -331,7 +329,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         session.delete(nomination)
         return NominationResponse(id=nomination.id)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_old_nominations(self) -> bool:
         with self.database.transaction() as session:
             nominees.delete_old_nominations(session)

@@ -7,8 +7,8 @@ from infra.database.paging import Page
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.service import subscribe
-from infra.transport.http import Created, route
+from infra.service import event_handler, http
+from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -58,7 +58,7 @@ from services.membership.welcome.prospect_to_active import PathQuery, PathRespon
 
 
 class WelcomeEntrypoints(EntrypointsBase):
-    @route("GET", "/call-list", CONTACTS_SCOPE)
+    @http("GET", "/call-list", CONTACTS_SCOPE)
     def list_people_to_call(
         self,
         session: Session,
@@ -71,14 +71,14 @@ class WelcomeEntrypoints(EntrypointsBase):
         page = call_lists.list_people(session, tree, query)
         return Page(describe_people(view, tree, query.unit, page.items, "list"), page.next)
 
-    @route("GET", "/call-list/counts", "membership:read")
+    @http("GET", "/call-list/counts", "membership:read")
     def get_call_counts(
         self, session: Session, tree: Tree, query: UnitQuery
     ) -> call_lists.CallCounts:
         """Count the people on each list of people to phone. This reads no personal data."""
         return call_lists.count_people(session, tree, query.unit)
 
-    @route("POST", "/call-list/search", CONTACTS_SCOPE, writes=False, guard="none")
+    @http("POST", "/call-list/search", CONTACTS_SCOPE, writes=False, guard="none")
     def search_people_to_call(
         self,
         session: Session,
@@ -102,7 +102,7 @@ class WelcomeEntrypoints(EntrypointsBase):
             truncated=len(prospects) + len(members) > len(ids),
         )
 
-    @route("GET", "/members/<uuid:member_id>/mentors", "membership:read")
+    @http("GET", "/members/<uuid:member_id>/mentors", "membership:read")
     def get_possible_mentors(
         self, session: Session, tree: Tree, member: Member, headers: OptionalPurpose
     ) -> call_lists.MentorsResponse:
@@ -118,7 +118,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         ]
         return call_lists.MentorsResponse(mentors=mentors)
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/calls",
         "membership:welcome",
@@ -134,7 +134,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         """
         return Created(*record_call(session, member, body))
 
-    @route(
+    @http(
         "POST",
         "/member-calls/<uuid:call_id>/void",
         "membership:welcome",
@@ -147,17 +147,17 @@ class WelcomeEntrypoints(EntrypointsBase):
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         return void_call(session, call_id, require_access)
 
-    @route("GET", "/members/<uuid:member_id>/journey", "membership:read")
+    @http("GET", "/members/<uuid:member_id>/journey", "membership:read")
     def get_journey(self, session: Session, member: Member) -> JourneyResponse:
         """Show a member's onboarding progress, from joining to their first volunteer task."""
         return describe_journey(session, member)
 
-    @route("GET", "/path", "membership:read")
+    @http("GET", "/path", "membership:read")
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
         """Count people who took each step from prospect to active member, in a unit and year."""
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
 
-    @route(
+    @http(
         "POST",
         "/mentorships",
         "membership:welcome",
@@ -170,7 +170,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         """Start a mentorship."""
         return Created(*mentorships.start_mentorship(session, tree, body))
 
-    @route(
+    @http(
         "POST",
         "/mentorships/<uuid:mentorship_id>/end",
         "membership:welcome",
@@ -184,7 +184,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         mentorships.end_mentorship(session, mentorship, body.ended_on)
         return mentorship
 
-    @route("GET", "/mentorships", "membership:read")
+    @http("GET", "/mentorships", "membership:read")
     def list_mentorships(
         self,
         session: Session,
@@ -208,7 +208,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         ]
         return Page(items, page.next)
 
-    @route("GET", "/mentors", "membership:read")
+    @http("GET", "/mentors", "membership:read")
     def list_mentors(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
     ) -> Page[mentorships.ListedMentor]:
@@ -230,26 +230,26 @@ class WelcomeEntrypoints(EntrypointsBase):
         ]
         return Page(items, page.next)
 
-    @subscribe("training.obligation_opened.v1")
-    @subscribe("training.obligation_met.v1")
-    @subscribe("training.obligation_reopened.v1")
+    @event_handler("training", "obligation_opened")
+    @event_handler("training", "obligation_met")
+    @event_handler("training", "obligation_reopened")
     def follow_obligations(self, session: Session, events: list[Event[ObligationData]]) -> None:
         apply_obligations(session, events)
 
-    @subscribe("training.course_completed.v1")
+    @event_handler("training", "course_completed")
     def follow_courses(self, session: Session, events: list[Event[CompletedData]]) -> None:
         apply_completions(session, events)
         count_facts(session, course_facts(events))
 
-    @subscribe("training.course_completion_voided.v1")
+    @event_handler("training", "course_completion_voided")
     def follow_voided_courses(self, session: Session, events: list[Event[CompletedData]]) -> None:
         apply_completions(session, events, -1)
         count_facts(session, course_facts(events), -1)
 
-    @subscribe("campaign.activity_attended.v1")
+    @event_handler("campaign", "activity_attended")
     def follow_activities(self, session: Session, events: list[Event[AttendedData]]) -> None:
         apply_attendance(session, events)
 
-    @subscribe("campaign.attendance_voided.v1")
+    @event_handler("campaign", "attendance_voided")
     def follow_voided_attendance(self, session: Session, events: list[Event[AttendedData]]) -> None:
         apply_attendance(session, events, -1)

@@ -9,7 +9,7 @@ from infra.domain.organisation.held_roles import EndedData, RoleData, TermData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData, UnitMergeData, VersionCache
 from infra.events.event import Event
-from infra.service import Service, subscribe
+from infra.service import Service, event_handler
 from services.metrics.counting import figure_rules, goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity
 from services.metrics.counting.commitments import (
@@ -54,7 +54,8 @@ def subscribe_rules(rules: Mapping[str, Callable[..., object]]) -> Callable[[Met
         for event_type, rule in rules.items():
             hints = get_type_hints(rule)
             data_class = hints["data"] if "data" in hints else get_args(hints["event"])[0]
-            subscribe(event_type, data_class)(method)
+            source, _, name = event_type.partition(".")
+            event_handler(source, name, data_class=data_class)(method)
         return method
 
     return register
@@ -75,22 +76,22 @@ class CountingEntrypoints(Service):
         increments = [increment for event, rule in rules for increment in rule(event.data)]
         add_increments(session, self._lock_units(session), increments)
 
-    @subscribe("membership.member_merged.v1")
+    @event_handler("membership", "member_merged")
     def count_merges(self, session: Session, events: list[Event[schemas.MergedData]]) -> None:
         history = self._lock_units(session)
         increments = [each for event in events for each in goal_rules.member_merged(event.data)]
         add_increments(session, history, [*increments, *apply_merges(session, events)])
 
-    @subscribe("membership.merge_voided.v1")
+    @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         add_increments(session, self._lock_units(session), apply_merges(session, events))
 
-    @subscribe("training.obligation_opened.v1")
-    @subscribe("training.obligation_met.v1")
-    @subscribe("training.obligation_overdue.v1")
-    @subscribe("training.obligation_cancelled.v1")
-    @subscribe("training.obligation_reopened.v1")
-    @subscribe("training.obligation_moved.v1")
+    @event_handler("training", "obligation_opened")
+    @event_handler("training", "obligation_met")
+    @event_handler("training", "obligation_overdue")
+    @event_handler("training", "obligation_cancelled")
+    @event_handler("training", "obligation_reopened")
+    @event_handler("training", "obligation_moved")
     def count_obligations(
         self, session: Session, events: list[Event[schemas.ObligationData]]
     ) -> None:
@@ -100,14 +101,14 @@ class CountingEntrypoints(Service):
         add_increments(session, history, [*increments, *apply_offers(session, events)])
 
     @subscribe_rules(figure_rules.TASK_RULES)
-    @subscribe("membership.role_ended.v1", EndedData)
-    @subscribe("membership.role_term_changed.v1", TermData)
+    @event_handler("membership", "role_ended", data_class=EndedData)
+    @event_handler("membership", "role_term_changed", data_class=TermData)
     def count_roles(self, session: Session, events: list[Event[RoleData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, [*apply_roles(session, events), *increments_of(events)])
 
-    @subscribe("membership.commitment_fulfilled.v1", schemas.CommitmentData)
-    @subscribe("membership.commitment_reopened.v1", schemas.ReopenedData)
+    @event_handler("membership", "commitment_fulfilled", data_class=schemas.CommitmentData)
+    @event_handler("membership", "commitment_reopened", data_class=schemas.ReopenedData)
     def count_commitments(
         self, session: Session, events: list[Event[schemas.CommitmentData | schemas.ReopenedData]]
     ) -> None:
@@ -118,33 +119,33 @@ class CountingEntrypoints(Service):
     def count_others(self, session: Session, events: list[Event[object]]) -> None:
         add_increments(session, self._lock_units(session), increments_of(events))
 
-    @subscribe("membership.prospect_asked.v1")
-    @subscribe("membership.prospect_ask_voided.v1")
+    @event_handler("membership", "prospect_asked")
+    @event_handler("membership", "prospect_ask_voided")
     def count_asks(self, session: Session, events: list[Event[schemas.AskData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_asks(session, events))
 
-    @subscribe("campaign.activity_held.v1")
-    @subscribe("campaign.activity_cancelled.v1")
-    @subscribe("campaign.activity_reopened.v1")
+    @event_handler("campaign", "activity_held")
+    @event_handler("campaign", "activity_cancelled")
+    @event_handler("campaign", "activity_reopened")
     def count_activities(self, session: Session, events: list[Event[schemas.ActivityData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_latest(session, CountedActivity, events))
 
-    @subscribe("membership.segment_counted.v1")
+    @event_handler("membership", "segment_counted")
     def count_segments(self, session: Session, events: list[Event[schemas.SegmentData]]) -> None:
         store_segments(session, events)
 
-    @subscribe("campaign.year_counted.v1")
+    @event_handler("campaign", "year_counted")
     def count_years(self, session: Session, events: list[Event[schemas.YearData]]) -> None:
         store_years(session, events)
 
-    @subscribe("membership.panel_answered.v1")
+    @event_handler("membership", "panel_answered")
     def count_panel(self, session: Session, events: list[Event[schemas.PanelData]]) -> None:
         apply_answers(session, events)
 
-    @subscribe("membership.unit_registered.v1")
-    @subscribe("membership.unit_changed.v1")
+    @event_handler("membership", "unit_registered")
+    @event_handler("membership", "unit_changed")
     def place_units(self, session: Session, events: list[Event[UnitData]]) -> None:
         """Store unit changes, and correct the counters of the affected units."""
         units.bump_tree_version(session)
@@ -156,7 +157,7 @@ class CountingEntrypoints(Service):
         move_units(session, old_history, history, moved)
         add_increments(session, history, [*reversed_increments(old_counts), *counts])
 
-    @subscribe("membership.unit_merged.v1")
+    @event_handler("membership", "unit_merged")
     def note_unit_merges(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         store_unit_merges(session, events)
 

@@ -18,10 +18,8 @@ from infra.database.paging import Page
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
-from infra.service import Shared
-from infra.service.job import job
-from infra.transport.http import RawResponse, exports, route
-from infra.transport.rpc.internal import internal
+from infra.service import Shared, http, internal_rpc, timer
+from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.metrics.counting.commitments import open_commitments
@@ -86,12 +84,12 @@ class GoalEntrypoints(WithLag):
     boards = Shared(lambda resources: BoardCache(resources.database))
     last_check = Shared(lambda _: statuses.LastCheck())
 
-    @route("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 
-    @route("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
@@ -110,7 +108,7 @@ class GoalEntrypoints(WithLag):
             behind_seconds=board.behind_seconds,
         )
 
-    @route("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal_breakdown(
         self, session: Session, tree: Tree, key: str, query: BreakdownQuery
     ) -> BreakdownResponse:
@@ -119,7 +117,7 @@ class GoalEntrypoints(WithLag):
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
-    @route("GET", "/member-counts", "metrics:read", checks_itself=ANY_UNIT)
+    @http("GET", "/member-counts", "metrics:read", checks_itself=ANY_UNIT)
     def list_member_counts(
         self, session: Session, tree: Tree, query: BreakdownQuery
     ) -> MemberCountsResponse:
@@ -127,7 +125,7 @@ class GoalEntrypoints(WithLag):
         period = requested_period(query.year, query.as_of)
         return GoalReader(session, tree, period).member_counts(query.unit, query.level)
 
-    @route("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goals(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as CSV.
 
@@ -135,12 +133,12 @@ class GoalEntrypoints(WithLag):
         """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @route("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goal_workbook(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @route("GET", "/commitments/open", "metrics:read", checks_itself=ANY_UNIT)
+    @http("GET", "/commitments/open", "metrics:read", checks_itself=ANY_UNIT)
     def list_open_commitments(
         self, session: Session, tree: Tree, query: BoardQuery
     ) -> OpenCommitmentsResponse:
@@ -154,18 +152,18 @@ class GoalEntrypoints(WithLag):
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @route("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
         reader = GoalReader(session, tree, requested_period(query.year))
         return queries.describe_targets(reader, query.unit)
 
-    @route("GET", "/targets/status", "metrics:read")
+    @http("GET", "/targets/status", "metrics:read")
     def get_targets_status(self, session: Session, query: UnitQuery) -> TargetsStatus:
         """Whether a unit has been given a target for any goal and year."""
         return TargetsStatus(has_targets=queries.has_targets(session, query.unit))
 
-    @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", guard="lasting")
+    @http("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", guard="lasting")
     def change_targets(
         self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
     ) -> ChangedGoals:
@@ -179,7 +177,7 @@ class GoalEntrypoints(WithLag):
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[each.key for each in body.goals])
 
-    @route("PUT", TARGET_URL, "metrics:targets", public=True, guard="lasting")
+    @http("PUT", TARGET_URL, "metrics:targets", public=True, guard="lasting")
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
@@ -194,7 +192,7 @@ class GoalEntrypoints(WithLag):
             self._check_above(tree, unit)
         return breakdown.give_target(reader, goal, unit, body, by=by)
 
-    @route("DELETE", TARGET_URL, "metrics:targets", public=True, guard="lasting")
+    @http("DELETE", TARGET_URL, "metrics:targets", public=True, guard="lasting")
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:
@@ -209,7 +207,7 @@ class GoalEntrypoints(WithLag):
             self._check_above(tree, unit)
         return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
 
-    @route("GET", f"{TARGET_URL}/break-down", "metrics:read")
+    @http("GET", f"{TARGET_URL}/break-down", "metrics:read")
     def get_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str
     ) -> BreakDownResponse:
@@ -217,7 +215,7 @@ class GoalEntrypoints(WithLag):
         goal = get_goal(key)
         return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
 
-    @route("POST", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
+    @http("POST", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
     def break_target_down(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
     ) -> BreakDownResponse:
@@ -226,7 +224,7 @@ class GoalEntrypoints(WithLag):
         reader = _year_reader(session, tree, year)
         return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
-    @route("PUT", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
+    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
     def set_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:
@@ -234,7 +232,7 @@ class GoalEntrypoints(WithLag):
         goal, by = get_goal(key), self._author()
         return breakdown.set_parts(_year_reader(session, tree, year), goal, unit, body, by=by)
 
-    @route("GET", "/target-changes", "metrics:read")
+    @http("GET", "/target-changes", "metrics:read")
     def list_target_changes(
         self, session: Session, tree: Tree, query: ChangesQuery
     ) -> HistoryResponse:
@@ -242,7 +240,7 @@ class GoalEntrypoints(WithLag):
         year = requested_period(query.year).year
         return queries.list_changes(_year_reader(session, tree, year), query)
 
-    @internal(GET_METRICS_WEEK, "metrics:mail")
+    @internal_rpc(GET_METRICS_WEEK, "metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
         """Get a unit's progress on its main goals, for the weekly suggestions to its officers.
 
@@ -273,7 +271,7 @@ class GoalEntrypoints(WithLag):
             has_divided_targets=divided,
         )
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def watch_statuses(self) -> bool:
         """Publish the goal statuses that have changed.
 

@@ -1,12 +1,11 @@
 from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import EXPORT_PERSON, PersonExport, PersonRequest
-from infra.service import Service
-from infra.transport.rpc.internal import internal
+from infra.service import Service, internal_rpc
 from services.metrics.members.privacy import SECTIONS
 
 
 class MemberEntrypoints(Service):
-    @internal(EXPORT_PERSON["metrics"], "person:export")
+    @internal_rpc(EXPORT_PERSON["metrics"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:

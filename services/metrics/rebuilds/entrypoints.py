@@ -1,6 +1,5 @@
-from infra.service import Service
-from infra.service.job import job
-from infra.transport.http import Created, route
+from infra.service import Service, http, timer
+from infra.transport.http import Created
 from services.metrics.dependencies import RebuildProvider
 from services.metrics.rebuilds.models import Rebuild, RebuildRequest, RebuildResponse
 
@@ -8,17 +7,17 @@ from services.metrics.rebuilds.models import Rebuild, RebuildRequest, RebuildRes
 class RebuildEntrypoints(Service):
     rebuilds = RebuildProvider()
 
-    @route("POST", "/rebuild", "ops", response=RebuildResponse)
+    @http("POST", "/rebuild", "ops", response=RebuildResponse)
     def begin_rebuild(self, body: RebuildRequest) -> Created[Rebuild]:
         """Rebuild the counters from the event feeds. Fails if another rebuild is running."""
         return Created(*self.rebuilds.begin(body.id))
 
-    @route("GET", "/rebuild", "ops", response=RebuildResponse)
+    @http("GET", "/rebuild", "ops", response=RebuildResponse)
     def get_rebuild(self) -> Rebuild:
         """The progress or result of the last rebuild."""
         return self.rebuilds.status()
 
-    @job(2)
+    @timer(interval=2, eager=True)
     def rebuild_after_loss(self) -> bool:
         """Rebuild the counters if they include events that a failover or a restore has lost."""
         self.rebuilds.begin_after_loss()

@@ -4,7 +4,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import repeatable_read
 from infra.localisation import clock
-from infra.transport.http import route
+from infra.service import http
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
@@ -14,7 +14,7 @@ from services.metrics.reports.annual_report import default_year, first_year, wri
 
 
 class ReportEntrypoints(WithLag):
-    @route("GET", "/annual-report", "metrics:read", checks_itself=ANY_UNIT)
+    @http("GET", "/annual-report", "metrics:read", checks_itself=ANY_UNIT)
     def get_annual_report(self, query: schemas.AnnualReportQuery) -> schemas.AnnualReport:
         """Show a unit's annual report, for one or more years, with today's figures.
 
@@ -36,7 +36,7 @@ class ReportEntrypoints(WithLag):
         )
         return replace(report, goals=goals, earlier_goals=earlier_goals)
 
-    @route("GET", "/years", "metrics:read")
+    @http("GET", "/years", "metrics:read")
     def get_years(self, session: Session) -> schemas.YearsResponse:
         """Get the first year for which the party has any statistics."""
         return schemas.YearsResponse(first=first_year(session))

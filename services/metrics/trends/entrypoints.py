@@ -8,9 +8,8 @@ from infra.localisation import clock
 from infra.programme.counters import COUNTERS
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import PANEL_MEASURES
-from infra.service import Service
-from infra.transport.http import RawResponse, route
-from infra.transport.rpc.internal import internal
+from infra.service import Service, http, internal_rpc
+from infra.transport.http import RawResponse
 from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.programme import Goal, get_goal
@@ -20,14 +19,14 @@ from services.metrics.trends.series import goal_series, series_table, values_by_
 
 
 class TrendEntrypoints(Service):
-    @route("GET", "/goals/<key>/series", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/series", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> schemas.SeriesResponse:
         """A time series of one goal for a unit."""
         return self._series(session, tree, key, query)
 
-    @route("GET", "/goals/<key>/series.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/series.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> RawResponse:
@@ -36,7 +35,7 @@ class TrendEntrypoints(Service):
             csv.lines(series_table(self._series(session, tree, key, query))), csv.CONTENT_TYPE
         )
 
-    @route("GET", "/goals/<key>/waves", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/waves", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal_waves(
         self, session: Session, tree: Tree, key: str, query: schemas.WavesQuery
     ) -> schemas.WavesResponse:
@@ -47,7 +46,7 @@ class TrendEntrypoints(Service):
         goal = get_goal(key)
         return panel_waves(session, tree, goal, query.unit)
 
-    @route("GET", "/panel-results", "metrics:read", checks_itself=ANY_UNIT)
+    @http("GET", "/panel-results", "metrics:read", checks_itself=ANY_UNIT)
     def list_panel_results(
         self, session: Session, tree: Tree, query: schemas.WavesQuery
     ) -> schemas.PanelResultsResponse:
@@ -56,7 +55,7 @@ class TrendEntrypoints(Service):
         items = [panel_waves(session, tree, goal, query.unit) for goal in goals]
         return schemas.PanelResultsResponse(items=items)
 
-    @internal(GET_PAST_WEEK, "metrics:mail")
+    @internal_rpc(GET_PAST_WEEK, "metrics:mail")
     def internal_get_past_week(self, body: WeekRequest) -> PastWeek:
         """Sum a unit's last seven days, for its members' home page."""
         days = (clock.today() - timedelta(days=6), clock.today())

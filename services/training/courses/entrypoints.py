@@ -15,8 +15,8 @@ from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from infra.service import Service, subscribe
-from infra.transport.http import Created, RawResponse, route
+from infra.service import Service, event_handler, http
+from infra.transport.http import Created, RawResponse
 from infra.validation.schema import from_attributes
 from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession
@@ -41,12 +41,12 @@ class CourseEntrypoints(Service):
             if faults := find_faults(session, PROGRAMME):
                 raise ProgrammeError(PROGRAMME.folder, faults)
 
-    @subscribe("membership.unit_merged.v1")
+    @event_handler("membership", "unit_merged")
     def hand_over_courses(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
             hand_over_courses(session, resolve_merge(session, event.data))
 
-    @route("POST", "/courses", "training:write", guard="routine")
+    @http("POST", "/courses", "training:write", guard="routine")
     def create_course(
         self, session: Session, tree: Tree, body: catalogue.CourseRequest
     ) -> Created[catalogue.CourseResponse]:
@@ -55,7 +55,7 @@ class CourseEntrypoints(Service):
         (response,) = _course_responses(session, [course])
         return Created(response, new)
 
-    @route("PATCH", "/courses/<uuid:course_id>", "training:write", guard="routine")
+    @http("PATCH", "/courses/<uuid:course_id>", "training:write", guard="routine")
     def change_course(
         self, session: Session, course: Course, body: catalogue.CourseChange
     ) -> catalogue.CourseResponse:
@@ -63,7 +63,7 @@ class CourseEntrypoints(Service):
         catalogue.change_course(session, course, body)
         return _course_responses(session, [course])[0]
 
-    @route("PUT", "/courses/<uuid:course_id>/required", "training:write", guard="routine")
+    @http("PUT", "/courses/<uuid:course_id>/required", "training:write", guard="routine")
     def set_required_courses(
         self, session: Session, course: Course, body: catalogue.RequiredRequest
     ) -> catalogue.CourseResponse:
@@ -71,7 +71,7 @@ class CourseEntrypoints(Service):
         catalogue.require_courses(session, course, body.required)
         return _course_responses(session, [course])[0]
 
-    @route("GET", "/courses", "training:read", public=True)
+    @http("GET", "/courses", "training:read", public=True)
     def list_courses(
         self, session: Session, tree: Tree, query: catalogue.CoursesQuery
     ) -> Page[catalogue.CourseResponse]:
@@ -79,7 +79,7 @@ class CourseEntrypoints(Service):
         page = catalogue.list_courses(session, tree, query)
         return Page(_course_responses(session, page.items), page.next)
 
-    @route(
+    @http(
         "GET",
         "/courses/<uuid:course_id>",
         "training:read",
@@ -90,7 +90,7 @@ class CourseEntrypoints(Service):
         """Read a course. Any unit can do so, because any unit can hold a session of it."""
         return _course_responses(session, [get_row(session, Course, course_id)])[0]
 
-    @route("POST", "/sessions", "training:write", public=True, guard="routine")
+    @http("POST", "/sessions", "training:write", public=True, guard="routine")
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
@@ -98,7 +98,7 @@ class CourseEntrypoints(Service):
         course_session, new = sessions.plan_session(session, tree, body)
         return Created(_session_responses(session, [course_session])[0], new)
 
-    @route("PATCH", "/sessions/<uuid:session_id>", "training:write", guard="routine")
+    @http("PATCH", "/sessions/<uuid:session_id>", "training:write", guard="routine")
     def change_session(
         self,
         session: Session,
@@ -111,7 +111,7 @@ class CourseEntrypoints(Service):
             fit_capacity(session, course_session)
         return _session_responses(session, [course_session])[0]
 
-    @route("GET", "/sessions", "training:read", public=True)
+    @http("GET", "/sessions", "training:read", public=True)
     def list_sessions(
         self, session: Session, tree: Tree, query: sessions.SessionsQuery
     ) -> Page[sessions.SessionResponse]:
@@ -119,7 +119,7 @@ class CourseEntrypoints(Service):
         page = sessions.list_sessions(session, tree, query)
         return Page(_session_responses(session, page.items), page.next)
 
-    @route("GET", "/sessions/<uuid:session_id>", "training:read", public=True)
+    @http("GET", "/sessions/<uuid:session_id>", "training:read", public=True)
     def get_session(
         self, session: Session, course_session: VisibleSession
     ) -> sessions.SessionResponse:
@@ -129,7 +129,7 @@ class CourseEntrypoints(Service):
         """
         return _session_responses(session, [course_session])[0]
 
-    @route("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
+    @http("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
     def get_session_calendar(
         self, session: Session, tree: Tree, course_session: VisibleSession
     ) -> RawResponse:
@@ -139,7 +139,7 @@ class CourseEntrypoints(Service):
         text = render(str(course_session.id), course.title, clock.today(), (occasion,))
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @route("POST", "/sessions/<uuid:session_id>/cancel", "training:write", guard="routine")
+    @http("POST", "/sessions/<uuid:session_id>/cancel", "training:write", guard="routine")
     def cancel_session(
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest
     ) -> sessions.SessionResponse:

@@ -24,11 +24,9 @@ from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.programme.tree import ROOT, Tree
-from infra.service import Service
-from infra.service.job import job
-from infra.transport.http import Created, batch, route
+from infra.service import Service, http, internal_rpc, timer
+from infra.transport.http import Created, batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
-from infra.transport.rpc.internal import internal
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -72,7 +70,7 @@ class CompletionsBatch(Batch):
 class EnrolmentEntrypoints(Service):
     """Routes for enrolments. Routes that write must lock the members before the course session."""
 
-    @route(
+    @http(
         "POST",
         "/sessions/<uuid:session_id>/enrolments",
         "training:write",
@@ -102,14 +100,14 @@ class EnrolmentEntrypoints(Service):
             items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
         )
 
-    @route("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", public=True)
+    @http("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", public=True)
     def list_enrolments(
         self, session: Session, course_session: CourseSession, query: schemas.EnrolmentsQuery
     ) -> Page[schemas.ListedEnrolment]:
         """List the enrolments in a course session, in order of enrolment."""
         return queries.list_enrolments(session, course_session, query)
 
-    @route(
+    @http(
         "GET",
         "/members/<uuid:member_id>/courses",
         "training:read",
@@ -123,7 +121,7 @@ class EnrolmentEntrypoints(Service):
         check_member_within(session, tree, member_id, self.caller.unit)
         return schemas.MemberCoursesResponse(courses=list_member_courses(session, member_id))
 
-    @route(
+    @http(
         "POST",
         "/sessions/<uuid:session_id>/enrolments/<uuid:member_id>/withdraw",
         "training:write",
@@ -154,7 +152,7 @@ class EnrolmentEntrypoints(Service):
             withdraw_offer(session, can_access, enrolment.offer_id)
         return enrolment
 
-    @route(
+    @http(
         "POST",
         "/sessions/<uuid:session_id>/completions",
         "training:write",
@@ -175,7 +173,7 @@ class EnrolmentEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return Created(*completions.complete_course(session, can_access, course_session, body))
 
-    @route(
+    @http(
         "GET", "/completions", "training:read", response=completions.CompletionResponse, public=True
     )
     def list_completions(
@@ -184,7 +182,7 @@ class EnrolmentEntrypoints(Service):
         """List the completions that count for a unit and its sub-units, and voided ones, by id."""
         return completions.list_completions(session, tree, query)
 
-    @route(
+    @http(
         "GET",
         "/completions/<uuid:completion_id>",
         "training:read",
@@ -198,14 +196,14 @@ class EnrolmentEntrypoints(Service):
             session, partial(self.caller.can_access, tree), completion_id
         )
 
-    @route("POST", "/completions/batch", "training:write", public=True, guard="routine")
+    @http("POST", "/completions/batch", "training:write", public=True, guard="routine")
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(
             completions.SessionCompletionRequest, body.items, self._complete, self.event_wait
         )
 
-    @route(
+    @http(
         "POST",
         "/completions/<uuid:completion_id>/void",
         "training:write",
@@ -225,7 +223,7 @@ class EnrolmentEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return completions.void_completion(session, can_access, completion_id)
 
-    @route("GET", "/me/courses", "me")
+    @http("GET", "/me/courses", "me")
     def get_own_courses(self, session: Session, tree: Tree) -> own_courses.OwnCoursesResponse:
         """Get the signed-in member's courses, and the sessions that they can enrol in."""
         member_id = self.caller.require_person().member_id
@@ -234,7 +232,7 @@ class EnrolmentEntrypoints(Service):
             return own_courses.OwnCoursesResponse(sessions=[], completed=[], next_session_id=None)
         return own_courses.list_own_courses(session, tree, member_id, unit)
 
-    @route(
+    @http(
         "POST",
         "/me/enrolments/<uuid:session_id>",
         "me",
@@ -248,7 +246,7 @@ class EnrolmentEntrypoints(Service):
         member_id = self.caller.require_person().member_id
         return own_courses.enrol_self(session, tree, member_id, session_id)
 
-    @route(
+    @http(
         "POST",
         "/me/enrolments/<uuid:session_id>/withdraw",
         "me",
@@ -262,13 +260,13 @@ class EnrolmentEntrypoints(Service):
         member_id = self.caller.require_person().member_id
         return own_courses.withdraw_self(session, member_id, session_id)
 
-    @route("GET", "/introduction", "training:read")
+    @http("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:
         """Read the text of the online introductory course for new members."""
         self.caller.require_access(tree, ROOT)
         return read_texts(session)
 
-    @route("PUT", "/introduction", "training:write")
+    @http("PUT", "/introduction", "training:write")
     def replace_introduction(
         self, session: Session, tree: Tree, body: IntroductionRequest
     ) -> IntroductionResponse:
@@ -277,12 +275,12 @@ class EnrolmentEntrypoints(Service):
         replace_texts(session, body)
         return read_texts(session)
 
-    @route("GET", "/me/introduction", "me")
+    @http("GET", "/me/introduction", "me")
     def get_my_introduction(self, session: Session) -> OwnIntroduction:
         """Read the online introductory course, and see whether the caller has completed it."""
         return read_own(session, self.caller.require_person().member_id)
 
-    @route("PUT", "/me/introduction", "me")
+    @http("PUT", "/me/introduction", "me")
     def set_my_introduction(
         self, session: Session, body: OwnIntroductionRequest
     ) -> OwnIntroduction:
@@ -290,35 +288,35 @@ class EnrolmentEntrypoints(Service):
         member_id = self.caller.require_person().member_id
         return set_completed(session, member_id, body.is_completed)
 
-    @route("GET", "/upcoming-sessions", "training:offer")
+    @http("GET", "/upcoming-sessions", "training:offer")
     def list_upcoming_sessions(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[UpcomingSession]:
         """List the course sessions that a unit's members can be invited to, earliest first."""
         return invitations.list_upcoming(session, tree, query, self.caller.unit)
 
-    @internal(GET_OCCASION["training"], "training:mail")
+    @internal_rpc(GET_OCCASION["training"], "training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get a course session's current details, for the mail service."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return invitations.details_of(session, tree, get_row(session, CourseSession, body.id))
 
-    @internal(LIST_PARTICIPANTS["training"], "training:mail")
+    @internal_rpc(LIST_PARTICIPANTS["training"], "training:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
         """List the members who have a seat in a course session or are on its waiting list."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return invitations.participants_of(session, get_row(session, CourseSession, body.id))
 
-    @internal(LIST_OCCASIONS["training"], "training:mail")
+    @internal_rpc(LIST_OCCASIONS["training"], "training:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
         """List the course sessions planned for a given day that have at least one participant."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=invitations.ids_with_participants(session, body.day))
 
-    @internal(GET_WELCOME_OCCASION["training"], "training:mail")
+    @internal_rpc(GET_WELCOME_OCCASION["training"], "training:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
         """Get the self-paced introductory course to offer in a new member's welcome mail."""
         with self.database.read_only() as session:
@@ -330,14 +328,14 @@ class EnrolmentEntrypoints(Service):
                 else None
             )
 
-    @internal(GET_TRAINING_WEEK, "training:mail")
+    @internal_rpc(GET_TRAINING_WEEK, "training:mail")
     def internal_get_week(self, body: WeekRequest) -> NearestSeats:
         """Get the nearest session of the basic course for members that has a free seat."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return NearestSeats(seats=invitations.nearest_seats(session, tree, body.unit))
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def create_first_courses(self) -> bool:
         """Create the predefined courses at startup, so that welcome mails can offer them."""
         with self.database.transaction() as session:

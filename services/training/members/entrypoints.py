@@ -15,9 +15,8 @@ from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData, TermData
 from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
-from infra.service import subscribe
+from infra.service import event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
-from infra.transport.rpc.internal import internal
 from services.training.members import changes
 from services.training.members.changes import (
     apply_departures,
@@ -33,54 +32,54 @@ from services.training.obligations.use_cases import open_obligations, recompute_
 
 
 class MemberEntrypoints(TokenRevocations):
-    @internal(EXPORT_PERSON["training"], "person:export")
+    @internal_rpc(EXPORT_PERSON["training"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
             return PersonExport(sections=read_sections(session, SECTIONS, body))
 
-    @internal(GET_HISTORY["training"], "person:export")
+    @internal_rpc(GET_HISTORY["training"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
         """Get this service's part of a person's history."""
         with self.database.read_only() as session:
             return History(entries=history_of(session, body.ids))
 
-    @internal(FIND_SEATS, "person:export")
+    @internal_rpc(FIND_SEATS, "person:export")
     def internal_find_seats(self, body: SeatsRequest) -> Seats:
         """Find the members whose names the organisers of a course session may read."""
         with self.database.read_only() as session:
             return find_seats(session, body)
 
-    @subscribe("membership.member_joined.v1")
+    @event_handler("membership", "member_joined")
     def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:
         open_obligations(session, events)
         apply_membership_changes(session, events)
 
-    @subscribe("membership.member_left.v1")
+    @event_handler("membership", "member_left")
     def cancel_obligations(self, session: Session, events: list[Event[LeftData]]) -> None:
         apply_departures(session, events)
 
-    @subscribe("membership.member_transferred.v1")
+    @event_handler("membership", "member_transferred")
     def move_obligations(
         self, session: Session, events: list[Event[changes.TransferredData]]
     ) -> None:
         apply_transfers(session, events)
 
-    @subscribe("membership.member_merged.v1")
+    @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         apply_merges(session, events)
 
-    @subscribe("membership.merge_voided.v1")
+    @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         void_merges(session, events)
 
-    @subscribe("membership.role_started.v1", StartedData)
-    @subscribe("membership.role_ended.v1", EndedData)
-    @subscribe("membership.role_term_changed.v1", TermData)
-    @subscribe("membership.role_voided.v1")
+    @event_handler("membership", "role_started", data_class=StartedData)
+    @event_handler("membership", "role_ended", data_class=EndedData)
+    @event_handler("membership", "role_term_changed", data_class=TermData)
+    @event_handler("membership", "role_voided")
     def follow_offices(self, session: Session, events: list[Event[RoleData]]) -> None:
         recompute_leader_education(session, store_offices(session, events))
 
-    @subscribe("membership.member_erased.v1")
+    @event_handler("membership", "member_erased")
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:
         changes.erase_members(session, {event.data.member_id for event in events})

@@ -11,9 +11,8 @@ from infra.database.paging import Page
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.service import Service, subscribe
-from infra.service.job import job
-from infra.transport.http import Created, RawResponse, batch, exports, route
+from infra.service import Service, event_handler, http, timer
+from infra.transport.http import Created, RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from services.training.obligations import offers, overdue, queries, schemas, use_cases
@@ -39,7 +38,7 @@ class OffersBatch(Batch):
 
 
 class ObligationEntrypoints(Service):
-    @route("GET", "/obligations", "training:read", public=True)
+    @http("GET", "/obligations", "training:read", public=True)
     def list_obligations(
         self, session: Session, tree: Tree, query: schemas.ObligationsQuery
     ) -> Page[schemas.ObligationResponse]:
@@ -47,27 +46,27 @@ class ObligationEntrypoints(Service):
         page = queries.list_obligations(session, tree, query)
         return Page(queries.describe_obligations(session, page.items), page.next)
 
-    @route("GET", "/obligations.csv", "training:read", public=True)
+    @http("GET", "/obligations.csv", "training:read", public=True)
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> RawResponse:
         """Export the obligations to offer members training, in and below a unit, as CSV."""
         read = self.export_reader(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/obligations/summary", "training:read")
+    @http("GET", "/obligations/summary", "training:read")
     def get_obligation_summary(
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> schemas.SummaryResponse:
         """Count the obligations to offer members training, in and below a unit, by status."""
         return queries.summarise(session, tree, query)
 
-    @route("GET", "/obligations/summaries", "training:read")
+    @http("GET", "/obligations/summaries", "training:read")
     def list_obligation_summaries(
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> Page[schemas.SummaryResponse]:
         """Count training obligations by status, for a unit and each of its direct children."""
         return Page(queries.summarise_parts(session, tree, query), None)
 
-    @route("POST", "/obligations/open", "training:write", guard="routine")
+    @http("POST", "/obligations/open", "training:write", guard="routine")
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
@@ -85,7 +84,7 @@ class ObligationEntrypoints(Service):
             if batch.selected < size or opened == limit:
                 return schemas.OpeningResponse(opened=opened)
 
-    @route("POST", "/offers", "training:offer", response=offers.OfferResponse, guard="routine")
+    @http("POST", "/offers", "training:offer", response=offers.OfferResponse, guard="routine")
     def record_offer(
         self, session: Session, tree: Tree, body: offers.OfferRequest
     ) -> Created[Offer]:
@@ -96,14 +95,14 @@ class ObligationEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return Created(*offers.record_offer(session, can_access, body))
 
-    @route("POST", "/offers/batch", "training:write", guard="routine")
+    @http("POST", "/offers/batch", "training:write", guard="routine")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(
             offers.OfferRequest, body.items, self._store_offers, self.event_wait
         )
 
-    @route(
+    @http(
         "POST",
         "/offers/<uuid:offer_id>/withdraw",
         "training:offer",
@@ -122,7 +121,7 @@ class ObligationEntrypoints(Service):
         offer, _ = offers.withdraw_offer(session, can_access, offer_id)
         return offer
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/offers/withdraw",
         "training:offer",
@@ -137,17 +136,17 @@ class ObligationEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return offers.withdraw_offers(session, can_access, member_id, body.kind)
 
-    @subscribe("mail.course_offered.v1")
+    @event_handler("mail", "course_offered")
     def record_mailed_offers(self, session: Session, events: list[Event[MailedOfferData]]) -> None:
         store_mailed_offers(session, events)
 
-    @subscribe("mail.course_offer_bounced.v1")
+    @event_handler("mail", "course_offer_bounced")
     def withdraw_bounced_offers(
         self, session: Session, events: list[Event[MailedOfferData]]
     ) -> None:
         store_mailed_offers(session, events, bounced=True)
 
-    @job(60)
+    @timer(interval=60, eager=True)
     def mark_overdue(self) -> bool:
         size = SQLITE_OVERDUE_BATCH_SIZE if self.database.is_sqlite else OVERDUE_BATCH_SIZE
         with self.database.transaction() as session:

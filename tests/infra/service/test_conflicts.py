@@ -2,17 +2,14 @@
 
 import pytest
 
-from infra.service import Service
-from infra.transport.http import route
+from infra.service import Service, http
 
 
 def feature(name: str, url: str | None = None, method: str = "GET") -> type:
     def respond(_: Service) -> None:
         pass
 
-    return type(
-        "Feature", (Service,), {name: route(method, url, None)(respond) if url else respond}
-    )
+    return type("Feature", (Service,), {name: http(method, url, None)(respond) if url else respond})
 
 
 @pytest.mark.parametrize("url", ["/areas/<uuid:area_id>", "/areas/<uuid:other_id>"])

@@ -11,7 +11,7 @@ from sqlalchemy.exc import OperationalError
 from infra.database import Database, job_records
 from infra.localisation import clock
 from infra.observability import outages
-from infra.service import job as jobs
+from infra.service import jobs
 from infra.service.job_monitor import JobMonitor
 
 

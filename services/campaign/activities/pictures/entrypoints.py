@@ -4,10 +4,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
-from infra.service import Service
-from infra.service.job import job
+from infra.service import Service, http, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
-from infra.transport.http import RawResponse, route
+from infra.transport.http import RawResponse
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import OrganisedActivity
 from services.campaign.activities.pictures import retention
@@ -17,7 +16,7 @@ PICTURE_URL = "/activities/<uuid:activity_id>/picture"
 
 
 class PictureEntrypoints(Service):
-    @route(
+    @http(
         "PUT",
         PICTURE_URL,
         "campaign:activities",
@@ -33,21 +32,21 @@ class PictureEntrypoints(Service):
         title = select(Activity.title).filter_by(id=activity.id)
         return upload_picture(self.database, activity.picture_owner, body, title)
 
-    @route("DELETE", PICTURE_URL, "campaign:activities", guard="routine")
+    @http("DELETE", PICTURE_URL, "campaign:activities", guard="routine")
     def delete_activity_picture(
         self, session: Session, activity: OrganisedActivity
     ) -> PictureResponse:
         """Remove the picture of an activity and the other dates of its series, if there is one."""
         return delete_picture(session, activity.picture_owner)
 
-    @route("GET", f"{PICTURE_URL}/<name>", None, polled=True)
+    @http("GET", f"{PICTURE_URL}/<name>", None, polled=True)
     def get_activity_picture_file(
         self, session: Session, activity_id: UUID, name: str
     ) -> RawResponse:
         """A public activity's picture as a JPEG."""
         return serve_picture(session, get_public_activity(session, activity_id).picture_owner, name)
 
-    @job(3600)
+    @timer(interval=3600, eager=True)
     def delete_expired_pictures(self) -> bool:
         with self.database.transaction() as session:
             retention.delete_expired_pictures(session)

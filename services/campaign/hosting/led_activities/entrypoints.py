@@ -15,9 +15,7 @@ from infra.contracts.leaders import (
 )
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
-from infra.service import Service
-from infra.transport.http import route
-from infra.transport.rpc.internal import internal
+from infra.service import Service, http, internal_rpc
 from infra.validation.query_strings import Paging
 from services.campaign.activities import leaders
 from services.campaign.hosting.led_activities import use_cases
@@ -30,25 +28,25 @@ from services.campaign.known_members import lock_merges, signed_in_member
 
 
 class LeaderEntrypoints(Service):
-    @route("GET", "/me/leader-offer", "me")
+    @http("GET", "/me/leader-offer", "me")
     def get_own_offer(self, session: Session) -> leaders.OwnOffer:
         """Show whether the caller has volunteered to lead activities, and whether they may."""
         return leaders.get_offer(session, signed_in_member(session, self.caller).id)
 
-    @route("PUT", "/me/leader-offer", "me")
+    @http("PUT", "/me/leader-offer", "me")
     def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
         """Volunteer to lead activities, or withdraw. Only public office holders can volunteer."""
         member_id = self._lock_member(session)
         leaders.set_offer(session, member_id, body)
         return leaders.get_offer(session, member_id)
 
-    @route("GET", "/me/led-activities", "me")
+    @http("GET", "/me/led-activities", "me")
     def list_led_activities(self, session: Session, tree: Tree, query: Paging) -> Page[LedActivity]:
         """List the activities that the caller was asked to lead, except those over a week old."""
         member = signed_in_member(session, self.caller)
         return use_cases.list_led(session, tree, member.id, query)
 
-    @route(
+    @http(
         "POST", "/me/led-activities/<uuid:activity_id>/answer", "me", checks_itself=("activity_id",)
     )
     def answer_leader_request(
@@ -59,7 +57,7 @@ class LeaderEntrypoints(Service):
         activity = use_cases.answer_request(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
-    @route(
+    @http(
         "POST", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",)
     )
     def report_sheet(
@@ -70,7 +68,7 @@ class LeaderEntrypoints(Service):
         activity = use_cases.report_sheet(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
-    @route(
+    @http(
         "POST", "/me/led-activities/<uuid:activity_id>/cancel", "me", checks_itself=("activity_id",)
     )
     def cancel_hosted(self, session: Session, tree: Tree, activity_id: UUID) -> LedActivity:
@@ -78,21 +76,21 @@ class LeaderEntrypoints(Service):
         activity = use_cases.cancel_hosted(session, self._lock_member(session), activity_id)
         return use_cases.describe_led(session, tree, activity)
 
-    @internal(LIST_LEADERS, "person:export")
+    @internal_rpc(LIST_LEADERS, "person:export")
     def internal_list_leaders(self, body: LeadersRequest) -> Leaders:
         """List the activities' leaders, omitting those whom the person asking may not see."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return Leaders(items=leaders.list_leaders(session, tree, body))
 
-    @internal(LIST_LEADER_OFFERS, "person:export")
+    @internal_rpc(LIST_LEADER_OFFERS, "person:export")
     def internal_list_leader_offers(self, body: OffersRequest) -> Offers:
         """List the members who have volunteered to lead activities about a topic."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return Offers(items=leaders.list_offers(session, body.topic))
 
-    @internal(GET_LEADER_SHEET, "person:export")
+    @internal_rpc(GET_LEADER_SHEET, "person:export")
     def internal_get_leader_sheet(self, body: SheetRequest) -> Sheet:
         """Get the attendance sheet on which an activity's leader ticks off who came."""
         with self.database.read_only() as session:

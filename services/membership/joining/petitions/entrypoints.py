@@ -11,10 +11,9 @@ from infra.domain.pictures import PictureRequest, PictureResponse, delete_pictur
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
-from infra.service.job import job
+from infra.service import http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
-from infra.transport.http import Created, RawResponse, route
-from infra.transport.rpc.internal import internal
+from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.petitions import schemas, signers, signing, use_cases
@@ -35,7 +34,7 @@ UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
 
 class PetitionEntrypoints(EntrypointsBase):
-    @route("POST", "/petitions", ORGANISE, guard="lasting")
+    @http("POST", "/petitions", ORGANISE, guard="lasting")
     def create_petition(
         self, session: Session, tree: Tree, body: schemas.PetitionRequest
     ) -> Created[PetitionResponse]:
@@ -43,7 +42,7 @@ class PetitionEntrypoints(EntrypointsBase):
         petition, is_new = use_cases.create_petition(session, tree, body)
         return Created(describe_petition(session, tree, petition), is_new)
 
-    @route("GET", "/petitions", ORGANISE)
+    @http("GET", "/petitions", ORGANISE)
     def list_petitions(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[PetitionResponse]:
@@ -52,18 +51,18 @@ class PetitionEntrypoints(EntrypointsBase):
         petitions = page(session, own, (Petition.last_day, Petition.id), query)
         return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
 
-    @route("GET", "/petitions/<uuid:petition_id>", None, checks_itself=("petition_id",))
+    @http("GET", "/petitions/<uuid:petition_id>", None, checks_itself=("petition_id",))
     def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
         """Get a petition and its number of signatures, without the signers' names."""
         return describe_petition(session, tree, get_row(session, Petition, petition_id))
 
-    @route("GET", "/me/petitions", "me")
+    @http("GET", "/me/petitions", "me")
     def list_my_petitions(self, session: Session, tree: Tree) -> schemas.OpenPetitions:
         """List the open petitions of the member's unit and the units above it, newest first."""
         unit = get_own_member(session).unit
         return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
 
-    @route("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, guard="lasting")
+    @http("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, guard="lasting")
     def change_petition(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionPatch
     ) -> PetitionResponse:
@@ -75,7 +74,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(session, tree, petition)
 
-    @route("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, guard="lasting")
+    @http("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, guard="lasting")
     def close_petition(
         self, session: Session, tree: Tree, petition: Petition, body: NoContent
     ) -> PetitionResponse:
@@ -83,7 +82,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.close_petition(petition)
         return describe_petition(session, tree, petition)
 
-    @route("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, guard="lasting")
+    @http("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, guard="lasting")
     def write_petition_outcome(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.OutcomeRequest
     ) -> PetitionResponse:
@@ -91,7 +90,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(session, tree, petition)
 
-    @route("POST", UPDATES_URL, ORGANISE, guard="lasting")
+    @http("POST", UPDATES_URL, ORGANISE, guard="lasting")
     def write_petition_update(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionUpdateRequest
     ) -> PetitionResponse:
@@ -99,7 +98,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.write_update(petition, body.id, body.text)
         return describe_petition(session, tree, petition)
 
-    @route(
+    @http(
         "DELETE",
         f"{UPDATES_URL}/<uuid:update_id>",
         ORGANISE,
@@ -113,7 +112,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.delete_update(petition, update_id)
         return describe_petition(session, tree, petition)
 
-    @route("POST", "/petitions/<uuid:petition_id>/take-down", CHAIR_SCOPE)
+    @http("POST", "/petitions/<uuid:petition_id>/take-down", CHAIR_SCOPE)
     def take_down_petition(
         self, session: Session, tree: Tree, petition: Petition, body: TakedownRequest
     ) -> PetitionResponse:
@@ -124,7 +123,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.take_down_petition(session, petition, body.part)
         return describe_petition(session, tree, petition)
 
-    @route(
+    @http(
         "PUT",
         "/petitions/<uuid:petition_id>/picture",
         ORGANISE,
@@ -140,19 +139,19 @@ class PetitionEntrypoints(EntrypointsBase):
         title = select(Petition.title).filter_by(id=petition.id)
         return upload_picture(self.database, petition.picture_owner, body, title)
 
-    @route("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, guard="lasting")
+    @http("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, guard="lasting")
     def delete_petition_picture(self, session: Session, petition: Petition) -> PictureResponse:
         """Remove a petition's picture, if it has one."""
         return delete_picture(session, petition.picture_owner)
 
-    @route("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, polled=True)
+    @http("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, polled=True)
     def get_petition_picture_file(
         self, session: Session, petition_id: UUID, name: str
     ) -> RawResponse:
         """A petition's picture as a JPEG."""
         return serve_picture(session, get_row(session, Petition, petition_id).picture_owner, name)
 
-    @route("GET", "/petitions/<uuid:petition_id>/signatures", ORGANISE)
+    @http("GET", "/petitions/<uuid:petition_id>/signatures", ORGANISE)
     def list_signatures(
         self,
         session: Session,
@@ -167,7 +166,7 @@ class PetitionEntrypoints(EntrypointsBase):
         view.log([each.id for each in signatures.items], "list")
         return signatures
 
-    @route(
+    @http(
         "POST",
         "/signatures/<uuid:signature_id>/remove",
         ORGANISE,
@@ -182,7 +181,7 @@ class PetitionEntrypoints(EntrypointsBase):
         record(session, "signature_removed", petition.unit, [None])
         return NoContent()
 
-    @route("POST", "/signatures", None, max_body=MAX_BODY)
+    @http("POST", "/signatures", None, max_body=MAX_BODY)
     def submit_signature(
         self, session: Session, vault: Vault, body: schemas.SignatureRequest
     ) -> FormResponse:
@@ -198,7 +197,7 @@ class PetitionEntrypoints(EntrypointsBase):
         address = client.address if client else ""
         return FormResponse(is_confirmed=signing.sign_petition(session, tree, vault, body, address))
 
-    @route("POST", "/signatures/preview", None, max_body=MAX_BODY)
+    @http("POST", "/signatures/preview", None, max_body=MAX_BODY)
     def preview_signature(self, vault: Vault, body: MailedLinkRequest) -> schemas.SignaturePreview:
         """Show what the link in a mail with a code for a petition would sign, without signing."""
         with self.database.transaction() as session:
@@ -207,7 +206,7 @@ class PetitionEntrypoints(EntrypointsBase):
             raise wrong_code()
         return preview
 
-    @route("POST", "/signatures/confirm", None, max_body=MAX_BODY)
+    @http("POST", "/signatures/confirm", None, max_body=MAX_BODY)
     def confirm_signature(
         self, vault: Vault, body: schemas.SignatureCodeRequest
     ) -> ConfirmationResponse:
@@ -226,21 +225,21 @@ class PetitionEntrypoints(EntrypointsBase):
                 signing.confirm_form(session, tree, vault, accepted.form_id, body.token)
         return ConfirmationResponse(confirmed=accepted.confirmed)
 
-    @route("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
+    @http("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
     def get_own_signature(
         self, session: Session, vault: Vault, body: schemas.SignatureLinkRequest
     ) -> schemas.OwnSignature:
         """Show a signer what is stored about their signature."""
         return signers.describe_own(session, vault, signers.find_by_link(session, body.token))
 
-    @route("POST", "/signatures/withdraw", None, max_body=MAX_BODY)
+    @http("POST", "/signatures/withdraw", None, max_body=MAX_BODY)
     def withdraw_signature(self, session: Session, body: schemas.SignatureLinkRequest) -> NoContent:
         """Delete the signer's own signature, if it exists. It no longer counts."""
         if signature := signers.find_by_link(session, body.token):
             signers.withdraw_signature(session, signature)
         return NoContent()
 
-    @internal(GET_SIGNER_LETTERS, "membership:mail")
+    @internal_rpc(GET_SIGNER_LETTERS, "membership:mail")
     def internal_get_signer_letters(self, body: SignersRequest) -> SignerLetters:
         """Get the e-mail addresses, codes and links that are needed to mail signers."""
         vault = self.open_vault()
@@ -248,7 +247,7 @@ class PetitionEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return SignerLetters(letters=signing.letters_to(session, vault, body.signature_ids))
 
-    @job(600)
+    @timer(interval=600, eager=True)
     def delete_expired_signatures(self) -> bool:
         with self.database.transaction() as session:
             return signers.delete_expired_signatures(session)

@@ -50,10 +50,7 @@ from infra.contracts.weeks import (
 )
 from infra.events.event import Event
 from infra.programme.tree import ROOT
-from infra.service import subscribe
-from infra.service.job import job
-from infra.transport.http import route
-from infra.transport.rpc.internal import internal
+from infra.service import event_handler, http, internal_rpc, timer
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
@@ -100,33 +97,33 @@ from services.membership.roles.oversight import has_authority, nearest_chairs
 
 
 class CorrespondenceEntrypoints(EntrypointsBase):
-    @internal(LIST_AUDIENCE, "membership:mail")
+    @internal_rpc(LIST_AUDIENCE, "membership:mail")
     def internal_list_audience(self, body: AudienceRequest) -> AudiencePage:
         """List the ids of the members whom a message is for. This reads no personal data."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return list_audience(session, tree, body)
 
-    @internal(LIST_DEBTORS, "membership:mail")
+    @internal_rpc(LIST_DEBTORS, "membership:mail")
     def internal_list_debtors(self, body: AudienceRequest) -> DebtorPage:
         """List the ids of the members who may be reminded of the fee."""
         with self.database.read_only() as session:
             return list_debtors(session, self.authorise_unit(session, ROOT), body)
 
-    @internal(COUNT_AUDIENCE, "membership:mail")
+    @internal_rpc(COUNT_AUDIENCE, "membership:mail")
     def internal_count_audience(self, body: AudienceRequest) -> AudienceCounts:
         """Count the members whom a message is for. This reads no personal data."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return count_audience(session, tree, body)
 
-    @internal(LIST_SENDERS, "membership:mail")
+    @internal_rpc(LIST_SENDERS, "membership:mail")
     def internal_list_senders(self, body: SendersRequest) -> Senders:
         """List a member's unit and its ancestors, whose mailings to all members they may read."""
         with self.database.read_only() as session:
             return list_senders(session, self.authorise_unit(session, ROOT), body.member_id)
 
-    @internal(GET_RECIPIENTS, "membership:mail")
+    @internal_rpc(GET_RECIPIENTS, "membership:mail")
     def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:
         """Read members' and prospects' e-mail addresses, and record it in the access log."""
         vault = self.open_vault()
@@ -135,7 +132,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             response = get_recipients(session, vault, body, self.caller.subject)
             return add_reply_addresses(session, tree, vault, response, body.sending_unit)
 
-    @internal(GET_FORMER_ADDRESS, "membership:mail")
+    @internal_rpc(GET_FORMER_ADDRESS, "membership:mail")
     def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
         """Read a member's previous e-mail address, to notify it that the address was changed."""
         vault = self.open_vault()
@@ -145,12 +142,12 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             contact = find_contact_address(session, tree, vault, former.recipient.unit)
             return replace(former, recipient=replace(former.recipient, reply_to=contact.email))
 
-    @job(5)
+    @timer(interval=5, eager=True)
     def publish_notices(self) -> bool:
         with self.database.transaction() as session:
             return publish_notices(session)
 
-    @internal(GET_NOTICE_LETTERS, "membership:mail")
+    @internal_rpc(GET_NOTICE_LETTERS, "membership:mail")
     def internal_get_notice_letters(self, body: NoticesRequest) -> NoticeLetters:
         """Read the mails that tell members of changes to their memberships."""
         vault, who = self.open_vault(), self.caller.subject
@@ -160,7 +157,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             letters = [read_notice(session, vault, each, contacts, who) for each in body.notice_ids]
             return NoticeLetters(letters=[each for each in letters if each])
 
-    @internal(GET_AUTHORITY, "membership:mail")
+    @internal_rpc(GET_AUTHORITY, "membership:mail")
     def internal_get_authority(self, body: AuthorityRequest) -> Authority:
         """Say whether the author of a waiting message may still send it."""
         with self.database.read_only() as session:
@@ -172,21 +169,21 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             unit, chair_ids = nearest_chairs(session, tree, body.unit)
             return Authority(is_held=is_held, chair_unit=unit, chair_ids=chair_ids)
 
-    @internal(GET_MEMBERSHIP_WEEK, "membership:mail")
+    @internal_rpc(GET_MEMBERSHIP_WEEK, "membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
         """Count each unit's vacant roles, and people awaiting a call, course or volunteer task."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return count_people(session, tree, body)
 
-    @internal(LIST_OFFICERS, "membership:mail")
+    @internal_rpc(LIST_OFFICERS, "membership:mail")
     def internal_list_officers(self, body: OfficersRequest) -> Officers:
         """List the ids of the officers who may get the weekly mail, with their roles."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return list_officers(session, tree, body.unit)
 
-    @internal(FIND_ADDRESS_OWNERS, "membership:identify")
+    @internal_rpc(FIND_ADDRESS_OWNERS, "membership:identify")
     def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
         """Find the members whose e-mail address is the given one. This decrypts nothing."""
         vault = self.open_vault()
@@ -194,7 +191,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return find_owners(session, vault, body.email)
 
-    @internal(GET_IDENTITIES, "membership:identify")
+    @internal_rpc(GET_IDENTITIES, "membership:identify")
     def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
         """Return which of the ids belong to current members, with their names if requested."""
         vault = self.open_vault()
@@ -202,7 +199,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return get_identities(session, vault, body)
 
-    @internal(FIND_SINGLE_SIGN_ON_MEMBER, "membership:identify")
+    @internal_rpc(FIND_SINGLE_SIGN_ON_MEMBER, "membership:identify")
     def internal_find_single_sign_on_member(
         self, body: SingleSignOnMemberRequest
     ) -> SingleSignOnMember:
@@ -212,13 +209,13 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return find_single_sign_on_member(session, vault, body.claim)
 
-    @route("GET", "/single-sign-on-matching", "ops")
+    @http("GET", "/single-sign-on-matching", "ops")
     def get_single_sign_on_matching(self, session: Session) -> SingleSignOnMatching:
         """Show which member field single sign-on uses, and how many members lack a unique value."""
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.single_sign_on_field)
 
-    @route("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome", guard="routine")
+    @http("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome", guard="routine")
     def remove_member_bounce(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> EmptyRequest:
@@ -226,7 +223,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         remove_bounces(session, person_id=member.id)
         return body
 
-    @route(
+    @http(
         "POST",
         "/members/<uuid:member_id>/opt-out",
         "membership:welcome",
@@ -240,7 +237,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         opt_out(session, member, body)
         return body
 
-    @route(
+    @http(
         "POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome", guard="routine"
     )
     def remove_prospect_bounce(
@@ -250,22 +247,22 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         remove_bounces(session, person_id=prospect.id)
         return body
 
-    @subscribe("mail.address_bounced.v1")
+    @event_handler("mail", "address_bounced")
     def follow_bounces(self, session: Session, events: list[Event[BounceData]]) -> None:
         apply_bounces(session, (event.data for event in events))
 
-    @subscribe("access.address_confirmed.v1")
+    @event_handler("access", "address_confirmed")
     def follow_confirmations(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
         apply_confirmations(session, (event.data for event in events))
 
-    @subscribe("mail.consent_withdrawn.v1")
+    @event_handler("mail", "consent_withdrawn")
     def follow_withdrawals(self, session: Session, events: list[Event[WithdrawalData]]) -> None:
         apply_withdrawals(session, self.vaults.open_in(session), (event.data for event in events))
 
-    @subscribe("mail.call_choice_changed.v1")
+    @event_handler("mail", "call_choice_changed")
     def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:
         apply_call_choices(session, (event.data for event in events))
 
-    @subscribe("mail.mailing_choice_changed.v1")
+    @event_handler("mail", "mailing_choice_changed")
     def follow_mail_choices(self, session: Session, events: list[Event[MailingChoiceData]]) -> None:
         apply_mailing_choices(session, (event.data for event in events))

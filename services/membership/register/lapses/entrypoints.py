@@ -4,8 +4,8 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
-from infra.service.job import job
-from infra.transport.http import Created, route
+from infra.service import http, timer
+from infra.transport.http import Created
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -22,14 +22,14 @@ PAUSE_SECONDS = 0.05
 
 
 class LapseEntrypoints(EntrypointsBase):
-    @route("GET", "/lapses", "membership:write")
+    @http("GET", "/lapses", "membership:write")
     def preview_lapses(
         self, session: Session, tree: Tree, query: UnitQuery
     ) -> endings.LapsesPreview:
         """Preview ending the memberships whose fee is unpaid after the programme's lapse period."""
         return endings.preview_lapses(session, tree, query.unit)
 
-    @route("POST", "/lapses/endings", "membership:write", response=EndingResponse, guard="audited")
+    @http("POST", "/lapses/endings", "membership:write", response=EndingResponse, guard="audited")
     def end_lapses(
         self, session: Session, tree: Tree, body: endings.EndingRequest
     ) -> Created[LapseEnding]:
@@ -39,7 +39,7 @@ class LapseEntrypoints(EntrypointsBase):
         """
         return Created(*endings.start_ending(session, tree, body))
 
-    @route(
+    @http(
         "POST",
         "/lapses/endings/<uuid:ending_id>/undo",
         "membership:write",
@@ -55,13 +55,13 @@ class LapseEntrypoints(EntrypointsBase):
         endings.undo_ending(session, ending)
         return from_attributes(EndingResponse, ending)
 
-    @route("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE)
+    @http("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE)
     def reinstate(self, session: Session, tree: Tree, member: Member, body: EmptyRequest) -> Fee:
         """Void the departure of somebody who was ended as unpaid, and whose fee covers today."""
         endings.reinstate(session, tree, member)
         return Fee(paid_until=member.paid_until)
 
-    @job(2)
+    @timer(interval=2, eager=True)
     def advance_lapse_endings(self) -> bool:
         """End or restore the next batch of lapsed memberships, if an officer has asked for that."""
         with self.database.read_only() as session:
@@ -73,7 +73,7 @@ class LapseEntrypoints(EntrypointsBase):
         time.sleep(PAUSE_SECONDS)
         return True
 
-    @job(300)
+    @timer(interval=300, eager=True)
     def count_lapses(self) -> bool:
         with self.database.transaction() as session:
             endings.delete_old_endings(session)

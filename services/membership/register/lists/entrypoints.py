@@ -12,7 +12,8 @@ from infra.core.errors import NotFound, invalid
 from infra.database.paging import Page
 from infra.domain.organisation.roles import boards_of_caller
 from infra.programme.tree import Tree
-from infra.transport.http import RawResponse, exports, route
+from infra.service import http
+from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -49,7 +50,7 @@ ENTRIES_PER_TRANSACTION = 2000
 
 
 class ListEntrypoints(EntrypointsBase):
-    @route("GET", "/member-list", NAMES_SCOPE)
+    @http("GET", "/member-list", NAMES_SCOPE)
     def get_member_list(
         self, tree: Tree, vault: Vault, query: named_lists.MemberListQuery, headers: RequiredPurpose
     ) -> Page[named_lists.ListedMember]:
@@ -66,14 +67,14 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((each.id for each in members), headers.purpose, "list")
         return Page(members, ids.next)
 
-    @route("GET", "/member-list/counts", "membership:read")
+    @http("GET", "/member-list/counts", "membership:read")
     def get_member_list_counts(
         self, session: Session, tree: Tree, query: named_lists.MemberFilters
     ) -> named_lists.MemberListCounts:
         """Count the members on each predefined list, such as `unpaid`, without personal data."""
         return named_lists.count_lists(session, tree, query)
 
-    @route("POST", "/member-list/search", NAMES_SCOPE, guard="none")
+    @http("POST", "/member-list/search", NAMES_SCOPE, guard="none")
     def search_member_lists(
         self, tree: Tree, vault: Vault, body: SearchRequest, headers: RequiredPurpose
     ) -> named_lists.FoundListedMembers:
@@ -95,7 +96,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(shown, headers.purpose, "search")
         return named_lists.FoundListedMembers(items=members, truncated=len(ids) > MAX_FOUND)
 
-    @route("GET", "/member-list.xlsx", EXPORT_SCOPE)
+    @http("GET", "/member-list.xlsx", EXPORT_SCOPE)
     def export_member_list(
         self,
         tree: Tree,
@@ -117,7 +118,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(rows, headers.purpose, "export")
         return workbook
 
-    @route("GET", "/voting-roll", "membership:roll")
+    @http("GET", "/voting-roll", "membership:roll")
     def export_voting_roll(
         self, tree: Tree, vault: Vault, query: voting_roll.RollQuery, headers: RequiredPurpose
     ) -> voting_roll.VotingRoll:
@@ -135,7 +136,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((each.id for each in roll.voters), headers.purpose, "export")
         return roll
 
-    @route("GET", "/letters/<uuid:message_id>", "membership:letters", checks_itself=("message_id",))
+    @http("GET", "/letters/<uuid:message_id>", "membership:letters", checks_itself=("message_id",))
     def export_letters(
         self, tree: Tree, vault: Vault, message_id: UUID, headers: RequiredPurpose
     ) -> letters.LettersResponse:
@@ -159,7 +160,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(people, headers.purpose, "export")
         return letters.address_letters(people.values(), copy.details, is_formal=copy.is_formal)
 
-    @route("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True, guard="none")
+    @http("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True, guard="none")
     def search_members(
         self,
         session: Session,
@@ -182,7 +183,7 @@ class ListEntrypoints(EntrypointsBase):
         ]
         return SearchResponse(items=results, truncated=len(hits) > MAX_FOUND)
 
-    @route("GET", "/members/<uuid:member_id>/profile", NAMES_SCOPE)
+    @http("GET", "/members/<uuid:member_id>/profile", NAMES_SCOPE)
     def get_member_profile(
         self, session: Session, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose
     ) -> profiles.MemberProfile:
@@ -190,7 +191,7 @@ class ListEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 
-    @route("POST", "/names/search", NAMES_SCOPE, guard="none")
+    @http("POST", "/names/search", NAMES_SCOPE, guard="none")
     def search_names(
         self, tree: Tree, vault: Vault, body: profiles.NamesRequest, headers: RequiredPurpose
     ) -> profiles.NamesResponse:
@@ -201,7 +202,7 @@ class ListEntrypoints(EntrypointsBase):
             view = self.member_view(session, headers.purpose, NAMES_SCOPE)
             return read_names(view, vault, lambda code: tree.within(code, unit), body, seated)
 
-    @route("GET", "/prospects/<uuid:prospect_id>/profile", NAMES_SCOPE)
+    @http("GET", "/prospects/<uuid:prospect_id>/profile", NAMES_SCOPE)
     def get_prospect_profile(
         self,
         session: Session,
@@ -214,7 +215,7 @@ class ListEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_prospect_profile(view, vault, tree, self.caller, prospect)
 
-    @route("GET", "/fees", FEES_SCOPE)
+    @http("GET", "/fees", FEES_SCOPE)
     def list_fees(
         self, tree: Tree, vault: Vault, query: fees.FeesQuery, headers: RequiredPurpose
     ) -> Page[fees.ListedFee]:
@@ -224,7 +225,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((each.id for each in page.items), headers.purpose, "list")
         return page
 
-    @route("POST", "/fees/search", FEES_SCOPE, writes=False, public=True, guard="none")
+    @http("POST", "/fees/search", FEES_SCOPE, writes=False, public=True, guard="none")
     def search_fees(
         self,
         session: Session,
@@ -243,12 +244,12 @@ class ListEntrypoints(EntrypointsBase):
         view.log([each.id for each in hits], "search")
         return Page([fees.describe_fee(each) for each in hits], None)
 
-    @route("GET", "/fees/counts", FEES_SCOPE)
+    @http("GET", "/fees/counts", FEES_SCOPE)
     def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
         """Count the members by whether they have paid their fee. This reads no personal data."""
         return fees.count_fees(session, tree, query.unit, self.caller.scopes)
 
-    @route("GET", "/fee-system/changes", EXPORT_SCOPE, public=True)
+    @http("GET", "/fee-system/changes", EXPORT_SCOPE, public=True)
     def list_fee_system_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
     ) -> Page[outgoing.FeeSystemChange]:
@@ -263,7 +264,7 @@ class ListEntrypoints(EntrypointsBase):
         # Each page is reported, since a caller could invent a cursor to skip the first.
         return self._send_changes(tree, vault, query, headers.purpose, is_reported=True)
 
-    @route("GET", "/fee-system/changes.xlsx", FEES_SCOPE)
+    @http("GET", "/fee-system/changes.xlsx", FEES_SCOPE)
     def export_fee_system_changes(
         self, tree: Tree, vault: Vault, query: UnitQuery, headers: RequiredPurpose
     ) -> RawResponse:
@@ -296,7 +297,7 @@ class ListEntrypoints(EntrypointsBase):
                 report_export(session, tree, caller, query.unit)
         return page
 
-    @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True, guard="routine")
+    @http("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True, guard="routine")
     def set_fee(
         self,
         session: Session,
@@ -315,7 +316,7 @@ class ListEntrypoints(EntrypointsBase):
             self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
         return fee
 
-    @route("PUT", "/members/<uuid:member_id>/fee-exemption", FEES_SCOPE)
+    @http("PUT", "/members/<uuid:member_id>/fee-exemption", FEES_SCOPE)
     def set_fee_exemption(
         self, session: Session, member: Member, body: fees.Exemption
     ) -> fees.Exemption:

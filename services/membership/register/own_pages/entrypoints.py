@@ -21,8 +21,7 @@ from infra.domain.mailed_codes import wrong_code
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import ROOT, Tree
-from infra.transport.http import route
-from infra.transport.rpc.internal import internal
+from infra.service import http, internal_rpc
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.permissions import NAMES_SCOPE
@@ -47,12 +46,12 @@ OWN_CHANGE = TEXTS["purposes"]["own_change"]
 
 
 class OwnPageEntrypoints(EntrypointsBase):
-    @route("GET", "/me", "me")
+    @http("GET", "/me", "me")
     def get_me(self, session: Session, tree: Tree, vault: Vault) -> details.MeResponse:
         """Read the signed-in member's own details. This adds no entry to their access log."""
         return describe_self(session, vault, tree, get_own_member(session))
 
-    @route("PATCH", "/me", "me")
+    @http("PATCH", "/me", "me")
     def change_me(
         self, session: Session, vault: Vault, body: details.MePatch
     ) -> details.MeResponse:
@@ -63,7 +62,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             details.change_self(session, vault, member, body)
             return describe_self(session, vault, self.unit_tree(session), member)
 
-    @route("POST", "/me/address", "me")
+    @http("POST", "/me/address", "me")
     def request_new_address(
         self, session: Session, vault: Vault, body: new_address.NewAddressRequest
     ) -> details.EmptyRequest:
@@ -77,7 +76,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             new_address.request_address(session, vault, member, body.email)
         return details.EmptyRequest()
 
-    @route("POST", "/me/address/confirm", "me")
+    @http("POST", "/me/address/confirm", "me")
     def confirm_new_address(
         self, vault: Vault, body: new_address.AddressConfirmation
     ) -> details.MeResponse:
@@ -94,32 +93,32 @@ class OwnPageEntrypoints(EntrypointsBase):
             raise wrong_code()
         return me
 
-    @route("GET", "/me/vocabulary", "me", response=WordResponse)
+    @http("GET", "/me/vocabulary", "me", response=WordResponse)
     def list_my_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the interests and competences that a member can choose from."""
         get_own_member(session)
         return list_words(session, query)
 
-    @route("GET", "/me/contacts", "me")
+    @http("GET", "/me/contacts", "me")
     def list_my_contacts(
         self, session: Session, tree: Tree, vault: Vault
     ) -> Page[contacts.OwnContact]:
         """List the mentor, mentees and local officers of the member who has signed in."""
         return Page(contacts.list_contacts(session, vault, tree, get_own_member(session)), None)
 
-    @route("GET", "/me/visibility", "me")
+    @http("GET", "/me/visibility", "me")
     def get_my_visibility(self, session: Session) -> contacts.Visibility:
         """Read which details the signed-in member shows to the members who can contact them."""
         return contacts.get_visibility(session, get_own_member(session).id)
 
-    @route("PUT", "/me/visibility", "me")
+    @http("PUT", "/me/visibility", "me")
     def set_my_visibility(self, session: Session, body: contacts.Visibility) -> contacts.Visibility:
         """Choose which of the signed-in member's details their contacts can see."""
         with acting_for_self(session) as member:
             contacts.set_visibility(session, member, body)
         return body
 
-    @route("GET", "/me/willingness", "me")
+    @http("GET", "/me/willingness", "me")
     def get_my_willingness(self, session: Session) -> tasks.OwnWillingness:
         """Read whether the signed-in member is open to volunteer tasks and to elected offices."""
         consent = session.get(TaskConsent, get_own_member(session).id)
@@ -127,7 +126,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             return tasks.OwnWillingness(tasks=False, offices=False)
         return tasks.OwnWillingness(tasks=consent.tasks, offices=consent.offices)
 
-    @route("PUT", "/me/willingness", "me")
+    @http("PUT", "/me/willingness", "me")
     def set_my_willingness(
         self, session: Session, body: tasks.OwnWillingness
     ) -> tasks.OwnWillingness:
@@ -139,12 +138,12 @@ class OwnPageEntrypoints(EntrypointsBase):
                 set_consent(session, member, request, current_version(session))
         return body
 
-    @route("GET", "/me/tasks", "me")
+    @http("GET", "/me/tasks", "me")
     def get_my_tasks(self, session: Session, tree: Tree, vault: Vault) -> tasks.OwnTasks:
         """List the volunteer tasks, such as making coffee, that the member holds or can take."""
         return tasks.list_tasks(session, vault, tree, get_own_member(session))
 
-    @route("POST", "/me/tasks", "me")
+    @http("POST", "/me/tasks", "me")
     def take_task(
         self, session: Session, tree: Tree, vault: Vault, body: tasks.TakeTaskRequest
     ) -> tasks.OwnTasks:
@@ -153,7 +152,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             tasks.take_task(session, tree, member, body.task_id)
             return tasks.list_tasks(session, vault, tree, member)
 
-    @route("POST", "/me/tasks/<uuid:role_id>/end", "me", checks_itself=("role_id",))
+    @http("POST", "/me/tasks/<uuid:role_id>/end", "me", checks_itself=("role_id",))
     def end_my_task(
         self, session: Session, vault: Vault, role_id: UUID, body: details.EmptyRequest
     ) -> tasks.OwnTasks:
@@ -162,7 +161,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             tasks.hand_back(session, member, role_id)
             return tasks.list_tasks(session, vault, self.unit_tree(session), member)
 
-    @route("POST", "/me/leave", "me")
+    @http("POST", "/me/leave", "me")
     def leave_party(self, session: Session, body: details.EmptyRequest) -> details.LeftResponse:
         """End the membership of the member who has signed in, today and at their own request.
 
@@ -178,7 +177,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             end_membership(session, member, request)
         return details.LeftResponse(left_on=request.left_on)
 
-    @internal(GET_ADDRESS_CODE, "membership:mail")
+    @internal_rpc(GET_ADDRESS_CODE, "membership:mail")
     def internal_get_address_code(self, body: AddressCodeRequest) -> AddressCode:
         """Get a member's requested e-mail address, and the code that must be mailed to it."""
         vault = self.open_vault()
@@ -188,7 +187,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
 
 class LeaderEntrypoints(EntrypointsBase):
-    @internal(GET_BYLINE, "membership:mail")
+    @internal_rpc(GET_BYLINE, "membership:mail")
     def internal_get_byline(self, body: BylineRequest) -> Byline:
         """Get an activity leader's name and titles. The calling service checks their consent."""
         vault = self.open_vault()
@@ -196,7 +195,7 @@ class LeaderEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return leaders.get_byline(session, vault, body.member_id)
 
-    @route("POST", "/me/activity-leaders/search", "me", writes=False)
+    @http("POST", "/me/activity-leaders/search", "me", writes=False)
     def find_leaders(
         self, tree: Tree, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
@@ -215,7 +214,7 @@ class LeaderEntrypoints(EntrypointsBase):
             )
             return Page(leaders.name_leaders(view, vault, can_access, items), None)
 
-    @route("GET", "/leader-offers", NAMES_SCOPE)
+    @http("GET", "/leader-offers", NAMES_SCOPE)
     def list_leader_offers(
         self, tree: Tree, vault: Vault, query: leaders.OffersQuery
     ) -> Page[leaders.NamedOffer]:
@@ -226,7 +225,7 @@ class LeaderEntrypoints(EntrypointsBase):
             view = self._view(session, vault, leaders.FINDING)
             return leaders.name_offers(view, tree, offers.items, query)
 
-    @route(
+    @http(
         "GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",)
     )
     def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:

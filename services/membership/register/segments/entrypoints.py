@@ -7,7 +7,7 @@ import structlog
 from nameko.extensions import DependencyProvider
 
 from infra.localisation import clock
-from infra.service.job import job
+from infra.service import timer
 from services.membership.dependencies import EntrypointsBase
 from services.membership.register.segments.counting import (
     Tally,
@@ -59,7 +59,7 @@ class SegmentEntrypoints(EntrypointsBase):
 
     is_count_stable = StableCountProvider()
 
-    @job(600, at_start=False)
+    @timer(interval=600)
     def count_segments(self) -> bool:
         """Count the young members and union members, unless that has been done today."""
         with self.database.transaction() as session:
@@ -78,7 +78,7 @@ class SegmentEntrypoints(EntrypointsBase):
                 abandon_run(session, run)
         return False
 
-    @job(20, at_start=False)
+    @timer(interval=20)
     def count_segments_soon(self) -> bool:
         """Start today's count of young members and union members early, if it has not run yet.
 

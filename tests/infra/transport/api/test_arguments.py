@@ -14,8 +14,7 @@ from infra.core.ids import new_id
 from infra.localisation import clock
 from infra.programme.tree import Node, Tree
 from infra.security.caller import Caller
-from infra.service import Service
-from infra.transport.http import route
+from infra.service import Service, http
 from services.campaign.conversations.workplaces import Workplace
 from tests.support.databases import new_database
 
@@ -33,22 +32,22 @@ def allow_everybody(caller: Caller, tree: Tree, workplace: Workplace) -> None:
 
 
 class Workplaces(Service):
-    @route("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write")
+    @http("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write")
     def rename(self, session: Session, workplace: Workplace, body: Change) -> None:
         workplace.name = body.name
         session.flush()
         if not body.name:
             raise Conflict("word_in_use", "The name is empty.")
 
-    @route("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
+    @http("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
     def get_name(self, workplace: Annotated[Workplace, allow_everybody]) -> str:
         return workplace.name
 
-    @route("GET", "/counts/<unit>", "campaign:read")
+    @http("GET", "/counts/<unit>", "campaign:read")
     def count(self, unit: str, query: Change) -> int:
         return 1
 
-    @route("GET", "/units/<code>/count", "campaign:read")
+    @http("GET", "/units/<code>/count", "campaign:read")
     def count_by_code(self, code: str) -> int:
         return 1
 
@@ -119,7 +118,7 @@ def test_route_with_unauthorised_id_fails_at_import() -> None:
         pass
 
     with pytest.raises(TypeError, match="Nothing authorises workplace_id of delete"):
-        route("DELETE", "/workplaces/<uuid:workplace_id>", "campaign:write")(delete)
+        http("DELETE", "/workplaces/<uuid:workplace_id>", "campaign:write")(delete)
 
 
 def test_writing_route_without_session_fails_at_import() -> None:
@@ -127,4 +126,4 @@ def test_writing_route_without_session_fails_at_import() -> None:
         pass
 
     with pytest.raises(TypeError, match="Give rename a `session`"):
-        route("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write")(rename)
+        http("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write")(rename)

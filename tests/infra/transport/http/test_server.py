@@ -16,9 +16,8 @@ from eventlet.green.http.client import HTTPConnection
 from nameko.containers import ServiceContainer
 
 from infra.core.errors import Conflict
-from infra.service import Service
+from infra.service import Service, http
 from infra.transport.api.admission import HEAVY_BODY, MAX_HEAVY
-from infra.transport.http import route
 from infra.transport.http.batch import Batch, load_items
 from tests.servers import free_ports
 
@@ -36,14 +35,14 @@ class Porter:
     may_answer: Any
     batches: list[weakref.ref[Batch]]
 
-    @route("GET", "/door", None)
+    @http("GET", "/door", None)
     def knock(self) -> dict[str, bool]:
         """Answer when the test allows it."""
         self.entered.send()
         self.may_answer.wait()
         return {"open": True}
 
-    @route("POST", "/parcels", None)
+    @http("POST", "/parcels", None)
     def deliver(self, body: Batch) -> dict[str, int]:
         """Count the valid parcels when the test allows it. Refuse an empty batch."""
         self.batches.append(weakref.ref(body))

@@ -10,10 +10,10 @@ import sys
 from dataclasses import dataclass
 from typing import Annotated, Any
 
+from infra.service import http
 from infra import config
 from infra.core.errors import Problem
 from infra.service import Service
-from infra.transport.http import route
 from infra.transport.rpc.client import RpcClient
 from infra.service.dependencies import CallerProvider
 from infra.validation.fields import Text
@@ -37,11 +37,11 @@ class Calling:
     caller = CallerProvider()
     rpc = RpcClient(TIMEOUT_SECONDS)
 
-    @route("GET", "/health/ready", None)
+    @http("GET", "/health/ready", None)
     def check_ready(self) -> dict[str, Any]:
         return {}
 
-    @route("POST", "/calls", None)
+    @http("POST", "/calls", None)
     def call(self, body: Call) -> dict[str, Any]:
         try:
             arguments = json.loads(body.arguments)

@@ -13,7 +13,7 @@ from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
 from infra.database import engine
-from infra.service.job import job
+from infra.service import timer
 from infra.transport.workers import Resources
 
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
@@ -30,7 +30,7 @@ def run_job(outcomes: list[Any], interval_seconds: Any) -> list[str]:
     class Sweeper:
         name = "training"
 
-        @job(interval_seconds)
+        @timer(interval=interval_seconds, eager=True)
         def sweep(self) -> bool:
             outcome = outcomes.pop(0) if outcomes else False
             if isinstance(outcome, Exception):
@@ -70,7 +70,7 @@ def test_job_runs_concurrent_calls() -> None:
     class Sender:
         name = "mail"
 
-        @job(3600, concurrency=3)
+        @timer(interval=3600, eager=True, concurrency=3)
         def send(self) -> bool:
             started.put(None)
             finish.wait()
@@ -98,7 +98,7 @@ def test_job_rests_until_its_service_writes(monkeypatch: pytest.MonkeyPatch) -> 
     class Sender:
         name = "mail"
 
-        @job(0.01)  # type: ignore[arg-type]
+        @timer(interval=0.01, eager=True)  # type: ignore[arg-type]
         def send(self) -> bool:
             runs.put(None)
             return False

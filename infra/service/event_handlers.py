@@ -1,4 +1,4 @@
-"""The `@subscribe` decorator, which makes a service method an event handler."""
+"""The `@event_handler` decorator, which makes a service method an event handler."""
 
 import time
 from collections.abc import Mapping, Sequence
@@ -12,7 +12,7 @@ from nameko.extensions import Entrypoint, SharedExtension
 
 from infra.config import SERVICES
 from infra.events import local_bus
-from infra.events.event import data_class_of
+from infra.events.event import data_class_of, type_of
 from infra.events.feed import Feed, RemoteFeed
 from infra.events.feed_progress import FeedProgress
 from infra.events.feed_reader import FeedReader
@@ -100,8 +100,10 @@ class SubscriptionRunner(SharedExtension):
                 feed.probe()
 
 
-class Subscribe(Entrypoint):
-    """Subscribes the decorated method to an event type.
+class EventHandler(Entrypoint):
+    """Subscribes the decorated method to the events `event_type` of `source_service`.
+
+    An event's later version is named as its routing key is, such as `course_offered.v2`.
 
     The method receives a database session and `events: list[Event[X]]`, where X is a dataclass of
     the fields that it reads. If its event types need different classes, `data_class` names each.
@@ -112,9 +114,11 @@ class Subscribe(Entrypoint):
 
     runner = SubscriptionRunner()
 
-    def __init__(self, event_type: str, data_class: type[Any] | None = None) -> None:
+    def __init__(
+        self, source_service: str, event_type: str, *, data_class: type[Any] | None = None
+    ) -> None:
         super().__init__(sensitive_arguments=("session", "events"))
-        self.event_type = event_type
+        self.event_type = type_of(source_service, event_type)
         self.data_class = data_class
 
     def setup(self) -> None:
@@ -138,4 +142,4 @@ class Subscribe(Entrypoint):
             raise GreenletExit from None
 
 
-subscribe = Subscribe.decorator
+event_handler = EventHandler.decorator

@@ -1,4 +1,4 @@
-"""The `@job` decorator, which runs a service method on a timer."""
+"""The `@timer` decorator, which runs a service method on a timer."""
 
 import math
 import time
@@ -116,10 +116,10 @@ class Job(Timer):
             log.error("job_failed", service=service, job=name, exc_info=error)
 
 
-def job(
-    interval_seconds: int, *, at_start: bool = True, concurrency: int = 1
+def timer(
+    interval: int, *, eager: bool = False, concurrency: int = 1
 ) -> Callable[[Method], Method]:
-    """Run the decorated method on a timer, and also at startup if `at_start` is true.
+    """Run the decorated method every `interval` seconds, and at startup if `eager` is true.
 
     The method returns True to be called again for the next batch. It should get its records from
     `infra.database.job_records`, so that a bad record is skipped. After an error, the job is tried
@@ -131,7 +131,7 @@ def job(
 
     def register(method: Method) -> Method:
         for _ in range(concurrency):
-            register_entrypoint(method, Job(interval_seconds, eager=at_start))
+            register_entrypoint(method, Job(interval, eager=eager))
         return method
 
     return register

@@ -1,4 +1,4 @@
-"""The `@route` decorator, which exposes a service method over HTTP and RPC."""
+"""The `@http` decorator, which exposes a service method over HTTP and RPC."""
 
 from collections.abc import Callable
 from dataclasses import is_dataclass
@@ -34,7 +34,7 @@ from infra.transport.workers import Resources, run_worker
 Method = Callable[..., Any]
 
 
-def route(
+def http(
     method: str,
     url: str,
     scope: str | None,
@@ -50,6 +50,8 @@ def route(
     guard: Guard = "sensitive",
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
+
+    `scope` is the OAuth scope that the caller's token needs, or None if no token is needed.
 
     If the method needs a token and returns JSON, it is also an RPC method under its own name.
 

@@ -10,7 +10,7 @@ from nameko_tracer.adapters import DefaultAdapter
 class PrivateAdapter(DefaultAdapter):
     def log(self, level, message, *args, extra):
         route = getattr(extra["worker_ctx"].entrypoint, "route", None)
-        if not (route and route.anonymous):  # Even the time could reveal the sender.
+        if not (route and route.untraced):  # Even the time could reveal the sender.
             super().log(level, message, *args, extra=extra)
 
     def process(self, message, kwargs):

@@ -13,8 +13,8 @@ Response = TypeVar("Response")
 class Call(Generic[Request, Response]):
     """Declares an internal call once, so that mypy checks both of its sides.
 
-    `service` implements the call with `@internal_rpc`, and others make it with `Rpc.ask`. Both sides
-    ignore unknown fields, because the two services may be of different versions.
+    `service` implements the call with `@internal_rpc`, and others make it with `Rpc.ask`. Both
+    sides ignore unknown fields, because the two services may be of different versions.
     """
 
     service: str

@@ -134,12 +134,12 @@ class Service(DeadLetters, UnitAccess):
         """Open the transaction that a route's method gets as `session`."""
         return self.database.transaction() if route.writes else self.database.read_only()
 
-    @http("GET", "/health/live", None, polled=True)
+    @http("GET", "/health/live", None, quiet=True)
     def check_live(self) -> Liveness:
         """Check that the process responds."""
         return Liveness()
 
-    @http("GET", "/health/ready", None, polled=True)
+    @http("GET", "/health/ready", None, quiet=True)
     def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
@@ -157,7 +157,7 @@ class Service(DeadLetters, UnitAccess):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
         return Readiness(units=units, demo=self.settings.is_demo, programme=PROGRAMME.digest)
 
-    @http("GET", "/prometheus", None, polled=True)
+    @http("GET", "/prometheus", None, quiet=True)
     def get_prometheus_metrics(self) -> RawResponse:
         """Get this process's metrics in the Prometheus format."""
         return RawResponse(
@@ -188,7 +188,7 @@ class Service(DeadLetters, UnitAccess):
         """Get a static file of the API documentation page."""
         return RawResponse.tagged(*openapi.asset(name))
 
-    @http("GET", "/freshness", "events:read", polled=True)
+    @http("GET", "/freshness", "events:read", quiet=True)
     def get_lag(self) -> Lag:
         """Get how far this service is behind in handling each other service's events."""
         lag = self.subscription.lag_report().report()
@@ -197,7 +197,7 @@ class Service(DeadLetters, UnitAccess):
         self.invalidate_caches()
         return lag
 
-    @http("GET", "/jobs", "ops", polled=True)
+    @http("GET", "/jobs", "ops", quiet=True)
     def list_jobs(self) -> JobsReport:
         """List the service's background jobs, and whether each fails, skips records or hangs."""
         return self.job_monitor.report()
@@ -217,7 +217,7 @@ class Service(DeadLetters, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @http("GET", "/events", "events:read", response=FeedPage, public=True, polled=True)
+    @http("GET", "/events", "events:read", response=FeedPage, public=True, quiet=True)
     def list_events(self, query: EventsQuery) -> RawResponse:
         """List the events that this service has published, in order of position.
 

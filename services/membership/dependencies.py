@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any
+from typing import Annotated, Any
 
 from sqlalchemy.orm import Session
 
@@ -14,6 +14,7 @@ from infra.programme.tree import Tree
 from infra.security import context
 from infra.security.encryption import Cipher
 from infra.service import Service, Shared
+from infra.transport.api.arguments import LOCKED
 from infra.transport.http import Route
 from infra.transport.rpc.client import RpcClient
 from infra.transport.workers import Resources
@@ -29,6 +30,10 @@ CALL_TIMEOUT_SECONDS = 8.0
 def _build_vaults(resources: Resources) -> Vaults:
     settings = resources.settings
     return Vaults(Cipher(settings.secrets.data_keys), settings.single_sign_on_field)
+
+
+LockedTree = Annotated[Tree, LOCKED]
+"""The type of a route's `tree` if no unit may be moved, merged or closed until it has committed."""
 
 
 class EntrypointsBase(Service):

@@ -7,19 +7,25 @@ from typing import get_args
 import pytest
 
 from infra.config import SERVICES
+from infra.programme.tree import Tree
 from infra.transport.http.entrypoint import HttpEntrypoint
 from samtal.installation.command_log import Command
 from samtal.installation.run import service_class
 from services.membership.member_details.audit_log import Effect
 from tests.support.process import PROJECT
 
-EXCEPTIONS = {
-    "audited": (
+Guards = tuple[bool, str | None]
+"""A route's `passkey` and `change_log`."""
+
+STRICTEST = (True, "long")
+UNGUARDED = (False, None)
+EXCEPTIONS: dict[Guards, str] = {
+    (True, "short"): (
         # The audit log has a lasting entry of its own.
         "change_connection create_connection end_lapses invite_again invite_first_chair "
         "record_board replace_connection_secret revoke_connection undo_ended_lapses "
     ),
-    "lasting": (
+    (False, "long"): (
         # The method asks for the passkey if it moves members or changes a departure.
         "change_unit correct_membership "
         # Ordinary work that is published, is hard to undo, or decides who may vote.
@@ -33,7 +39,7 @@ EXCEPTIONS = {
         "stop_message unpublish_annual_plan void_device_reports withdraw_consultation "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
-    "routine": (
+    (False, "short"): (
         # The method audits the sensitive cases, and asks for the passkey where one is needed.
         "change_member confirm_member end_role merge_member start_role void_merge void_role "
         # Everyday work.
@@ -63,7 +69,7 @@ EXCEPTIONS = {
         "void_fulfilment void_member_call void_prospect_ask void_support_agreement void_tally "
         "void_visit withdraw_enrolment withdraw_member_offers withdraw_offer withdraw_task "
     ),
-    "none": (
+    UNGUARDED: (
         # These change nothing.
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
@@ -76,13 +82,13 @@ EXCEPTIONS = {
         "erase_member erase_prospect pseudonymise_member remove_signature "
     ),
 }
-ANONYMOUS = {"answer_consultation", "submit_door_proposal"}
+UNTRACED = {"answer_consultation", "submit_door_proposal"}
 
 
-def find_guards() -> set[tuple[str, str]]:
-    """Return the name and guard of each route, other than a GET, for officers and systems."""
+def find_guards() -> set[tuple[str, Guards]]:
+    """Return the name and guards of each route, other than a GET, for officers and systems."""
     return {
-        (name, each.route.guard)
+        (name, (each.route.passkey, each.route.change_log))
         for service in SERVICES
         for name, method in inspect.getmembers(service_class(service), inspect.isfunction)
         for each in getattr(method, "nameko_entrypoints", ())
@@ -94,13 +100,24 @@ def find_guards() -> set[tuple[str, str]]:
 
 def test_only_listed_routes_have_less_than_the_full_guard() -> None:
     listed = {(name, guard) for guard, names in EXCEPTIONS.items() for name in names.split()}
-    listed |= {(name, "none") for name in ANONYMOUS}
-    assert {(name, guard) for name, guard in find_guards() if guard != "sensitive"} == listed
+    listed |= {(name, UNGUARDED) for name in UNTRACED}
+    assert {(name, guard) for name, guard in find_guards() if guard != STRICTEST} == listed
+
+
+def test_every_write_in_membership_that_reads_the_tree_locks_it() -> None:
+    unlocked = []
+    for name, method in inspect.getmembers(service_class("membership"), inspect.isfunction):
+        entrypoints = getattr(method, "nameko_entrypoints", ())
+        writes = any(each.route.writes for each in entrypoints if isinstance(each, HttpEntrypoint))
+        hints = method.__annotations__
+        if writes and "session" in hints and hints.get("tree") is Tree:
+            unlocked.append(name)
+    assert unlocked == [], "Declare `tree: LockedTree`."
 
 
 @pytest.mark.parametrize("language", ["en", "sv"])
 def test_every_recorded_change_has_plain_words(language: str) -> None:
     source = (PROJECT / f"web/texts/export/{language}.js").read_text("utf-8")
-    recorded = {name for name, guard in find_guards() if guard != "none"} | {*get_args(Effect)}
+    recorded = {name for name, guard in find_guards() if guard != UNGUARDED} | {*get_args(Effect)}
     recorded |= {*get_args(Command)}
     assert recorded - set(re.findall(r'"change\.(\w+)":', source)) == set()

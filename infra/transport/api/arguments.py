@@ -35,6 +35,9 @@ def check_related(caller: Caller, tree: Tree, row: Any) -> None:
 UNLOCKED = object()
 """Annotates a route handler's parameter, so that its database row is loaded without a lock."""
 
+LOCKED = object()
+"""Annotates the parameter `tree`, so that the unit tree cannot change until the commit."""
+
 
 @dataclass(frozen=True)
 class PathRow:
@@ -64,20 +67,27 @@ class Arguments:
         self.variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
         self.request_names = self.variables + [name for name in self.names if name in REQUEST_PARTS]
         self.rows = _find_rows(method, self.variables)
+        self.locks_tree = LOCKED in get_args(
+            get_type_hints(method, include_extras=True).get("tree")
+        )
+        if self.locks_tree and not (route.writes and "session" in self.names):
+            raise TypeError(
+                f"{method.__name__} locks the tree, so it needs a `session` that writes."
+            )
         if self.rows and route.writes and "session" not in self.names:
             raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
-        self.checks_unit = route.scope is not None and "unit" not in route.checks_itself
+        self.checks_unit = route.scope is not None and "unit" not in route.manual_auth
         # The scope `ops` needs a party-wide token, which may access every row.
         if route.scope not in (None, "ops"):
             self._check_ids()
 
     def _check_ids(self) -> None:
-        checked = {*self.route.checks_itself, *(row.variable for row in self.rows.values())}
+        checked = {*self.route.manual_auth, *(row.variable for row in self.rows.values())}
         for variable in self.variables:
             if variable.endswith("_id") and variable not in checked:
                 raise TypeError(
                     f"Nothing authorises {variable} of {self.method.__name__}. Take its row as an "
-                    "argument, or check it in the method and name it in `checks_itself`."
+                    "argument, or check it in the method and name it in `manual_auth`."
                 )
 
     def wrap(self) -> Callable[..., Any]:
@@ -111,11 +121,11 @@ class Arguments:
 
     def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
         """Describe the request for the change log. A volunteer's phone is not recorded."""
-        if self.route.guard == "none" or service.caller.session:
+        if self.route.change_log is None or service.caller.session:
             return None
         caller = service.caller
         action = Action(self.method.__name__, caller.name, caller.unit, caller.person is not None)
-        action.is_routine = self.route.guard in ("routine", "audited")
+        action.is_routine = self.route.change_log == "short"
         action.unit = next(iter(self._units(request)), request.get("code"))
         # A second id is left out, because it could tie a member to a union's course or meeting.
         first, rest = self.variables[:1], self.variables[1:]
@@ -125,7 +135,7 @@ class Arguments:
 
     def _run(self, service: Any, values: Mapping[str, Any], action: Action | None) -> Any:
         """Run the method of an authorised request, and note which unit and record it concerns."""
-        if self.route.guard in ("sensitive", "audited"):
+        if self.route.passkey:
             service.caller.require_recent_auth()
         if action and self.rows and not action.unit:
             unit = getattr(values[next(iter(self.rows))], "unit", None)
@@ -145,7 +155,7 @@ class Arguments:
         """Check access to the units and rows in a request, and return all that was loaded."""
         values, units = {**request, "session": session}, self._units(request)
         if units or self.rows or "tree" in self.names:
-            tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
+            tree = values["tree"] = service.unit_tree(session, lock=self.locks_tree)
             for unit in units:
                 service.caller.require_access(tree, unit)
                 # An unknown `code` is left to the method, which usually responds with 404.

@@ -41,14 +41,11 @@ UNSUPPORTED_HEADERS = {
 }
 """The headers that a write must not ignore, because its sender relies on them, with remedies."""
 
-Guard = Literal["sensitive", "audited", "lasting", "routine", "none"]
-"""Whether a route needs a recent passkey from a person, and how its changes are recorded.
+ChangeLog = Literal["long", "short"] | None
+"""How long the change log keeps the entry about a request, or None if it gets no entry.
 
-- `sensitive` needs the passkey, and leaves an entry that lasts as long as the audit log.
-- `audited` needs the passkey. Its entry is routine, because the audit log has one of its own.
-- `lasting` needs no passkey, but leaves a lasting entry.
-- `routine` needs no passkey. Its entry is hidden until asked for, and expires after 90 days.
-- `none` needs no passkey, and leaves no entry.
+A long entry lasts as long as the audit log. A short entry is hidden until somebody asks for it, and
+expires after 90 days.
 """
 
 
@@ -77,9 +74,9 @@ class Route:
     """Whether the route can respond with 201 Created."""
     public: bool = False
     """Whether the route is in the stable API for other systems. If not, it is only for Samtal."""
-    anonymous: bool = False
-    """If true, requests are not logged and their correlation headers are ignored."""
-    polled: bool = False
+    untraced: bool = False
+    """If true, requests leave no log line, trace or change log entry that could name the sender."""
+    quiet: bool = False
     """If true, a successful request is logged only at debug level, and is not traced."""
     takes_link_token: bool = False
     """If true, a token in the URL's query can replace the access token. The handler verifies it."""
@@ -94,9 +91,11 @@ class Route:
     """The maximum size of the request body in bytes."""
     writes: bool = False
     """Whether the route commits its transaction, and locks the rows that its URL names."""
-    checks_itself: tuple[str, ...] = ()
+    manual_auth: tuple[str, ...] = ()
     """The URL parameters (or the request's `unit`) to which the handler checks access itself."""
-    guard: Guard = "none"
+    passkey: bool = False
+    """Whether a person must have confirmed their identity recently, usually with a passkey."""
+    change_log: ChangeLog = None
 
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""

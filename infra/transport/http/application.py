@@ -31,7 +31,7 @@ class UnmatchedRoute:
 
     url = "unknown"
     route = None
-    anonymous = polled = False
+    untraced = quiet = False
 
     def __init__(self, error: Exception) -> None:
         self._error = error
@@ -45,7 +45,7 @@ class WebPage:
 
     url = "page"
     route = None
-    anonymous = polled = False
+    untraced = quiet = False
 
     def __init__(self, page: RawResponse) -> None:
         self._page = page
@@ -57,7 +57,7 @@ class WebPage:
 class Application:
     """Dispatches requests to the endpoints in `url_map`.
 
-    Each endpoint must have `handle_request`, `url`, `route`, `anonymous` and `polled`. `find_page`
+    Each endpoint must have `handle_request`, `url`, `route`, `untraced` and `quiet`. `find_page`
     returns the web page for a path that no endpoint has.
     """
 
@@ -78,14 +78,14 @@ class Application:
         environ["wsgi.input_terminated"] = True
         endpoint, path_values = self._match(environ)
         span = None
-        if tracing.is_enabled() and not (endpoint.anonymous or endpoint.polled):
+        if tracing.is_enabled() and not (endpoint.untraced or endpoint.quiet):
             span = self._start_span(environ, endpoint)
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
         request.path_values = path_values  # type: ignore[attr-defined]
         about = Context(service=self._service)
-        if not endpoint.anonymous:
+        if not endpoint.untraced:
             ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
             about = context.from_request(self._service, *ids)
         refusal: dict[str, Any] = {}
@@ -100,7 +100,7 @@ class Application:
                 outages.database(self._service).succeeded_if_awaited(endpoint)
             seconds = time.perf_counter() - started
             self._record(request.method, endpoint, response.status_code, seconds, refusal)
-        if endpoint.polled and response.status_code >= 400:
+        if endpoint.quiet and response.status_code >= 400:
             span = self._start_span(environ, endpoint, seconds)
         tracing.finish(span, {"http.response.status_code": response.status_code})
         if "Cache-Control" not in response.headers:
@@ -185,10 +185,10 @@ class Application:
         self, method: str, endpoint: Any, status: int, seconds: float, refusal: dict[str, Any]
     ) -> None:
         telemetry.REQUESTS.labels(self._service, endpoint.url, str(status)).observe(seconds)
-        if endpoint.anonymous:
+        if endpoint.untraced:
             return
         fields = {"method": method, "route": endpoint.url, "status": status, **refusal}
-        if endpoint.polled and status < 400:
+        if endpoint.quiet and status < 400:
             log.debug("request_answered", **fields, ms=round(seconds * 1000, 2))
         elif status < 500:
             log.info("request_answered", **fields, ms=round(seconds * 1000, 2))

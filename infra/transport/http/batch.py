@@ -57,7 +57,7 @@ class LoadedItems(Generic[Item]):
     problems: dict[int, Problem]
 
     @property
-    def valid(self) -> list[Item]:
+    def valid_items(self) -> list[Item]:
         """The valid items, in order."""
         return list(self.valid.values())
 

@@ -14,7 +14,7 @@ from infra.security.caller import Caller
 from infra.security.context import Client
 from infra.transport.api.admission import Admission
 from infra.transport.api.arguments import Arguments
-from infra.transport.api.declaration import MAX_BODY, SMALL_BODY, Guard, Route, parse_body
+from infra.transport.api.declaration import MAX_BODY, SMALL_BODY, ChangeLog, Route, parse_body
 from infra.transport.api.event_wait import with_event_wait
 from infra.transport.api.results import Created, RawResponse
 from infra.transport.http.batch import Batch
@@ -41,13 +41,15 @@ def http(
     *,
     response: type[Any] | None = None,
     public: bool = False,
-    anonymous: bool = False,
-    polled: bool = False,
+    untraced: bool = False,
+    quiet: bool = False,
     takes_link_token: bool = False,
     max_body: int | None = None,
     writes: bool | None = None,
-    checks_itself: tuple[str, ...] = (),
-    guard: Guard = "sensitive",
+    manual_auth: tuple[str, ...] = (),
+    passkey: bool = True,
+    change_log: ChangeLog = "long",
+    everyday: bool = False,
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
@@ -57,10 +59,16 @@ def http(
 
     The request and response classes come from the method's type hints. Pass `response` to override
     the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
-    `writes` defaults to true for every method but GET. `guard` does not apply to a GET, to an
-    anonymous route, or to what visitors and members do for themselves.
+    `writes` defaults to true for every method but GET.
+
+    By default, a change by an officer or a system needs a recent passkey from a person, and gets a
+    long entry in the change log. `everyday` is short for no passkey and a short entry. None of this
+    applies to a GET, to an untraced route, or to what visitors and members do for themselves.
     """
-    is_guarded = method != "GET" and scope not in (None, "me") and not anonymous
+    if everyday:
+        passkey, change_log = False, "short"
+    if method == "GET" or scope in (None, "me") or untraced:
+        passkey, change_log = False, None
 
     def register(function: Method) -> Method:
         hints = get_type_hints(function)
@@ -76,14 +84,15 @@ def http(
             many=container is Page,
             creates=container is Created,
             public=public,
-            anonymous=anonymous,
-            polled=polled,
+            untraced=untraced,
+            quiet=quiet,
             takes_link_token=takes_link_token,
             has_parameters="parameters" in hints,
             max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
             writes=method != "GET" if writes is None else writes,
-            checks_itself=checks_itself,
-            guard=guard if is_guarded else "none",
+            manual_auth=manual_auth,
+            passkey=passkey,
+            change_log=change_log,
         )
         arguments = Arguments(function, declared)
         function = arguments.wrap()
@@ -125,7 +134,7 @@ class HttpEntrypoint(HttpRequestHandler):
     def __init__(self, route: Route, **options: Any) -> None:
         super().__init__(route.method, route.url, **options)
         self.route = route
-        self.anonymous, self.polled = route.anonymous, route.polled
+        self.untraced, self.quiet = route.untraced, route.quiet
 
     def stop(self) -> None:
         # nameko would stop the server last, after it has closed the database.

@@ -53,11 +53,11 @@ class RpcEntrypoint(Entrypoint):
 
     def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run the call in a message, and return its result as JSON."""
-        service, anonymous = self.container.service_name, self.route.anonymous
+        service, untraced = self.container.service_name, self.route.untraced
         about, span, error, status = context.Context(service=service), None, None, 200
         name, parent = f"call {self.method_name}", headers.get("nameko.traceparent")
-        if not anonymous:
-            span = None if self.route.polled else tracing.start(service, name, "SERVER", parent)
+        if not untraced:
+            span = None if self.route.quiet else tracing.start(service, name, "SERVER", parent)
             request_id = headers.get("nameko.correlation_id")
             about = context.from_request(service, request_id, tracing.header(span) or parent)
         refusal: dict[str, Any] = {}
@@ -77,7 +77,7 @@ class RpcEntrypoint(Entrypoint):
                 return result
             finally:
                 seconds = time.perf_counter() - started
-                if self.route.polled and error:
+                if self.route.quiet and error:
                     span = tracing.start(service, name, "SERVER", parent, seconds)
                 tracing.finish(span)
                 self._record(status, error, seconds, refusal)
@@ -87,10 +87,10 @@ class RpcEntrypoint(Entrypoint):
     ) -> None:
         labels = (self.container.service_name, self.route.url, str(status))
         telemetry.REQUESTS.labels(*labels).observe(seconds)
-        if self.route.anonymous:
+        if self.route.untraced:
             return
         ms = round(seconds * 1000, 2)
-        if self.route.polled and not error:
+        if self.route.quiet and not error:
             log.debug("call_answered", method=self.method_name, ms=ms)
         else:
             log.info("call_answered", method=self.method_name, ms=ms, error=error, **refusal)
@@ -112,7 +112,7 @@ class RpcEntrypoint(Entrypoint):
             sent = {name.lower(): text for name, text in _texts(kwargs, "headers").items()}
             route.check_headers(sent)
             arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
-            stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
+            stack = [] if route.untraced else _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
             result = run_worker(
                 self, (), arguments, caller=caller, call_id_stack=stack, pause=pause

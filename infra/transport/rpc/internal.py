@@ -30,7 +30,7 @@ def internal_rpc(
         scope=scope,
         body=call.request,
         response=call.response,
-        polled=True,
+        quiet=True,
         ignores_unknown=True,
     )
 

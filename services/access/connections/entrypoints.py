@@ -26,7 +26,7 @@ class ConnectionEntrypoints(AccessBase):
         connections = session.scalars(select(Connection).order_by(Connection.name))
         return Page([_describe(tree, each) for each in connections], None)
 
-    @http("POST", "/connections", "access:settings", guard="audited")
+    @http("POST", "/connections", "access:settings", change_log="short")
     def create_connection(
         self, tree: Tree, body: schemas.ConnectionRequest
     ) -> Created[schemas.NewConnection]:
@@ -41,7 +41,7 @@ class ConnectionEntrypoints(AccessBase):
         described, shown = _describe(tree, connection), None if body.secret else secret
         return Created(from_attributes(schemas.NewConnection, described, secret=shown), is_new)
 
-    @http("PATCH", "/connections/<name>", "access:settings", guard="audited")
+    @http("PATCH", "/connections/<name>", "access:settings", change_log="short")
     def change_connection(
         self, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
@@ -62,7 +62,7 @@ class ConnectionEntrypoints(AccessBase):
                 check_party_wide(connection)
         return _describe(tree, connection)
 
-    @http("POST", "/connections/<name>/secret", "access:settings", guard="audited")
+    @http("POST", "/connections/<name>/secret", "access:settings", change_log="short")
     def replace_connection_secret(self, name: str, body: EmptyRequest) -> schemas.ConnectionSecret:
         """Replace a connection's client secret and revoke its tokens. Needs recent authentication.
 
@@ -73,13 +73,13 @@ class ConnectionEntrypoints(AccessBase):
             secret = use_cases.replace_secret(session, self.caller, name)
         return schemas.ConnectionSecret(secret=secret)
 
-    @http("DELETE", "/connections/<name>", "access:settings", guard="audited")
+    @http("DELETE", "/connections/<name>", "access:settings", change_log="short")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:
         """Revoke a system's access, within a minute. Needs recent authentication."""
         use_cases.revoke_connection(session, self.caller, name)
         return EmptyRequest()
 
-    @http("POST", "/oauth/token", None, polled=True)
+    @http("POST", "/oauth/token", None, quiet=True)
     def issue_connection_token(
         self, session: Session, headers: schemas.ClientHeaders, parameters: dict[str, str]
     ) -> RawResponse:

@@ -37,7 +37,7 @@ class InvitationEntrypoints(AccessBase):
         check_caller(session, self.caller)
         return list_holders(session, tree, query, is_demo=self.settings.is_demo)
 
-    @http("POST", "/invitations", "membership:appoint", guard="audited")
+    @http("POST", "/invitations", "membership:appoint", change_log="short")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
         """Reset an officer's access, and mail them a new invitation to register a passkey.
 
@@ -66,7 +66,7 @@ class InvitationEntrypoints(AccessBase):
             invitation = use_cases.invite(session, roles[0], "reset", sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
-    @http("POST", "/invitations/setup", "ops", guard="audited")
+    @http("POST", "/invitations/setup", "ops", change_log="short")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
         """Create the party's first chair's invitation to register a passkey, for `samtal setup`.
 

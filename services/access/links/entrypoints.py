@@ -35,7 +35,7 @@ from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkEntrypoints(AccessBase):
-    @http("POST", "/canvass-links", "access:invite", guard="routine")
+    @http("POST", "/canvass-links", "access:invite", everyday=True)
     def create_canvass_link(
         self, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
@@ -70,7 +70,7 @@ class LinkEntrypoints(AccessBase):
         ]
         return Page(items, links.next)
 
-    @http("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", guard="routine")
+    @http("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", everyday=True)
     def revoke_canvass_link(
         self, session: Session, link: CanvassLink, body: canvasses.RevokeRequest
     ) -> canvasses.CanvassLinkResponse:
@@ -205,8 +205,8 @@ class LinkEntrypoints(AccessBase):
         "POST",
         "/sessions/<uuid:session_id>/revoke",
         "access:invite",
-        checks_itself=("session_id",),
-        guard="routine",
+        manual_auth=("session_id",),
+        everyday=True,
     )
     def revoke_session(
         self, session: Session, session_id: UUID, body: EmptyRequest

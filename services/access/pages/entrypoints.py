@@ -34,12 +34,12 @@ class PageEntrypoints(Service):
     def find_page(cls, path: str, settings: Config) -> RawResponse:
         return files.find_page(path, settings.map_tiles, is_demo=settings.is_demo)
 
-    @http("GET", "/web/<path:name>", None, polled=True)
+    @http("GET", "/web/<path:name>", None, quiet=True)
     def page_file(self, name: str) -> RawResponse:
         """A file of the web application."""
         return files.find_file(name, is_demo=self.settings.is_demo)
 
-    @http("GET", "/covers/<path:name>", None, polled=True)
+    @http("GET", "/covers/<path:name>", None, quiet=True)
     def get_cover(self, name: str) -> RawResponse:
         """A generated cover, as an SVG for a page or as a PNG for a link preview."""
         match = covers.FILE_NAME.fullmatch(name)
@@ -73,7 +73,7 @@ class PageEntrypoints(Service):
         """
         return Page(unit_search.search_units(tree, query), None)
 
-    @http("GET", "/unit-tree/<code>", "metrics:read", checks_itself=("unit",))
+    @http("GET", "/unit-tree/<code>", "metrics:read", manual_auth=("unit",))
     def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
         return unit_search.describe_unit(tree, code)
@@ -85,7 +85,7 @@ class PageEntrypoints(Service):
         # The ETag saves every page from loading the logo again.
         return RawResponse.tagged(body, "application/json")
 
-    @http("GET", "/logo", None, polled=True)
+    @http("GET", "/logo", None, quiet=True)
     def get_logo(self, session: Session) -> RawResponse:
         """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
         logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
@@ -109,7 +109,7 @@ class PageEntrypoints(Service):
         upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
         return organisation
 
-    @http("GET", "/health", None, polled=True)
+    @http("GET", "/health", None, quiet=True)
     def check_health(self, session: Session) -> Health:
         """Check the whole installation, for an uptime monitor. No token is needed.
 
@@ -122,13 +122,13 @@ class PageEntrypoints(Service):
             )
         return Health()
 
-    @http("GET", "/status", "access:settings", polled=True)
+    @http("GET", "/status", "access:settings", quiet=True)
     def get_status(self, session: Session) -> InstallationStatus:
         """Report the state of each part of the installation, such as its database and backups."""
         self.authorise_unit(session, ROOT)
         return status.read_status(session, is_demo=self.settings.is_demo)
 
-    @http("PUT", "/status", "ops", polled=True, guard="none")
+    @http("PUT", "/status", "ops", quiet=True, passkey=False, change_log=None)
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
         """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)

@@ -48,7 +48,7 @@ log = structlog.get_logger("access")
 
 
 class SignInEntrypoints(AccessBase):
-    @http("GET", "/mail-status", None, polled=True)
+    @http("GET", "/mail-status", None, quiet=True)
     def show_mail_status(self) -> MailStatus:
         """Show whether sign-in codes can be mailed now, or whether an outage stops them."""
         try:
@@ -190,7 +190,7 @@ class SignInEntrypoints(AccessBase):
         device = describe_device(headers.user_agent)
         return passkeys.add_passkey(session, member_id, reach, verified, device)
 
-    @http("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", checks_itself=("passkey_id",))
+    @http("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", manual_auth=("passkey_id",))
     def remove_own_passkey(
         self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
@@ -207,7 +207,7 @@ class SignInEntrypoints(AccessBase):
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
         return body
 
-    @http("GET", "/sign-in/provider", "ops", polled=True)
+    @http("GET", "/sign-in/provider", "ops", quiet=True)
     def check_provider(self) -> single_sign_on.ProviderStatus:
         """Check that this service can use the single sign-on provider."""
         if self.settings.openid_client is None:
@@ -253,7 +253,7 @@ class SignInEntrypoints(AccessBase):
                 "single_sign_on", open_session(session, self.settings, headers, proof)
             )
 
-    @http("GET", "/demo-roles", None, polled=True)
+    @http("GET", "/demo-roles", None, quiet=True)
     def list_demo_roles(self, headers: demo_roles.DemoHeaders) -> demo_roles.DemoRolesResponse:
         """List the demo roles. The list is empty unless the demo runs on this computer."""
         if not is_local_demo(self.settings, headers):

@@ -53,7 +53,7 @@ class DelivererProvider(Provider):
 class WebhookEntrypoints(AccessBase):
     deliverer = DelivererProvider()
 
-    @http("GET", "/webhooks", "access:settings", polled=True)
+    @http("GET", "/webhooks", "access:settings", quiet=True)
     def list_webhooks(self, session: Session) -> schemas.WebhookList:
         """List the connections' webhooks, with the status of their deliveries."""
         check_manager(session, self.caller)
@@ -121,7 +121,13 @@ class WebhookEntrypoints(AccessBase):
         use_cases.replay(session, webhook, body)
         return use_cases.describe(session, self.deliverer.cipher, webhook)
 
-    @http("POST", "/connections/<name>/webhook/test", "access:settings", guard="none")
+    @http(
+        "POST",
+        "/connections/<name>/webhook/test",
+        "access:settings",
+        passkey=False,
+        change_log=None,
+    )
     def send_test_event(self, name: str, body: EmptyRequest) -> schemas.WebhookTestResult:
         """Send a signed test event to a webhook, once. Needs recent authentication."""
         with self.database.transaction() as session:

@@ -134,7 +134,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def plan_activity(
         self, session: Session, tree: Tree, body: schemas.ActivityRequest
@@ -242,7 +242,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def change_activity(
         self,
@@ -273,7 +273,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def record_attendance(
         self, session: Session, activity: OrganisedActivity, body: schemas.AttendanceRequest
@@ -288,7 +288,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def cancel_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityCancelRequest
@@ -302,7 +302,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/attendance/void",
         "campaign:activities",
         response=schemas.ActivityResponse,
-        guard="routine",
+        everyday=True,
     )
     def void_attendance(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
@@ -317,7 +317,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def restore_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
@@ -331,7 +331,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:activities",
         response=schemas.ActivityResponse,
-        guard="routine",
+        everyday=True,
     )
     def evaluate_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityEvaluationRequest
@@ -358,7 +358,7 @@ class ActivityEntrypoints(Service):
         "/activities/series",
         "campaign:activities",
         response=ActivityResponse,
-        guard="routine",
+        everyday=True,
     )
     def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
         """Plan a series of repeating activities, and return the first activity.
@@ -378,7 +378,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series",
         "campaign:activities",
         response=ActivityResponse,
-        guard="routine",
+        everyday=True,
     )
     def change_series(
         self,
@@ -403,7 +403,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series/cancel",
         "campaign:activities",
         response=ActivityResponse,
-        guard="routine",
+        everyday=True,
     )
     def cancel_series(
         self,
@@ -430,7 +430,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/signups",
         "campaign:activities",
         response=SignupResponse,
-        guard="routine",
+        everyday=True,
     )
     def sign_up(
         self,
@@ -465,8 +465,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
         "campaign:activities",
         response=SignupResponse,
-        checks_itself=("signup_id",),
-        guard="routine",
+        manual_auth=("signup_id",),
+        everyday=True,
     )
     def cancel_signup(
         self,
@@ -501,7 +501,7 @@ class ActivityEntrypoints(Service):
         "/me/signups/<uuid:signup_id>/cancel",
         "me",
         response=OwnSignup,
-        checks_itself=("signup_id",),
+        manual_auth=("signup_id",),
     )
     def cancel_own_signup(
         self, session: Session, signup_id: UUID, body: OwnCancelRequest

@@ -87,7 +87,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        guard="routine",
+        everyday=True,
     )
     def plan_annual_plan(
         self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
@@ -131,7 +131,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/publish",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        guard="lasting",
+        passkey=False,
     )
     def publish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
@@ -144,7 +144,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/unpublish",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        guard="lasting",
+        passkey=False,
     )
     def unpublish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
@@ -158,7 +158,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/next",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        guard="routine",
+        everyday=True,
     )
     def plan_next_annual_plan(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
@@ -171,7 +171,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries",
         "campaign:write",
         response=schemas.EntryResponse,
-        guard="routine",
+        everyday=True,
     )
     def add_annual_plan_entry(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
@@ -183,7 +183,7 @@ class AnnualPlanEntrypoints(Service):
         "GET",
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
         "campaign:read",
-        checks_itself=("entry_id",),
+        manual_auth=("entry_id",),
     )
     def get_annual_plan_entry(
         self,
@@ -203,8 +203,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
         "campaign:write",
         response=schemas.EntryResponse,
-        checks_itself=("entry_id",),
-        guard="routine",
+        manual_auth=("entry_id",),
+        everyday=True,
     )
     def change_annual_plan_entry(
         self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
@@ -217,8 +217,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>/adaptations/<unit>",
         "campaign:write",
         response=schemas.AdaptationResponse,
-        checks_itself=("entry_id",),
-        guard="routine",
+        manual_auth=("entry_id",),
+        everyday=True,
     )
     def adapt_annual_plan_entry(
         self,
@@ -244,7 +244,7 @@ class AnnualPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
-    @http("POST", "/templates", "campaign:activities", guard="routine")
+    @http("POST", "/templates", "campaign:activities", everyday=True)
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -257,7 +257,7 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/versions",
         "campaign:activities",
         response=VersionResponse,
-        guard="routine",
+        everyday=True,
     )
     def add_template_version(
         self, session: Session, template: Template, body: VersionRequest
@@ -265,7 +265,7 @@ class AnnualPlanEntrypoints(Service):
         """Add a version to a template."""
         return Created(*templates.add_version(session, template, body))
 
-    @http("POST", "/templates/<uuid:template_id>/share", "campaign:activities", guard="routine")
+    @http("POST", "/templates/<uuid:template_id>/share", "campaign:activities", everyday=True)
     def share_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -273,7 +273,7 @@ class AnnualPlanEntrypoints(Service):
         template.share()
         return describe_template(session, template)
 
-    @http("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", guard="routine")
+    @http("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", everyday=True)
     def unshare_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -281,7 +281,7 @@ class AnnualPlanEntrypoints(Service):
         template.unshare()
         return describe_template(session, template)
 
-    @http("PUT", "/templates/<uuid:template_id>/hosting", "campaign:activities", guard="routine")
+    @http("PUT", "/templates/<uuid:template_id>/hosting", "campaign:activities", everyday=True)
     def set_template_hosting(
         self, session: Session, template: Template, body: templates.TemplateHosting
     ) -> TemplateResponse:
@@ -320,7 +320,7 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/reviews",
         "campaign:activities",
         response=ReviewResponse,
-        guard="routine",
+        everyday=True,
     )
     def review_template(
         self,
@@ -345,8 +345,8 @@ class AnnualPlanEntrypoints(Service):
         "POST",
         "/conferences/<uuid:activity_id>/attendance",
         "campaign:write",
-        checks_itself=("activity_id",),
-        guard="routine",
+        manual_auth=("activity_id",),
+        everyday=True,
     )
     def attend_conference(
         self, session: Session, tree: Tree, activity_id: UUID, body: ConferenceRequest
@@ -373,7 +373,7 @@ class AnnualPlanEntrypoints(Service):
         "/units/<code>/calendar.ics",
         "campaign:read",
         takes_link_token=True,
-        checks_itself=("unit",),
+        manual_auth=("unit",),
     )
     def get_unit_calendar(self, code: str, query: CalendarQuery) -> RawResponse:
         """Get a unit's calendar in iCalendar format."""
@@ -390,7 +390,7 @@ class AnnualPlanEntrypoints(Service):
         text = render(code, name, clock.today(), occasions)
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @http("POST", "/units/<code>/calendar", "campaign:write", guard="routine")
+    @http("POST", "/units/<code>/calendar", "campaign:write", everyday=True)
     def create_calendar_token(
         self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
     ) -> Created[CalendarTokenMade]:
@@ -416,7 +416,7 @@ class AnnualPlanEntrypoints(Service):
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",
         response=CalendarTokenResponse,
-        guard="routine",
+        everyday=True,
     )
     def revoke_calendar_token(
         self, session: Session, calendar: CalendarToken, body: RevokeRequest

@@ -40,7 +40,7 @@ from services.campaign.known_members import signed_in_member
 
 
 class CampaignEntrypoints(Service):
-    @http("POST", "/campaigns", "campaign:write", response=CampaignResponse, guard="routine")
+    @http("POST", "/campaigns", "campaign:write", response=CampaignResponse, everyday=True)
     def create_campaign(
         self, session: Session, tree: Tree, body: CampaignRequest
     ) -> Created[Campaign]:
@@ -68,7 +68,7 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
         response=CampaignResponse,
-        guard="routine",
+        everyday=True,
     )
     def change_campaign(
         self, session: Session, tree: Tree, campaign: Campaign, body: CampaignChange
@@ -82,7 +82,7 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>/end",
         "campaign:write",
         response=CampaignResponse,
-        guard="routine",
+        everyday=True,
     )
     def end_campaign(
         self, session: Session, campaign: Campaign, body: CampaignEndRequest
@@ -96,14 +96,14 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
         response=CampaignResponse,
-        guard="routine",
+        everyday=True,
     )
     def delete_campaign(self, session: Session, campaign: Campaign) -> Campaign:
         """Delete a campaign that has no conversations, areas or activities."""
         delete_unused_campaign(session, campaign)
         return campaign
 
-    @http("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write", guard="routine")
+    @http("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write", everyday=True)
     def set_campaign_goal(
         self,
         session: Session,
@@ -126,7 +126,7 @@ class CampaignEntrypoints(Service):
         """List the topics that a conversation can have."""
         return topics.list_topics(session, query)
 
-    @http("POST", "/topics", "campaign:write", guard="routine")
+    @http("POST", "/topics", "campaign:write", everyday=True)
     def add_topics(self, session: Session, body: TopicsRequest) -> TopicsResponse:
         """Add topics for the whole party."""
         self.authorise_unit(session, ROOT)

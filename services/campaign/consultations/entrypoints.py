@@ -37,7 +37,7 @@ def check_consultation_visible(caller: Caller, tree: Tree, consultation: Consult
 
 
 class ConsultationEntrypoints(Service):
-    @http("POST", "/consultations", "campaign:write", guard="lasting")
+    @http("POST", "/consultations", "campaign:write", passkey=False)
     def plan_consultation(
         self, session: Session, tree: Tree, body: schemas.ConsultationRequest
     ) -> Created[schemas.ConsultationResponse]:
@@ -63,7 +63,7 @@ class ConsultationEntrypoints(Service):
         """Show a consultation."""
         return describe_consultation(tree, consultation)
 
-    @http("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write", guard="routine")
+    @http("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write", everyday=True)
     def change_draft(
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
     ) -> schemas.ConsultationResponse:
@@ -76,7 +76,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/statements",
         "campaign:write",
-        guard="routine",
+        everyday=True,
     )
     def add_statement(
         self,
@@ -93,8 +93,8 @@ class ConsultationEntrypoints(Service):
         "PATCH",
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
-        checks_itself=("statement_id",),
-        guard="routine",
+        manual_auth=("statement_id",),
+        everyday=True,
     )
     def reword_statement(
         self,
@@ -112,8 +112,8 @@ class ConsultationEntrypoints(Service):
         "DELETE",
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
-        checks_itself=("statement_id",),
-        guard="routine",
+        manual_auth=("statement_id",),
+        everyday=True,
     )
     def remove_statement(
         self, session: Session, tree: Tree, consultation: Consultation, statement_id: UUID
@@ -122,7 +122,12 @@ class ConsultationEntrypoints(Service):
         drafts.remove_statement(consultation, statement_id)
         return describe_consultation(tree, consultation)
 
-    @http("POST", "/consultations/<uuid:consultation_id>/open", "campaign:write", guard="lasting")
+    @http(
+        "POST",
+        "/consultations/<uuid:consultation_id>/open",
+        "campaign:write",
+        passkey=False,
+    )
     def open_consultation(
         self,
         session: Session,
@@ -135,7 +140,10 @@ class ConsultationEntrypoints(Service):
         return describe_consultation(tree, consultation)
 
     @http(
-        "POST", "/consultations/<uuid:consultation_id>/withdraw", "campaign:write", guard="lasting"
+        "POST",
+        "/consultations/<uuid:consultation_id>/withdraw",
+        "campaign:write",
+        passkey=False,
     )
     def withdraw_consultation(
         self,
@@ -149,7 +157,12 @@ class ConsultationEntrypoints(Service):
         release_proposals(session, consultation)
         return describe_consultation(tree, consultation)
 
-    @http("POST", "/consultations/<uuid:consultation_id>/extend", "campaign:write", guard="lasting")
+    @http(
+        "POST",
+        "/consultations/<uuid:consultation_id>/extend",
+        "campaign:write",
+        passkey=False,
+    )
     def extend_consultation(
         self,
         session: Session,
@@ -161,7 +174,12 @@ class ConsultationEntrypoints(Service):
         consultation.extend(body.closes_at)
         return describe_consultation(tree, consultation)
 
-    @http("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write", guard="lasting")
+    @http(
+        "POST",
+        "/consultations/<uuid:consultation_id>/close",
+        "campaign:write",
+        passkey=False,
+    )
     def close_consultation(
         self,
         session: Session,
@@ -177,7 +195,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/board-answer",
         "campaign:write",
-        guard="lasting",
+        passkey=False,
     )
     def publish_board_answer(
         self,
@@ -235,8 +253,8 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/answers",
         "campaign:answer",
-        checks_itself=("consultation_id",),
-        anonymous=True,
+        manual_auth=("consultation_id",),
+        untraced=True,
     )
     def answer_consultation(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
@@ -256,7 +274,7 @@ class ConsultationEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         return Page(list_own_questions(session, tree, member), None)
 
-    @http("POST", "/me/consultation-answers", "me", anonymous=True)
+    @http("POST", "/me/consultation-answers", "me", untraced=True)
     def answer_own_consultation(
         self, body: schemas.OwnAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:

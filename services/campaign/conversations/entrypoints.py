@@ -71,7 +71,14 @@ class ConversationsBatch(Batch):
 
 
 class ConversationEntrypoints(Service):
-    @http("POST", "/conversations", "campaign:report", public=True, guard="none")
+    @http(
+        "POST",
+        "/conversations",
+        "campaign:report",
+        public=True,
+        passkey=False,
+        change_log=None,
+    )
     def log_conversation(
         self, session: Session, tree: Tree, body: schemas.ConversationRequest
     ) -> Created[schemas.LoggedResponse]:
@@ -84,7 +91,14 @@ class ConversationEntrypoints(Service):
         stored, new = outcome.result()
         return Created(_response(body, stored), new)
 
-    @http("POST", "/conversations/batch", "campaign:report", public=True, guard="none")
+    @http(
+        "POST",
+        "/conversations/batch",
+        "campaign:report",
+        public=True,
+        passkey=False,
+        change_log=None,
+    )
     def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
         """Log up to 1,000 conversation reports and return a result for each."""
         return self._log_all(body.items)
@@ -127,7 +141,7 @@ class ConversationEntrypoints(Service):
         "campaign:report",
         response=schemas.ConversationResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def void_conversation(
         self,
@@ -148,7 +162,7 @@ class ConversationEntrypoints(Service):
         "/conversations/<uuid:conversation_id>/correct",
         "campaign:write",
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def correct_conversation(
         self,
@@ -179,7 +193,7 @@ class ConversationEntrypoints(Service):
         "POST",
         "/me/conversations/<uuid:conversation_id>/void",
         "me",
-        checks_itself=("conversation_id",),
+        manual_auth=("conversation_id",),
     )
     def void_own_conversation(
         self, session: Session, conversation_id: UUID, body: OwnVoidRequest
@@ -236,7 +250,14 @@ class ConversationEntrypoints(Service):
         year = query.year or clock.today().year
         return workplaces_reached(session, tree, query.unit, year)
 
-    @http("POST", "/workplaces", "campaign:write", response=WorkplaceRequest, guard="none")
+    @http(
+        "POST",
+        "/workplaces",
+        "campaign:write",
+        response=WorkplaceRequest,
+        passkey=False,
+        change_log=None,
+    )
     def add_workplace(
         self, session: Session, tree: Tree, body: WorkplaceRequest
     ) -> Created[Workplace]:
@@ -262,7 +283,8 @@ class ConversationEntrypoints(Service):
         "/workplaces/<uuid:workplace_id>",
         "campaign:write",
         response=WorkplaceRequest,
-        guard="none",
+        passkey=False,
+        change_log=None,
     )
     def rename_workplace(
         self, session: Session, tree: Tree, workplace: Workplace, body: WorkplaceChange
@@ -276,7 +298,8 @@ class ConversationEntrypoints(Service):
         "/workplaces/<uuid:workplace_id>",
         "campaign:write",
         response=WorkplaceRequest,
-        guard="none",
+        passkey=False,
+        change_log=None,
     )
     def delete_workplace(self, session: Session, workplace: Workplace) -> Workplace:
         """Delete a workplace that has no reports of conversations."""
@@ -314,8 +337,8 @@ class ConversationEntrypoints(Service):
                 tree = self.units.tree(session)
                 part.check(lambda report: self.caller.require_access(tree, report.unit))
                 part.check(self._check_reporter)
-                outcomes = self._log(session, tree, part.valid)
-                dropped.update(schemas.dropped_by_id(part.valid, outcomes))
+                outcomes = self._log(session, tree, part.valid_items)
+                dropped.update(schemas.dropped_by_id(part.valid_items, outcomes))
             return outcomes
 
         response = batch.store_items(schemas.ConversationRequest, items, store, self.event_wait)

@@ -83,7 +83,7 @@ class DoorKnockingEntrypoints(Service):
         "/areas/hand-out",
         "campaign:report",
         response=AreaAssignmentResponse,
-        guard="routine",
+        everyday=True,
     )
     def hand_out_area(
         self, session: Session, tree: Tree, body: HandOutRequest
@@ -100,14 +100,14 @@ class DoorKnockingEntrypoints(Service):
         self.caller.require_access(tree, activity.unit)
         return Created(*hand_out_area_of_activity(session, tree, activity, body))
 
-    @http("POST", "/areas/take-back", "campaign:write", guard="routine")
+    @http("POST", "/areas/take-back", "campaign:write", everyday=True)
     def take_back_areas(
         self, session: Session, tree: Tree, body: TakeBackRequest
     ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
         return take_back_areas(session, tree, body)
 
-    @http("POST", "/visits/batch", "campaign:report", guard="none")
+    @http("POST", "/visits/batch", "campaign:report", passkey=False, change_log=None)
     def log_visits(self, body: VisitsBatch) -> ConversationReportsResponse:
         """Log up to 1,000 visits to doors and return a result for each.
 
@@ -118,14 +118,14 @@ class DoorKnockingEntrypoints(Service):
         def store(part: LoadedItems[schemas.VisitRequest]) -> list[CreateResult[Visit]]:
             with self.database.transaction() as session:
                 tree = self.units.tree(session)
-                limits = DailyLimits(session, self.caller, Visit, part.valid)
-                area_ids = {visit.area_id for visit in part.valid}
+                limits = DailyLimits(session, self.caller, Visit, part.valid_items)
+                area_ids = {visit.area_id for visit in part.valid_items}
                 areas = area_summaries(session, area_ids, lock=True)
                 part.check(lambda visit: self._check_visit_area(tree, areas, visit))
                 outcomes = visits.log_visits(
-                    session, tree, areas, part.valid, self._reporter, limits.add_visit
+                    session, tree, areas, part.valid_items, self._reporter, limits.add_visit
                 )
-                stored = zip(part.valid, (each.value for each in outcomes), strict=True)
+                stored = zip(part.valid_items, (each.value for each in outcomes), strict=True)
                 dropped.update(find_dropped_topics(session, stored))
             return outcomes
 
@@ -136,8 +136,9 @@ class DoorKnockingEntrypoints(Service):
         "POST",
         "/areas/<uuid:area_id>/tallies",
         "campaign:report",
-        checks_itself=("area_id",),
-        guard="none",
+        manual_auth=("area_id",),
+        passkey=False,
+        change_log=None,
     )
     def log_tally(
         self, session: Session, tree: Tree, area_id: UUID, body: schemas.TallyRequest
@@ -160,8 +161,8 @@ class DoorKnockingEntrypoints(Service):
         "POST",
         "/visits/<uuid:visit_id>/void",
         "campaign:report",
-        checks_itself=("visit_id",),
-        guard="routine",
+        manual_auth=("visit_id",),
+        everyday=True,
     )
     def void_visit(
         self, session: Session, visit_id: UUID, body: VoidRequest
@@ -180,8 +181,8 @@ class DoorKnockingEntrypoints(Service):
         "/tallies/<uuid:tally_id>/void",
         "campaign:report",
         response=schemas.TallyResponse,
-        checks_itself=("tally_id",),
-        guard="routine",
+        manual_auth=("tally_id",),
+        everyday=True,
     )
     def void_tally(self, session: Session, tally_id: UUID, body: VoidRequest) -> Tally:
         """Void a tally (one area's door-knocking totals for a day) and its conversations."""
@@ -192,7 +193,7 @@ class DoorKnockingEntrypoints(Service):
         void.void_tally(session, area, tally, body.reason)
         return tally
 
-    @http("POST", "/conversations/void", "campaign:write", guard="lasting")
+    @http("POST", "/conversations/void", "campaign:write", passkey=False)
     def void_device_reports(
         self, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:

@@ -39,7 +39,7 @@ class HostingEntrypoints(Service):
         offer, is_new = offers.make_offer(session, tree, member, body)
         return Created(describe_offer(session, offer), is_new)
 
-    @http("DELETE", "/me/host-offers/<uuid:offer_id>", "me", checks_itself=("offer_id",))
+    @http("DELETE", "/me/host-offers/<uuid:offer_id>", "me", manual_auth=("offer_id",))
     def withdraw_host_offer(self, session: Session, offer_id: UUID) -> HostOfferResponse:
         """Withdraw one of the caller's waiting offers."""
         member = signed_in_member(session, self.caller)
@@ -54,7 +54,7 @@ class HostingEntrypoints(Service):
         """Show the offers to host, and the activities without a host, that wait for a unit."""
         return queries.get_hosting(session, tree, query.unit, boards_of_caller(self.caller))
 
-    @http("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", guard="routine")
+    @http("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", everyday=True)
     def answer_host_offer(
         self, session: Session, tree: Tree, offer: HostOffer, body: HostAnswerRequest
     ) -> HostOfferResponse:

@@ -24,7 +24,7 @@ from services.campaign.proposals.schemas import ProposalCount, ProposalReceipt, 
 class ProposalEntrypoints(Service):
     """Routes that an author calls are `anonymous`, so that no log or trace shows who called."""
 
-    @http("POST", "/me/proposals", "me", response=ProposalReceipt, anonymous=True)
+    @http("POST", "/me/proposals", "me", response=ProposalReceipt, untraced=True)
     def submit_own_proposal(
         self, session: Session, tree: Tree, body: ProposalRequest
     ) -> Created[Proposal]:
@@ -37,7 +37,7 @@ class ProposalEntrypoints(Service):
         cipher = Cipher(self.settings.secrets.data_keys)
         return Created(*submissions.receive_from_member(session, tree, cipher, member, body))
 
-    @http("GET", "/me/proposals", "me", anonymous=True)
+    @http("GET", "/me/proposals", "me", untraced=True)
     def list_own_proposals(
         self, session: Session, tree: Tree, query: Paging
     ) -> Page[schemas.ProposalResponse]:
@@ -50,8 +50,8 @@ class ProposalEntrypoints(Service):
         "DELETE",
         "/me/proposals/<uuid:proposal_id>",
         "me",
-        checks_itself=("proposal_id",),
-        anonymous=True,
+        manual_auth=("proposal_id",),
+        untraced=True,
     )
     def delete_own_proposal(self, session: Session, proposal_id: UUID) -> ProposalReceipt:
         """Delete one of the caller's proposals, unless it is in a consultation."""
@@ -60,7 +60,7 @@ class ProposalEntrypoints(Service):
         submissions.delete_own(session, cipher, member.id, proposal_id)
         return ProposalReceipt(id=proposal_id)
 
-    @http("POST", "/door-proposals", "campaign:report", response=ProposalReceipt, anonymous=True)
+    @http("POST", "/door-proposals", "campaign:report", response=ProposalReceipt, untraced=True)
     def submit_door_proposal(
         self, session: Session, tree: Tree, body: schemas.DoorProposalRequest
     ) -> Created[Proposal]:
@@ -72,7 +72,8 @@ class ProposalEntrypoints(Service):
         "/activities/<uuid:activity_id>/proposals",
         "campaign:activities",
         response=ProposalReceipt,
-        guard="none",
+        passkey=False,
+        change_log=None,
     )
     def submit_meeting_proposal(
         self,
@@ -89,7 +90,7 @@ class ProposalEntrypoints(Service):
         "/me/led-activities/<uuid:activity_id>/proposals",
         "me",
         response=ProposalReceipt,
-        checks_itself=("activity_id",),
+        manual_auth=("activity_id",),
     )
     def submit_led_meeting_proposal(
         self, session: Session, tree: Tree, activity_id: UUID, body: ProposalRequest
@@ -111,21 +112,21 @@ class ProposalEntrypoints(Service):
         waiting = queries.summarise_inboxes(session, [query.unit]).get(query.unit)
         return ProposalCount(count=waiting.count if waiting else 0)
 
-    @http("POST", "/proposals/answer", "campaign:write", guard="routine")
+    @http("POST", "/proposals/answer", "campaign:write", everyday=True)
     def answer_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalAnswerRequest
     ) -> ProposalCount:
         """Answer proposals, or decline them with a reason. This is final."""
         return ProposalCount(count=outcomes.answer_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/pass", "campaign:write", guard="routine")
+    @http("POST", "/proposals/pass", "campaign:write", everyday=True)
     def pass_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalPassRequest
     ) -> ProposalCount:
         """Pass proposals to a unit above, which then gives the outcome."""
         return ProposalCount(count=outcomes.pass_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/include", "campaign:write", guard="routine")
+    @http("POST", "/proposals/include", "campaign:write", everyday=True)
     def include_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalInclusionRequest
     ) -> ProposalCount:
@@ -135,21 +136,21 @@ class ProposalEntrypoints(Service):
         """
         return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/join", "campaign:write", guard="routine")
+    @http("POST", "/proposals/join", "campaign:write", everyday=True)
     def join_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalJoinRequest
     ) -> ProposalCount:
         """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
         return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/classify", "campaign:write", guard="routine")
+    @http("POST", "/proposals/classify", "campaign:write", everyday=True)
     def classify_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalTopicRequest
     ) -> ProposalCount:
         """Set the topic of proposals. Those from the doors can arrive without one."""
         return ProposalCount(count=outcomes.classify_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/delete", "campaign:write", guard="lasting")
+    @http("POST", "/proposals/delete", "campaign:write", passkey=False)
     def delete_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalSelection
     ) -> ProposalCount:

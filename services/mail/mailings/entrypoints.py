@@ -40,7 +40,7 @@ OfficersMessage = Annotated[Message, use_cases.check_visible]
 
 
 class MailingEntrypoints(MailBase):
-    @http("POST", "/audience", "mail:send", guard="none")
+    @http("POST", "/audience", "mail:send", passkey=False, change_log=None)
     def count_audience(self, tree: Tree, body: schemas.Addressees) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
@@ -48,12 +48,26 @@ class MailingEntrypoints(MailBase):
         counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
-    @http("POST", "/mailings/preview", "mail:invite", max_body=100_000, guard="none")
+    @http(
+        "POST",
+        "/mailings/preview",
+        "mail:invite",
+        max_body=100_000,
+        passkey=False,
+        change_log=None,
+    )
     def preview_text(self, body: schemas.PreviewRequest) -> schemas.PreviewResponse:
         """Format the text of a mailing or an invitation, as its recipients will see it."""
         return schemas.PreviewResponse(html=format_text(body.text).html)
 
-    @http("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY, guard="none")
+    @http(
+        "POST",
+        "/mailings/test",
+        "mail:send",
+        max_body=schemas.MAX_BODY,
+        passkey=False,
+        change_log=None,
+    )
     def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
         """Send a test of a mailing at once, to the person who has signed in."""
         tree.check_active_on(body.unit, clock.today())
@@ -74,7 +88,7 @@ class MailingEntrypoints(MailBase):
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
         return schemas.SentTestResponse(local_mailbox=self._is_local())
 
-    @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, guard="lasting")
+    @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, passkey=False)
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
@@ -86,7 +100,7 @@ class MailingEntrypoints(MailBase):
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
-    @http("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY, guard="routine")
+    @http("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY, everyday=True)
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
     ) -> Created[schemas.MessageResponse]:
@@ -112,7 +126,7 @@ class MailingEntrypoints(MailBase):
         """Show the text of a reminder of the fee, and count the members who would get it."""
         return self._preview_reminder(tree, query.unit)
 
-    @http("POST", "/fee-reminders", "membership:fees", guard="lasting")
+    @http("POST", "/fee-reminders", "membership:fees", passkey=False)
     def send_fee_reminder(
         self, tree: Tree, body: fee_reminders.FeeReminderRequest
     ) -> Created[schemas.MessageResponse]:
@@ -153,7 +167,7 @@ class MailingEntrypoints(MailBase):
         """Get a mailing or an invitation, with its deliveries counted by state."""
         return use_cases.with_results(session, [message])[0]
 
-    @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", guard="lasting")
+    @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", passkey=False)
     def stop_message(
         self, session: Session, message: OfficersMessage, body: schemas.StopRequest
     ) -> schemas.MessageResponse:
@@ -200,8 +214,8 @@ class MailingEntrypoints(MailBase):
         "POST",
         "/messages/<uuid:message_id>/resend",
         "mail:send",
-        checks_itself=("message_id",),
-        guard="routine",
+        manual_auth=("message_id",),
+        everyday=True,
     )
     def resend_message(
         self, tree: Tree, message_id: UUID, body: schemas.ResendRequest

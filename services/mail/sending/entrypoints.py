@@ -40,7 +40,7 @@ _mailbox_of = cache(Mailbox)
 class SendingEntrypoints(MailBase):
     limiter = Shared(lambda resources: RateLimiter(resources.settings.mail.rate))
 
-    @http("GET", "/status", "ops", polled=True)
+    @http("GET", "/status", "ops", quiet=True)
     def get_mail_status(self) -> StatusResponse:
         """Test the logins to the mail server and bounce mailbox, and report the waiting mail."""
         try:

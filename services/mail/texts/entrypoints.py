@@ -38,7 +38,14 @@ class TextEntrypoints(Service):
         templates.reset_template(session, kind, query.language)
         return templates.describe_template(session, kind, query.language)
 
-    @http("POST", "/templates/<kind>/preview", "mail:templates", writes=False, guard="none")
+    @http(
+        "POST",
+        "/templates/<kind>/preview",
+        "mail:templates",
+        writes=False,
+        passkey=False,
+        change_log=None,
+    )
     def preview_mail_template(
         self,
         session: Session,

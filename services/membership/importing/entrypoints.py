@@ -13,7 +13,7 @@ from infra.security.caller import Caller
 from infra.service import http, timer
 from infra.transport.http import Created, RawResponse, exports
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.importing import column_mappings, queries, sample, schemas, use_cases
 from services.membership.importing.background import ImportRunner
 from services.membership.importing.models import Import
@@ -71,7 +71,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """Read how a unit has mapped the columns of address lists, borders and election results."""
         return column_mappings.read_mappings(session, vault, query.unit)
 
-    @http("PUT", "/column-mappings", "campaign:write", guard="routine")
+    @http("PUT", "/column-mappings", "campaign:write", everyday=True)
     def remember_column_mapping(
         self, session: Session, vault: Vault, body: column_mappings.ColumnMappingRequest
     ) -> column_mappings.ColumnMappings:
@@ -79,9 +79,9 @@ class ImportingEntrypoints(EntrypointsBase):
         column_mappings.store_mapping(session, vault, body)
         return column_mappings.read_mappings(session, vault, body.unit)
 
-    @http("POST", "/imports", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports", FEES_SCOPE, everyday=True)
     def create_import(
-        self, session: Session, tree: Tree, vault: Vault, body: schemas.ImportRequest
+        self, session: Session, tree: LockedTree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
         """Create an import, whose file is then uploaded in parts. A file over 30 MB gets 413.
 
@@ -102,7 +102,7 @@ class ImportingEntrypoints(EntrypointsBase):
         "/imports/<uuid:import_id>/parts",
         FEES_SCOPE,
         max_body=PART_BYTES * 2,
-        guard="routine",
+        everyday=True,
     )
     def upload_import_part(
         self,
@@ -118,7 +118,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, everyday=True)
     def read_import(
         self,
         session: Session,
@@ -131,7 +131,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_reading(vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, everyday=True)
     def preview_import(
         self,
         session: Session,
@@ -161,7 +161,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, guard="routine")
+    @http("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, everyday=True)
     def cancel_import(
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:
@@ -176,7 +176,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """List the last seven days' imports into a unit and its descendants, newest first."""
         return queries.list_imports(session, tree, vault, self.caller, query)
 
-    @http("GET", "/imports/<uuid:import_id>", FEES_SCOPE, polled=True)
+    @http("GET", "/imports/<uuid:import_id>", FEES_SCOPE, quiet=True)
     def get_import(self, vault: Vault, member_import: VisibleImport) -> ImportResponse:
         """Get an import's status, progress and row counts."""
         return queries.describe_import(vault, self.caller, member_import)

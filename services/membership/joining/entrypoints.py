@@ -22,7 +22,7 @@ from infra.service import http, internal_rpc, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none, provided_fields
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining import interest_form, personal_links, proofs
 from services.membership.joining.applications import forms, settings
 from services.membership.joining.applications.forms import check_application, delete_expired
@@ -85,10 +85,10 @@ class JoiningEntrypoints(EntrypointsBase):
         "membership:prospect",
         response=schemas.ProspectResponse,
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def register_prospect(
-        self, session: Session, tree: Tree, vault: Vault, body: schemas.ProspectRequest
+        self, session: Session, tree: LockedTree, vault: Vault, body: schemas.ProspectRequest
     ) -> Created[Prospect]:
         """Register a person who agreed to be contacted.
 
@@ -146,7 +146,7 @@ class JoiningEntrypoints(EntrypointsBase):
         """Read a prospect, without personal data."""
         return from_attributes(schemas.ProspectResponse, prospect)
 
-    @http("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome", guard="routine")
+    @http("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome", everyday=True)
     def change_prospect(
         self,
         session: Session,
@@ -177,7 +177,7 @@ class JoiningEntrypoints(EntrypointsBase):
         "/prospects/<uuid:prospect_id>/asks",
         "membership:welcome",
         response=schemas.AskResponse,
-        guard="routine",
+        everyday=True,
     )
     def record_prospect_ask(
         self,
@@ -193,7 +193,7 @@ class JoiningEntrypoints(EntrypointsBase):
         "/asks/<uuid:ask_id>/void",
         "membership:welcome",
         response=schemas.ProspectResponse,
-        guard="routine",
+        everyday=True,
     )
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: VoidRequest
@@ -205,7 +205,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @http("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(
-        self, session: Session, tree: Tree, vault: Vault, body: interest_form.InterestRequest
+        self, session: Session, tree: LockedTree, vault: Vault, body: interest_form.InterestRequest
     ) -> proofs.FormResponse:
         """Ask to be contacted by an officer of the unit, and optionally sign up for an activity.
 
@@ -247,7 +247,7 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
-    @http("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", guard="routine")
+    @http("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", everyday=True)
     def discard_interest(
         self, session: Session, prospect: Prospect, body: interest_form.DiscardRequest
     ) -> interest_form.InterestResponse:
@@ -361,13 +361,11 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return response
 
-    @http(
-        "POST", "/applications/<uuid:application_id>/approve", "membership:write", guard="routine"
-    )
+    @http("POST", "/applications/<uuid:application_id>/approve", "membership:write", everyday=True)
     def approve_application(
         self,
         session: Session,
-        tree: Tree,
+        tree: LockedTree,
         vault: Vault,
         application: Annotated[Application, check_application],
         body: DecisionRequest,
@@ -377,7 +375,10 @@ class JoiningEntrypoints(EntrypointsBase):
         return from_attributes(ApplicationStatus, application)
 
     @http(
-        "POST", "/applications/<uuid:application_id>/decline", "membership:write", guard="lasting"
+        "POST",
+        "/applications/<uuid:application_id>/decline",
+        "membership:write",
+        passkey=False,
     )
     def decline_application(
         self,

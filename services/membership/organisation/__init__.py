@@ -1,1 +1,1 @@
-"""The party's units, the duties (commitments) that they must fulfil, and support for weak units."""
+"""The party's units, the duties (commitments) that they must fulfil, and their need of support."""

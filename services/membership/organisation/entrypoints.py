@@ -18,7 +18,7 @@ from infra.service import event_handler, http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining import public_pages
 from services.membership.joining.public_pages import PageSettingsRequest, PublicPage, picture_owner
 from services.membership.member_details.privacy_notice import publish_notice
@@ -82,7 +82,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "membership:read",
         response=units.UnitResponse,
         public=True,
-        checks_itself=("unit",),
+        manual_auth=("unit",),
     )
     def get_unit(self, session: Session, code: str) -> Unit:
         """Read a unit. Every token may read every unit."""
@@ -94,7 +94,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "membership:appoint",
         response=units.UnitResponse,
         public=True,
-        guard="lasting",
+        passkey=False,
     )
     def register_unit(self, session: Session, body: units.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
@@ -108,8 +108,8 @@ class OrganisationEntrypoints(EntrypointsBase):
         "membership:appoint",
         response=units.UnitResponse,
         public=True,
-        checks_itself=("unit",),
-        guard="lasting",
+        manual_auth=("unit",),
+        passkey=False,
     )
     def change_unit(self, session: Session, code: str, body: units.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
@@ -128,7 +128,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "/units/<code>/merge",
         "membership:appoint",
         response=units.UnitResponse,
-        checks_itself=("unit",),
+        manual_auth=("unit",),
     )
     def merge_unit(self, session: Session, code: str, body: UnitMergeRequest) -> Unit:
         """Merge a unit into another of its kind, from today. This cannot be undone.
@@ -141,7 +141,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.require_access(tree, tree.check_known(body.into, "into").code)
         return merge_on_request(session, tree, code, body.into)
 
-    @http("GET", "/units/<code>/contact-address", None, checks_itself=("unit",))
+    @http("GET", "/units/<code>/contact-address", None, manual_auth=("unit",))
     def get_contact_address(
         self, session: Session, tree: Tree, vault: Vault, code: str
     ) -> ContactAddressResponse:
@@ -159,7 +159,12 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @http("PUT", "/units/<code>/contact-address", "membership:appoint")
     def set_contact_address(
-        self, session: Session, tree: Tree, vault: Vault, code: str, body: ContactAddressRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        vault: Vault,
+        code: str,
+        body: ContactAddressRequest,
     ) -> ContactAddressResponse:
         """Set or remove a unit's public e-mail address. Replies to the unit's mail go there."""
         set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
@@ -186,7 +191,7 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @http("PUT", "/units/<code>/public-page", "membership:appoint")
     def set_public_page(
-        self, session: Session, tree: Tree, code: str, body: PageSettingsRequest
+        self, session: Session, tree: LockedTree, code: str, body: PageSettingsRequest
     ) -> PublicPage:
         """Choose whether a branch's public page shows its number of members, rounded down."""
         public_pages.set_page(session, tree, get_unit(session, code).code, body)
@@ -202,18 +207,18 @@ class OrganisationEntrypoints(EntrypointsBase):
         "/units/<code>/picture",
         "membership:appoint",
         max_body=MAX_PICTURE_BODY,
-        guard="lasting",
+        passkey=False,
     )
     def set_unit_picture(self, tree: Tree, code: str, body: PictureRequest) -> PictureResponse:
         """Upload or replace the picture of an open unit. Anybody can see it."""
         return upload_picture(self.database, picture_owner(tree, code), body)
 
-    @http("DELETE", "/units/<code>/picture", "membership:appoint", guard="lasting")
-    def delete_unit_picture(self, session: Session, tree: Tree, code: str) -> PictureResponse:
+    @http("DELETE", "/units/<code>/picture", "membership:appoint", passkey=False)
+    def delete_unit_picture(self, session: Session, tree: LockedTree, code: str) -> PictureResponse:
         """Remove a unit's picture, if it has one."""
         return delete_picture(session, picture_owner(tree, code))
 
-    @http("GET", "/units/<code>/picture/<name>", None, polled=True)
+    @http("GET", "/units/<code>/picture/<name>", None, quiet=True)
     def get_unit_picture_file(
         self, session: Session, tree: Tree, code: str, name: str
     ) -> RawResponse:
@@ -233,12 +238,12 @@ class OrganisationEntrypoints(EntrypointsBase):
         "/units/<code>/commitments/<commitment>",
         "membership:organise",
         response=commitments.FulfilmentResponse,
-        guard="routine",
+        everyday=True,
     )
     def fulfil_commitment(
         self,
         session: Session,
-        tree: Tree,
+        tree: LockedTree,
         code: str,
         commitment: str,
         body: commitments.FulfilmentRequest,
@@ -251,7 +256,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "POST",
         "/units/<code>/commitments/<commitment>/void",
         "membership:organise",
-        guard="routine",
+        everyday=True,
     )
     def void_fulfilment(
         self, session: Session, code: str, commitment: str, body: commitments.FulfilmentRequest
@@ -282,9 +287,13 @@ class OrganisationEntrypoints(EntrypointsBase):
         """List the support agreements of a unit and its descendants, latest first."""
         return support.list_support_agreements(session, tree, query, vault)
 
-    @http("POST", "/support-agreements", "membership:appoint", guard="routine")
+    @http("POST", "/support-agreements", "membership:appoint", everyday=True)
     def start_support_agreement(
-        self, session: Session, tree: Tree, vault: Vault, body: support.SupportAgreementRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        vault: Vault,
+        body: support.SupportAgreementRequest,
     ) -> Created[support.SupportAgreementResponse]:
         """Record the support that was agreed for a unit."""
         can_access = partial(self.caller.can_access, tree)
@@ -292,7 +301,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         return Created(support.decrypt_support_agreement(vault, agreement), new)
 
     @http(
-        "POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint", guard="routine"
+        "POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint", everyday=True
     )
     def end_support_agreement(
         self,
@@ -309,7 +318,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "POST",
         "/support-agreements/<uuid:agreement_id>/reopen",
         "membership:appoint",
-        guard="routine",
+        everyday=True,
     )
     def reopen_support_agreement(
         self,
@@ -326,7 +335,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "POST",
         "/support-agreements/<uuid:agreement_id>/void",
         "membership:appoint",
-        guard="routine",
+        everyday=True,
     )
     def void_support_agreement(
         self,

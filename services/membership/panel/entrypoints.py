@@ -19,7 +19,7 @@ from infra.service import http, internal_rpc, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.vault import Vault
 from services.membership.panel import schemas, use_cases
 from services.membership.panel.models import Wave
@@ -40,7 +40,7 @@ PartyWave = Annotated[Wave, check_party_wide]
 
 
 class PanelEntrypoints(EntrypointsBase):
-    @http("POST", "/panel/waves", "membership:organise", guard="lasting")
+    @http("POST", "/panel/waves", "membership:organise", passkey=False)
     def plan_wave(
         self, session: Session, body: schemas.WaveRequest
     ) -> Created[schemas.WaveResponse]:
@@ -61,9 +61,14 @@ class PanelEntrypoints(EntrypointsBase):
         """Read a survey wave."""
         return _with_counts(session, wave)
 
-    @http("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:organise", guard="lasting")
+    @http(
+        "POST",
+        "/panel/waves/<uuid:wave_id>/invitations",
+        "membership:organise",
+        passkey=False,
+    )
     def invite_to_wave(
-        self, session: Session, tree: Tree, wave: PartyWave, body: schemas.InvitationsRequest
+        self, session: Session, tree: LockedTree, wave: PartyWave, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
         """Invite a random sample of members to a survey wave.
 
@@ -73,14 +78,14 @@ class PanelEntrypoints(EntrypointsBase):
         draw, new = invite_sample(session, tree, wave, body)
         return Created(from_attributes(schemas.InvitationsResponse, draw), new)
 
-    @http("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", guard="lasting")
+    @http("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", passkey=False)
     def close_wave(
         self, session: Session, wave: PartyWave, body: schemas.CloseRequest
     ) -> schemas.WaveResponse:
         """Close a round of the member survey, and publish its answers as anonymous events."""
         return _with_counts(session, use_cases.close_wave(session, wave))
 
-    @http("POST", "/panel/answers", None, anonymous=True, max_body=2000)
+    @http("POST", "/panel/answers", None, untraced=True, max_body=2000)
     def answer_panel(
         self, session: Session, vault: Vault, body: schemas.PanelRequest
     ) -> Created[schemas.PanelTaken]:

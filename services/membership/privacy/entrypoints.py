@@ -27,7 +27,7 @@ from infra.programme.tree import Tree
 from infra.service import event_handler, http, timer
 from infra.service.base import LIST_CHANGES
 from infra.validation.partial_dates import first_day
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
     check_prospect,
@@ -182,8 +182,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         "POST",
         "/prospects/<uuid:prospect_id>/erase",
         "membership:erase",
-        checks_itself=("prospect_id",),
-        guard="none",
+        manual_auth=("prospect_id",),
+        passkey=False,
+        change_log=None,
     )
     def erase_prospect(
         self, session: Session, vault: Vault, prospect_id: UUID, body: EraseRequest
@@ -203,8 +204,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/erase",
         "membership:erase",
         public=True,
-        checks_itself=("member_id",),
-        guard="none",
+        manual_auth=("member_id",),
+        passkey=False,
+        change_log=None,
     )
     def erase_member(
         self, session: Session, vault: Vault, member_id: UUID, body: EraseRequest
@@ -231,11 +233,12 @@ class PrivacyEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/pseudonymise",
         "membership:erase",
-        checks_itself=("member_id",),
-        guard="none",
+        manual_auth=("member_id",),
+        passkey=False,
+        change_log=None,
     )
     def pseudonymise_member(
-        self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
+        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EraseRequest
     ) -> CodeNameResponse:
         """Erase a threatened member with a protected identity, and count them under a code name.
 

@@ -17,7 +17,7 @@ from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_ite
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
@@ -88,9 +88,9 @@ class MembersBatch(Batch):
 
 
 class RegisterEntrypoints(EntrypointsBase):
-    @http("POST", "/members", "membership:join", public=True, guard="routine")
+    @http("POST", "/members", "membership:join", public=True, everyday=True)
     def join(
-        self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
+        self, session: Session, tree: LockedTree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
         """Register a person who joins the party."""
         if "membership:write" not in self.caller.scopes:
@@ -112,7 +112,7 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return Created(describe_member(member), new)
 
-    @http("POST", "/members/batch", "membership:write", public=True, guard="lasting")
+    @http("POST", "/members/batch", "membership:write", public=True, passkey=False)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.is_demo and self.caller.subject != DEMO_CALLER:
@@ -123,7 +123,7 @@ class RegisterEntrypoints(EntrypointsBase):
                 tree = self.unit_tree(session, lock=True)
                 part.check(lambda item: self.caller.require_access(tree, item.unit))
                 can_access = partial(self.caller.can_access, tree)
-                outcomes = join_all(session, tree, part.valid, vault, can_access)
+                outcomes = join_all(session, tree, part.valid_items, vault, can_access)
                 units = {each.value.unit for each in outcomes if each.value and each.created}
                 record_effects(session, [(None, None, unit) for unit in units])
             problems = [outcome.problem for outcome in outcomes]
@@ -134,7 +134,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
         return store_items(MemberRequest, body.items, store, self.event_wait)
 
-    @http("POST", "/members/<uuid:member_id>/confirm", "membership:welcome", guard="routine")
+    @http("POST", "/members/<uuid:member_id>/confirm", "membership:welcome", everyday=True)
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
@@ -152,7 +152,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_departure(
-        self, session: Session, tree: Tree, member: Member, body: VoidDepartureRequest
+        self, session: Session, tree: LockedTree, member: Member, body: VoidDepartureRequest
     ) -> RestoredMemberResponse:
         """Undo a member's mistaken departure, and reopen their roles and mentorships."""
         check_revision(member, body.revision)
@@ -166,10 +166,10 @@ class RegisterEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/correct",
         "membership:write",
         public=True,
-        guard="lasting",
+        passkey=False,
     )
     def correct_membership(
-        self, session: Session, tree: Tree, member: Member, body: CorrectionRequest
+        self, session: Session, tree: LockedTree, member: Member, body: CorrectionRequest
     ) -> MemberResponse:
         """Correct how a membership started or ended. Membership statistics are updated too."""
         check_revision(member, body.revision)
@@ -182,7 +182,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
     def transfer_member(
-        self, session: Session, tree: Tree, member: Member, body: TransferRequest
+        self, session: Session, tree: LockedTree, member: Member, body: TransferRequest
     ) -> MemberResponse:
         """Move a member to another unit. This does not count as joining or leaving the party."""
         check_revision(member, body.revision)
@@ -206,10 +206,14 @@ class RegisterEntrypoints(EntrypointsBase):
         return Page(movers.list_movers(view, tree, member, query.to), None)
 
     @http(
-        "POST", "/members/<uuid:member_id>/rejoin", "membership:write", public=True, guard="lasting"
+        "POST",
+        "/members/<uuid:member_id>/rejoin",
+        "membership:write",
+        public=True,
+        passkey=False,
     )
     def rejoin(
-        self, session: Session, tree: Tree, member: Member, body: RejoinRequest
+        self, session: Session, tree: LockedTree, member: Member, body: RejoinRequest
     ) -> MemberResponse:
         """Start a new membership for a former member."""
         check_revision(member, body.revision)
@@ -220,9 +224,9 @@ class RegisterEntrypoints(EntrypointsBase):
         "PATCH",
         "/members/<uuid:member_id>",
         "membership:welcome",
-        checks_itself=("member_id",),
+        manual_auth=("member_id",),
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def change_member(
         self,
@@ -295,14 +299,14 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return PairsResponse(items=pairs, next=page.next, total=total)
 
-    @http("POST", "/duplicates/dismiss", "membership:write", guard="routine")
+    @http("POST", "/duplicates/dismiss", "membership:write", everyday=True)
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         duplicates.dismiss_duplicate(session, body, require_access)
         return body
 
-    @http("POST", "/duplicates/dismiss/void", "membership:write", guard="routine")
+    @http("POST", "/duplicates/dismiss/void", "membership:write", everyday=True)
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Undo the decision that two members are different, so they are listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
@@ -313,8 +317,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/merge",
         "membership:write",
-        checks_itself=("member_id",),
-        guard="routine",
+        manual_auth=("member_id",),
+        everyday=True,
     )
     def merge_member(
         self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
@@ -342,11 +346,11 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/merge/void",
         "membership:write",
-        checks_itself=("member_id",),
-        guard="routine",
+        manual_auth=("member_id",),
+        everyday=True,
     )
     def void_merge(
-        self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: VoidRequest
+        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: VoidRequest
     ) -> MemberResponse:
         """Undo a mistaken merge within 30 days. This needs the same permissions as a merge."""
         self.caller.require(PERSONAL_SCOPE)
@@ -370,7 +374,13 @@ class RegisterEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
         return page
 
-    @http("PUT", "/members/<uuid:member_id>/union-contact", "membership:union", guard="none")
+    @http(
+        "PUT",
+        "/members/<uuid:member_id>/union-contact",
+        "membership:union",
+        passkey=False,
+        change_log=None,
+    )
     def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
         """Record that a member agreed to be contacted about union work, or no longer does.
 

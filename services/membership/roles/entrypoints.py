@@ -13,7 +13,7 @@ from infra.service.token_revocations import TokenRevocations
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
@@ -51,9 +51,9 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
                 check_still_holder(session, caller.person, caller.unit)
         super().check_caller(database, caller)
 
-    @http("POST", "/roles", "membership:welcome", response=held_roles.RoleResponse, guard="routine")
+    @http("POST", "/roles", "membership:welcome", response=held_roles.RoleResponse, everyday=True)
     def start_role(
-        self, session: Session, tree: Tree, body: held_roles.RoleRequest
+        self, session: Session, tree: LockedTree, body: held_roles.RoleRequest
     ) -> Created[HeldRole]:
         """Give a member a role in a unit, such as treasurer, or a volunteer task.
 
@@ -69,7 +69,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/end",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        guard="routine",
+        everyday=True,
     )
     def end_role(
         self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
@@ -84,7 +84,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        guard="routine",
+        everyday=True,
     )
     def evaluate_role(
         self,
@@ -102,7 +102,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/void",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        guard="routine",
+        everyday=True,
     )
     def void_role(
         self, session: Session, held_role: HeldRole, body: held_roles.VoidRequest
@@ -112,9 +112,9 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_roles.void_role(session, held_role)
         return held_role
 
-    @http("POST", "/boards", APPOINT_SCOPE, guard="audited")
+    @http("POST", "/boards", APPOINT_SCOPE, change_log="short")
     def record_board(
-        self, session: Session, tree: Tree, body: boards.BoardRequest
+        self, session: Session, tree: LockedTree, body: boards.BoardRequest
     ) -> boards.BoardResponse:
         """Record a unit's newly elected board: who was re-elected, who is new and who steps down.
 
@@ -172,8 +172,10 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         """Read a role, even if it has ended or was voided."""
         return from_attributes(held_roles.RoleResponse, held_role)
 
-    @http("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest, guard="routine")
-    def add_task(self, session: Session, tree: Tree, body: tasks.TaskRequest) -> Created[LocalTask]:
+    @http("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest, everyday=True)
+    def add_task(
+        self, session: Session, tree: LockedTree, body: tasks.TaskRequest
+    ) -> Created[LocalTask]:
         """Define a task for a unit."""
         return Created(*tasks.add_task(session, tree, body))
 
@@ -182,7 +184,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks/<uuid:task_id>",
         "membership:welcome",
         response=tasks.TaskRequest,
-        guard="routine",
+        everyday=True,
     )
     def change_task(self, session: Session, task: LocalTask, body: tasks.TaskPatch) -> LocalTask:
         """Change an unassigned task."""
@@ -194,7 +196,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks/<uuid:task_id>/withdraw",
         "membership:welcome",
         response=tasks.TaskRequest,
-        guard="routine",
+        everyday=True,
     )
     def withdraw_task(
         self, session: Session, task: LocalTask, body: tasks.WithdrawTaskRequest
@@ -241,7 +243,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/members/<uuid:member_id>/willingness",
         "membership:welcome",
         response=willingness.WillingnessResponse,
-        guard="none",
+        passkey=False,
+        change_log=None,
     )
     def set_willingness(
         self, session: Session, member: Member, body: willingness.WillingnessRequest
@@ -283,9 +286,9 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         units = map(tree.check_known, tree.path(get_own_member(session).unit))
         return Page([from_attributes(nominees.OwnUnit, unit) for unit in units], None)
 
-    @http("POST", "/me/nominees", "me", response=NominationResponse, checks_itself=("unit",))
+    @http("POST", "/me/nominees", "me", response=NominationResponse, manual_auth=("unit",))
     def nominate(
-        self, session: Session, tree: Tree, vault: Vault, body: nominees.NominationRequest
+        self, session: Session, tree: LockedTree, vault: Vault, body: nominees.NominationRequest
     ) -> Created[Nomination]:
         """Nominate somebody by name. The response does not reveal whether they are a member."""
         member = get_own_member(session, lock=True)
@@ -309,10 +312,15 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/nominees/<uuid:nomination_id>/match",
         NOMINATIONS_SCOPE,
         response=NominationResponse,
-        guard="none",
+        passkey=False,
+        change_log=None,
     )
     def match_nominee(
-        self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        nomination: Nomination,
+        body: nominees.MatchRequest,
     ) -> Nomination:
         """Permanently link a nomination, which has only a name, to a member in the register.
 
@@ -321,7 +329,13 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 
-    @http("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE, guard="none")
+    @http(
+        "POST",
+        "/nominees/<uuid:nomination_id>/discard",
+        NOMINATIONS_SCOPE,
+        passkey=False,
+        change_log=None,
+    )
     def discard_nominee(
         self, session: Session, nomination: Nomination, body: nominees.DiscardNominationRequest
     ) -> NominationResponse:

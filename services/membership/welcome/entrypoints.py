@@ -11,7 +11,7 @@ from infra.service import event_handler, http
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
@@ -78,7 +78,14 @@ class WelcomeEntrypoints(EntrypointsBase):
         """Count the people on each list of people to phone. This reads no personal data."""
         return call_lists.count_people(session, tree, query.unit)
 
-    @http("POST", "/call-list/search", CONTACTS_SCOPE, writes=False, guard="none")
+    @http(
+        "POST",
+        "/call-list/search",
+        CONTACTS_SCOPE,
+        writes=False,
+        passkey=False,
+        change_log=None,
+    )
     def search_people_to_call(
         self,
         session: Session,
@@ -123,7 +130,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/calls",
         "membership:welcome",
         response=MemberCallResponse,
-        guard="routine",
+        everyday=True,
     )
     def record_member_call(
         self, session: Session, member: Member, body: MemberCallRequest
@@ -139,8 +146,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/member-calls/<uuid:call_id>/void",
         "membership:welcome",
         response=MemberCallResponse,
-        checks_itself=("call_id",),
-        guard="routine",
+        manual_auth=("call_id",),
+        everyday=True,
     )
     def void_member_call(self, session: Session, call_id: UUID, body: VoidRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The previous call becomes the latest again."""
@@ -162,10 +169,10 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
-        guard="routine",
+        everyday=True,
     )
     def start_mentorship(
-        self, session: Session, tree: Tree, body: mentorships.MentorshipRequest
+        self, session: Session, tree: LockedTree, body: mentorships.MentorshipRequest
     ) -> Created[Mentorship]:
         """Start a mentorship."""
         return Created(*mentorships.start_mentorship(session, tree, body))
@@ -175,7 +182,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships/<uuid:mentorship_id>/end",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
-        guard="routine",
+        everyday=True,
     )
     def end_mentorship(
         self, session: Session, mentorship: Mentorship, body: EndRequest

@@ -84,12 +84,12 @@ class GoalEntrypoints(WithLag):
     boards = Shared(lambda resources: BoardCache(resources.database))
     last_check = Shared(lambda _: statuses.LastCheck())
 
-    @http("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals", "metrics:read", manual_auth=ANY_UNIT, public=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 
-    @http("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>", "metrics:read", manual_auth=ANY_UNIT, public=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
@@ -108,7 +108,7 @@ class GoalEntrypoints(WithLag):
             behind_seconds=board.behind_seconds,
         )
 
-    @http("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/breakdown", "metrics:read", manual_auth=ANY_UNIT, public=True)
     def get_goal_breakdown(
         self, session: Session, tree: Tree, key: str, query: BreakdownQuery
     ) -> BreakdownResponse:
@@ -117,7 +117,7 @@ class GoalEntrypoints(WithLag):
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
-    @http("GET", "/member-counts", "metrics:read", checks_itself=ANY_UNIT)
+    @http("GET", "/member-counts", "metrics:read", manual_auth=ANY_UNIT)
     def list_member_counts(
         self, session: Session, tree: Tree, query: BreakdownQuery
     ) -> MemberCountsResponse:
@@ -125,7 +125,7 @@ class GoalEntrypoints(WithLag):
         period = requested_period(query.year, query.as_of)
         return GoalReader(session, tree, period).member_counts(query.unit, query.level)
 
-    @http("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals.csv", "metrics:read", manual_auth=ANY_UNIT, public=True)
     def export_goals(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as CSV.
 
@@ -133,12 +133,12 @@ class GoalEntrypoints(WithLag):
         """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @http("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/goals.xlsx", "metrics:read", manual_auth=ANY_UNIT, public=True)
     def export_goal_workbook(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @http("GET", "/commitments/open", "metrics:read", checks_itself=ANY_UNIT)
+    @http("GET", "/commitments/open", "metrics:read", manual_auth=ANY_UNIT)
     def list_open_commitments(
         self, session: Session, tree: Tree, query: BoardQuery
     ) -> OpenCommitmentsResponse:
@@ -152,7 +152,7 @@ class GoalEntrypoints(WithLag):
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @http("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT, public=True)
+    @http("GET", "/targets", "metrics:read", manual_auth=ANY_UNIT, public=True)
     def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
         reader = GoalReader(session, tree, requested_period(query.year))
@@ -163,7 +163,7 @@ class GoalEntrypoints(WithLag):
         """Whether a unit has been given a target for any goal and year."""
         return TargetsStatus(has_targets=queries.has_targets(session, query.unit))
 
-    @http("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", guard="lasting")
+    @http("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", passkey=False)
     def change_targets(
         self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
     ) -> ChangedGoals:
@@ -177,7 +177,7 @@ class GoalEntrypoints(WithLag):
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[each.key for each in body.goals])
 
-    @http("PUT", TARGET_URL, "metrics:targets", public=True, guard="lasting")
+    @http("PUT", TARGET_URL, "metrics:targets", public=True, passkey=False)
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
@@ -192,7 +192,7 @@ class GoalEntrypoints(WithLag):
             self._check_above(tree, unit)
         return breakdown.give_target(reader, goal, unit, body, by=by)
 
-    @http("DELETE", TARGET_URL, "metrics:targets", public=True, guard="lasting")
+    @http("DELETE", TARGET_URL, "metrics:targets", public=True, passkey=False)
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:
@@ -215,7 +215,7 @@ class GoalEntrypoints(WithLag):
         goal = get_goal(key)
         return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
 
-    @http("POST", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
+    @http("POST", f"{TARGET_URL}/break-down", "metrics:targets", passkey=False)
     def break_target_down(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
     ) -> BreakDownResponse:
@@ -224,7 +224,7 @@ class GoalEntrypoints(WithLag):
         reader = _year_reader(session, tree, year)
         return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
-    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
+    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", passkey=False)
     def set_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:

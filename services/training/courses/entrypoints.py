@@ -46,7 +46,7 @@ class CourseEntrypoints(Service):
         for event in events:
             hand_over_courses(session, resolve_merge(session, event.data))
 
-    @http("POST", "/courses", "training:write", guard="routine")
+    @http("POST", "/courses", "training:write", everyday=True)
     def create_course(
         self, session: Session, tree: Tree, body: catalogue.CourseRequest
     ) -> Created[catalogue.CourseResponse]:
@@ -55,7 +55,7 @@ class CourseEntrypoints(Service):
         (response,) = _course_responses(session, [course])
         return Created(response, new)
 
-    @http("PATCH", "/courses/<uuid:course_id>", "training:write", guard="routine")
+    @http("PATCH", "/courses/<uuid:course_id>", "training:write", everyday=True)
     def change_course(
         self, session: Session, course: Course, body: catalogue.CourseChange
     ) -> catalogue.CourseResponse:
@@ -63,7 +63,7 @@ class CourseEntrypoints(Service):
         catalogue.change_course(session, course, body)
         return _course_responses(session, [course])[0]
 
-    @http("PUT", "/courses/<uuid:course_id>/required", "training:write", guard="routine")
+    @http("PUT", "/courses/<uuid:course_id>/required", "training:write", everyday=True)
     def set_required_courses(
         self, session: Session, course: Course, body: catalogue.RequiredRequest
     ) -> catalogue.CourseResponse:
@@ -83,14 +83,14 @@ class CourseEntrypoints(Service):
         "GET",
         "/courses/<uuid:course_id>",
         "training:read",
-        checks_itself=("course_id",),
+        manual_auth=("course_id",),
         public=True,
     )
     def get_course(self, session: Session, course_id: UUID) -> catalogue.CourseResponse:
         """Read a course. Any unit can do so, because any unit can hold a session of it."""
         return _course_responses(session, [get_row(session, Course, course_id)])[0]
 
-    @http("POST", "/sessions", "training:write", public=True, guard="routine")
+    @http("POST", "/sessions", "training:write", public=True, everyday=True)
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
@@ -98,7 +98,7 @@ class CourseEntrypoints(Service):
         course_session, new = sessions.plan_session(session, tree, body)
         return Created(_session_responses(session, [course_session])[0], new)
 
-    @http("PATCH", "/sessions/<uuid:session_id>", "training:write", guard="routine")
+    @http("PATCH", "/sessions/<uuid:session_id>", "training:write", everyday=True)
     def change_session(
         self,
         session: Session,
@@ -139,7 +139,7 @@ class CourseEntrypoints(Service):
         text = render(str(course_session.id), course.title, clock.today(), (occasion,))
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @http("POST", "/sessions/<uuid:session_id>/cancel", "training:write", guard="routine")
+    @http("POST", "/sessions/<uuid:session_id>/cancel", "training:write", everyday=True)
     def cancel_session(
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest
     ) -> sessions.SessionResponse:

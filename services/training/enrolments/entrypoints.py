@@ -74,9 +74,9 @@ class EnrolmentEntrypoints(Service):
         "POST",
         "/sessions/<uuid:session_id>/enrolments",
         "training:write",
-        checks_itself=("session_id",),
+        manual_auth=("session_id",),
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def enrol(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
@@ -111,7 +111,7 @@ class EnrolmentEntrypoints(Service):
         "GET",
         "/members/<uuid:member_id>/courses",
         "training:read",
-        checks_itself=("member_id",),
+        manual_auth=("member_id",),
         public=True,
     )
     def get_member_courses(
@@ -126,9 +126,9 @@ class EnrolmentEntrypoints(Service):
         "/sessions/<uuid:session_id>/enrolments/<uuid:member_id>/withdraw",
         "training:write",
         response=schemas.EnrolmentResponse,
-        checks_itself=("session_id", "member_id"),
+        manual_auth=("session_id", "member_id"),
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def withdraw_enrolment(
         self,
@@ -157,9 +157,9 @@ class EnrolmentEntrypoints(Service):
         "/sessions/<uuid:session_id>/completions",
         "training:write",
         response=completions.CompletionResponse,
-        checks_itself=("session_id",),
+        manual_auth=("session_id",),
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def complete_course(
         self, session: Session, tree: Tree, session_id: UUID, body: completions.CompletionRequest
@@ -187,7 +187,7 @@ class EnrolmentEntrypoints(Service):
         "/completions/<uuid:completion_id>",
         "training:read",
         response=completions.CompletionResponse,
-        checks_itself=("completion_id",),
+        manual_auth=("completion_id",),
         public=True,
     )
     def get_completion(self, session: Session, tree: Tree, completion_id: UUID) -> Completion:
@@ -196,7 +196,7 @@ class EnrolmentEntrypoints(Service):
             session, partial(self.caller.can_access, tree), completion_id
         )
 
-    @http("POST", "/completions/batch", "training:write", public=True, guard="routine")
+    @http("POST", "/completions/batch", "training:write", public=True, everyday=True)
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(
@@ -208,9 +208,9 @@ class EnrolmentEntrypoints(Service):
         "/completions/<uuid:completion_id>/void",
         "training:write",
         response=completions.CompletionResponse,
-        checks_itself=("completion_id",),
+        manual_auth=("completion_id",),
         public=True,
-        guard="routine",
+        everyday=True,
     )
     def void_completion(
         self,
@@ -237,7 +237,7 @@ class EnrolmentEntrypoints(Service):
         "/me/enrolments/<uuid:session_id>",
         "me",
         response=own_courses.OwnEnrolmentResponse,
-        checks_itself=("session_id",),
+        manual_auth=("session_id",),
     )
     def enrol_self(
         self, session: Session, tree: Tree, session_id: UUID, body: own_courses.OwnEnrolmentRequest
@@ -251,7 +251,7 @@ class EnrolmentEntrypoints(Service):
         "/me/enrolments/<uuid:session_id>/withdraw",
         "me",
         response=own_courses.OwnEnrolmentResponse,
-        checks_itself=("session_id",),
+        manual_auth=("session_id",),
     )
     def withdraw_self(
         self, session: Session, session_id: UUID, body: own_courses.OwnEnrolmentRequest
@@ -353,4 +353,4 @@ class EnrolmentEntrypoints(Service):
     ) -> list[CreateResult[Completion]]:
         with self.database.transaction() as session:
             can_access = partial(self.caller.can_access, self.units.tree(session))
-            return completions.complete_courses(session, can_access, part.valid)
+            return completions.complete_courses(session, can_access, part.valid_items)

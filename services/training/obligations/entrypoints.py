@@ -66,7 +66,7 @@ class ObligationEntrypoints(Service):
         """Count training obligations by status, for a unit and each of its direct children."""
         return Page(queries.summarise_parts(session, tree, query), None)
 
-    @http("POST", "/obligations/open", "training:write", guard="routine")
+    @http("POST", "/obligations/open", "training:write", everyday=True)
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
@@ -84,7 +84,7 @@ class ObligationEntrypoints(Service):
             if batch.selected < size or opened == limit:
                 return schemas.OpeningResponse(opened=opened)
 
-    @http("POST", "/offers", "training:offer", response=offers.OfferResponse, guard="routine")
+    @http("POST", "/offers", "training:offer", response=offers.OfferResponse, everyday=True)
     def record_offer(
         self, session: Session, tree: Tree, body: offers.OfferRequest
     ) -> Created[Offer]:
@@ -95,7 +95,7 @@ class ObligationEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return Created(*offers.record_offer(session, can_access, body))
 
-    @http("POST", "/offers/batch", "training:write", guard="routine")
+    @http("POST", "/offers/batch", "training:write", everyday=True)
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(
@@ -107,8 +107,8 @@ class ObligationEntrypoints(Service):
         "/offers/<uuid:offer_id>/withdraw",
         "training:offer",
         response=offers.OfferResponse,
-        checks_itself=("offer_id",),
-        guard="routine",
+        manual_auth=("offer_id",),
+        everyday=True,
     )
     def withdraw_offer(
         self, session: Session, tree: Tree, offer_id: UUID, body: offers.WithdrawalRequest
@@ -126,8 +126,8 @@ class ObligationEntrypoints(Service):
         "/members/<uuid:member_id>/offers/withdraw",
         "training:offer",
         response=offers.KindWithdrawalResponse,
-        checks_itself=("member_id",),
-        guard="routine",
+        manual_auth=("member_id",),
+        everyday=True,
     )
     def withdraw_member_offers(
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest
@@ -155,4 +155,4 @@ class ObligationEntrypoints(Service):
     def _store_offers(self, part: LoadedItems[offers.OfferRequest]) -> list[CreateResult[Offer]]:
         with self.database.transaction() as session:
             can_access = partial(self.caller.can_access, self.units.tree(session))
-            return offers.record_offers(session, can_access, part.valid)
+            return offers.record_offers(session, can_access, part.valid_items)

@@ -22,7 +22,7 @@ class PictureEntrypoints(Service):
         "campaign:activities",
         max_body=MAX_PICTURE_BODY,
         writes=False,
-        guard="routine",
+        everyday=True,
     )
     def set_activity_picture(
         self, activity: OrganisedActivity, body: PictureRequest
@@ -32,14 +32,14 @@ class PictureEntrypoints(Service):
         title = select(Activity.title).filter_by(id=activity.id)
         return upload_picture(self.database, activity.picture_owner, body, title)
 
-    @http("DELETE", PICTURE_URL, "campaign:activities", guard="routine")
+    @http("DELETE", PICTURE_URL, "campaign:activities", everyday=True)
     def delete_activity_picture(
         self, session: Session, activity: OrganisedActivity
     ) -> PictureResponse:
         """Remove the picture of an activity and the other dates of its series, if there is one."""
         return delete_picture(session, activity.picture_owner)
 
-    @http("GET", f"{PICTURE_URL}/<name>", None, polled=True)
+    @http("GET", f"{PICTURE_URL}/<name>", None, quiet=True)
     def get_activity_picture_file(
         self, session: Session, activity_id: UUID, name: str
     ) -> RawResponse:

@@ -15,7 +15,7 @@ from infra.service import http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.petitions import schemas, signers, signing, use_cases
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import NoContent, PetitionResponse
@@ -34,9 +34,9 @@ UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
 
 class PetitionEntrypoints(EntrypointsBase):
-    @http("POST", "/petitions", ORGANISE, guard="lasting")
+    @http("POST", "/petitions", ORGANISE, passkey=False)
     def create_petition(
-        self, session: Session, tree: Tree, body: schemas.PetitionRequest
+        self, session: Session, tree: LockedTree, body: schemas.PetitionRequest
     ) -> Created[PetitionResponse]:
         """Start a petition. Its public page opens at once, for at most a year."""
         petition, is_new = use_cases.create_petition(session, tree, body)
@@ -51,7 +51,7 @@ class PetitionEntrypoints(EntrypointsBase):
         petitions = page(session, own, (Petition.last_day, Petition.id), query)
         return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
 
-    @http("GET", "/petitions/<uuid:petition_id>", None, checks_itself=("petition_id",))
+    @http("GET", "/petitions/<uuid:petition_id>", None, manual_auth=("petition_id",))
     def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
         """Get a petition and its number of signatures, without the signers' names."""
         return describe_petition(session, tree, get_row(session, Petition, petition_id))
@@ -62,9 +62,9 @@ class PetitionEntrypoints(EntrypointsBase):
         unit = get_own_member(session).unit
         return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
 
-    @http("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, guard="lasting")
+    @http("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, passkey=False)
     def change_petition(
-        self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionPatch
+        self, session: Session, tree: LockedTree, petition: Petition, body: schemas.PetitionPatch
     ) -> PetitionResponse:
         """Change a petition.
 
@@ -74,25 +74,29 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(session, tree, petition)
 
-    @http("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, guard="lasting")
+    @http("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, passkey=False)
     def close_petition(
-        self, session: Session, tree: Tree, petition: Petition, body: NoContent
+        self, session: Session, tree: LockedTree, petition: Petition, body: NoContent
     ) -> PetitionResponse:
         """Close a petition before its last day has passed. This is final."""
         use_cases.close_petition(petition)
         return describe_petition(session, tree, petition)
 
-    @http("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, guard="lasting")
+    @http("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, passkey=False)
     def write_petition_outcome(
-        self, session: Session, tree: Tree, petition: Petition, body: schemas.OutcomeRequest
+        self, session: Session, tree: LockedTree, petition: Petition, body: schemas.OutcomeRequest
     ) -> PetitionResponse:
         """Publish a closed petition's outcome and mail it to the signers. It cannot be changed."""
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(session, tree, petition)
 
-    @http("POST", UPDATES_URL, ORGANISE, guard="lasting")
+    @http("POST", UPDATES_URL, ORGANISE, passkey=False)
     def write_petition_update(
-        self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionUpdateRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        petition: Petition,
+        body: schemas.PetitionUpdateRequest,
     ) -> PetitionResponse:
         """Publish a dated update on a petition's page."""
         use_cases.write_update(petition, body.id, body.text)
@@ -102,11 +106,11 @@ class PetitionEntrypoints(EntrypointsBase):
         "DELETE",
         f"{UPDATES_URL}/<uuid:update_id>",
         ORGANISE,
-        checks_itself=("update_id",),
-        guard="lasting",
+        manual_auth=("update_id",),
+        passkey=False,
     )
     def delete_petition_update(
-        self, session: Session, tree: Tree, petition: Petition, update_id: UUID
+        self, session: Session, tree: LockedTree, petition: Petition, update_id: UUID
     ) -> PetitionResponse:
         """Remove an update from a petition's page."""
         use_cases.delete_update(petition, update_id)
@@ -114,7 +118,7 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @http("POST", "/petitions/<uuid:petition_id>/take-down", CHAIR_SCOPE)
     def take_down_petition(
-        self, session: Session, tree: Tree, petition: Petition, body: TakedownRequest
+        self, session: Session, tree: LockedTree, petition: Petition, body: TakedownRequest
     ) -> PetitionResponse:
         """Replace a petition's texts with "Removed", for good. The signatures are kept.
 
@@ -129,7 +133,7 @@ class PetitionEntrypoints(EntrypointsBase):
         ORGANISE,
         max_body=MAX_PICTURE_BODY,
         writes=False,
-        guard="lasting",
+        passkey=False,
     )
     def set_petition_picture(
         self, tree: Tree, petition: Petition, body: PictureRequest
@@ -139,12 +143,12 @@ class PetitionEntrypoints(EntrypointsBase):
         title = select(Petition.title).filter_by(id=petition.id)
         return upload_picture(self.database, petition.picture_owner, body, title)
 
-    @http("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, guard="lasting")
+    @http("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, passkey=False)
     def delete_petition_picture(self, session: Session, petition: Petition) -> PictureResponse:
         """Remove a petition's picture, if it has one."""
         return delete_picture(session, petition.picture_owner)
 
-    @http("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, polled=True)
+    @http("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, quiet=True)
     def get_petition_picture_file(
         self, session: Session, petition_id: UUID, name: str
     ) -> RawResponse:
@@ -170,8 +174,9 @@ class PetitionEntrypoints(EntrypointsBase):
         "POST",
         "/signatures/<uuid:signature_id>/remove",
         ORGANISE,
-        checks_itself=("signature_id",),
-        guard="none",
+        manual_auth=("signature_id",),
+        passkey=False,
+        change_log=None,
     )
     def remove_signature(self, session: Session, signature_id: UUID, body: NoContent) -> NoContent:
         """Delete a signature that is fake, or at the signer's request. This is audit-logged."""

@@ -215,7 +215,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.single_sign_on_field)
 
-    @http("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome", guard="routine")
+    @http("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome", everyday=True)
     def remove_member_bounce(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> EmptyRequest:
@@ -228,7 +228,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/opt-out",
         "membership:welcome",
         public=True,
-        guard="lasting",
+        passkey=False,
     )
     def record_member_opt_out(
         self, session: Session, member: Member, body: OptOutRequest
@@ -238,7 +238,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         return body
 
     @http(
-        "POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome", guard="routine"
+        "POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome", everyday=True
     )
     def remove_prospect_bounce(
         self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest

@@ -8,7 +8,7 @@ from infra.service import http, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
 from services.membership.register.lapses import endings
@@ -29,9 +29,11 @@ class LapseEntrypoints(EntrypointsBase):
         """Preview ending the memberships whose fee is unpaid after the programme's lapse period."""
         return endings.preview_lapses(session, tree, query.unit)
 
-    @http("POST", "/lapses/endings", "membership:write", response=EndingResponse, guard="audited")
+    @http(
+        "POST", "/lapses/endings", "membership:write", response=EndingResponse, change_log="short"
+    )
     def end_lapses(
-        self, session: Session, tree: Tree, body: endings.EndingRequest
+        self, session: Session, tree: LockedTree, body: endings.EndingRequest
     ) -> Created[LapseEnding]:
         """Start ending the lapsed memberships in a unit and below it, except those of officers.
 
@@ -43,8 +45,8 @@ class LapseEntrypoints(EntrypointsBase):
         "POST",
         "/lapses/endings/<uuid:ending_id>/undo",
         "membership:write",
-        checks_itself=("ending_id",),
-        guard="audited",
+        manual_auth=("ending_id",),
+        change_log="short",
     )
     def undo_ended_lapses(
         self, session: Session, ending_id: UUID, body: EmptyRequest
@@ -56,7 +58,9 @@ class LapseEntrypoints(EntrypointsBase):
         return from_attributes(EndingResponse, ending)
 
     @http("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE)
-    def reinstate(self, session: Session, tree: Tree, member: Member, body: EmptyRequest) -> Fee:
+    def reinstate(
+        self, session: Session, tree: LockedTree, member: Member, body: EmptyRequest
+    ) -> Fee:
         """Void the departure of somebody who was ended as unpaid, and whose fee covers today."""
         endings.reinstate(session, tree, member)
         return Fee(paid_until=member.paid_until)

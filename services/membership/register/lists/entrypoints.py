@@ -74,7 +74,7 @@ class ListEntrypoints(EntrypointsBase):
         """Count the members on each predefined list, such as `unpaid`, without personal data."""
         return named_lists.count_lists(session, tree, query)
 
-    @http("POST", "/member-list/search", NAMES_SCOPE, guard="none")
+    @http("POST", "/member-list/search", NAMES_SCOPE, passkey=False, change_log=None)
     def search_member_lists(
         self, tree: Tree, vault: Vault, body: SearchRequest, headers: RequiredPurpose
     ) -> named_lists.FoundListedMembers:
@@ -136,7 +136,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((each.id for each in roll.voters), headers.purpose, "export")
         return roll
 
-    @http("GET", "/letters/<uuid:message_id>", "membership:letters", checks_itself=("message_id",))
+    @http("GET", "/letters/<uuid:message_id>", "membership:letters", manual_auth=("message_id",))
     def export_letters(
         self, tree: Tree, vault: Vault, message_id: UUID, headers: RequiredPurpose
     ) -> letters.LettersResponse:
@@ -160,7 +160,15 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(people, headers.purpose, "export")
         return letters.address_letters(people.values(), copy.details, is_formal=copy.is_formal)
 
-    @http("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True, guard="none")
+    @http(
+        "POST",
+        "/members/search",
+        CONTACTS_SCOPE,
+        writes=False,
+        public=True,
+        passkey=False,
+        change_log=None,
+    )
     def search_members(
         self,
         session: Session,
@@ -191,7 +199,7 @@ class ListEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 
-    @http("POST", "/names/search", NAMES_SCOPE, guard="none")
+    @http("POST", "/names/search", NAMES_SCOPE, passkey=False, change_log=None)
     def search_names(
         self, tree: Tree, vault: Vault, body: profiles.NamesRequest, headers: RequiredPurpose
     ) -> profiles.NamesResponse:
@@ -225,7 +233,15 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((each.id for each in page.items), headers.purpose, "list")
         return page
 
-    @http("POST", "/fees/search", FEES_SCOPE, writes=False, public=True, guard="none")
+    @http(
+        "POST",
+        "/fees/search",
+        FEES_SCOPE,
+        writes=False,
+        public=True,
+        passkey=False,
+        change_log=None,
+    )
     def search_fees(
         self,
         session: Session,
@@ -297,7 +313,7 @@ class ListEntrypoints(EntrypointsBase):
                 report_export(session, tree, caller, query.unit)
         return page
 
-    @http("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True, guard="routine")
+    @http("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True, everyday=True)
     def set_fee(
         self,
         session: Session,

@@ -22,7 +22,7 @@ from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import ROOT, Tree
 from infra.service import http, internal_rpc
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.permissions import NAMES_SCOPE
 from services.membership.member_details.privacy_notice import current_version
@@ -145,14 +145,14 @@ class OwnPageEntrypoints(EntrypointsBase):
 
     @http("POST", "/me/tasks", "me")
     def take_task(
-        self, session: Session, tree: Tree, vault: Vault, body: tasks.TakeTaskRequest
+        self, session: Session, tree: LockedTree, vault: Vault, body: tasks.TakeTaskRequest
     ) -> tasks.OwnTasks:
         """Take a vacant volunteer task from today. Responds with 409 if it is already taken."""
         with acting_for_self(session) as member:
             tasks.take_task(session, tree, member, body.task_id)
             return tasks.list_tasks(session, vault, tree, member)
 
-    @http("POST", "/me/tasks/<uuid:role_id>/end", "me", checks_itself=("role_id",))
+    @http("POST", "/me/tasks/<uuid:role_id>/end", "me", manual_auth=("role_id",))
     def end_my_task(
         self, session: Session, vault: Vault, role_id: UUID, body: details.EmptyRequest
     ) -> tasks.OwnTasks:
@@ -225,9 +225,7 @@ class LeaderEntrypoints(EntrypointsBase):
             view = self._view(session, vault, leaders.FINDING)
             return leaders.name_offers(view, tree, offers.items, query)
 
-    @http(
-        "GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",)
-    )
+    @http("GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", manual_auth=("activity_id",))
     def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
         """List who signed up for an activity that the caller leads, within a week of its date.
 

@@ -52,8 +52,8 @@ class Service:
     def store_all(self, items: list[dict[str, Any]]) -> BatchResponse:
         def store(part: LoadedItems[Item]) -> list[CreateResult[Item]]:
             part.check(self.check)
-            self.stored += [item.member for item in part.valid]
-            return [CreateResult(item.id, item, created=True) for item in part.valid]
+            self.stored += [item.member for item in part.valid_items]
+            return [CreateResult(item.id, item, created=True) for item in part.valid_items]
 
         return store_items(Item, items, store, self.event_wait)
 

@@ -14,8 +14,8 @@ class Endpoint:
     """An endpoint that echoes the request body."""
 
     url = "/"
-    anonymous = True
-    polled = False
+    untraced = True
+    quiet = False
     route = None
 
     def __init__(self) -> None:

@@ -32,7 +32,7 @@ def store(items: Sequence[Any]) -> BatchResponse:
         assert len(part.items) <= PART_ITEMS
         return [
             CreateResult(UUID(int=item.number), item, created=item.number % 2 == 0)
-            for item in part.valid
+            for item in part.valid_items
         ]
 
     return store_items(Item, items, store_part, no_wait())

@@ -43,7 +43,7 @@ function view(offer) {
       <p class="soft">${demoText("invented")}</p>
       ${demo.progress < 1 ? progress() : nothing}
     </div>
-    <section class="card trials"><h2>${t("demo.others")}</h2>${choices(entries)}</section>
+    <section class="card other-roles"><h2>${t("demo.others")}</h2>${choices(entries)}</section>
     <div class="others">
       <a href=${addresses.meet}>${t("start.curious")}</a>
       <button class="quiet" @click=${signIn}>${t("demo.sign_in")}</button>

@@ -1,4 +1,1 @@
-"""Infrastructure shared by all services.
-
-`domain` has the party's concepts, and the rest is the technical base. See infra/README.md.
-"""
+"""The small framework on top of nameko that all services share. See infra/README.md."""

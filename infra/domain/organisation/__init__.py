@@ -1,1 +1,1 @@
-"""Business rules and party data that several services share."""
+"""Each service's copy of the units, roles and members, which events keep up to date."""

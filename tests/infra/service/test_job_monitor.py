@@ -26,7 +26,7 @@ class Replica:
             name = "campaign"
             monitor = JobMonitor()
 
-            @jobs.job(24 * 3600, at_start=False)
+            @jobs.timer(interval=24 * 3600)
             def sweep(self) -> bool:
                 replica.work()
                 return False

@@ -3,9 +3,9 @@ MAKEFLAGS += --no-print-directory
 TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
-# Runs a command once no other heavy run is under way. Tests of whole folders and benchmarks wait by themselves.
+# Prefix that makes a command wait for the machine-wide lock on heavy runs. Benchmarks and tests of whole folders take the lock themselves.
 IN_TURN = .venv/bin/python -m tests.support.machine_lock
-# The tests start hundreds of processes: each would compile the project anew where this is set.
+# Cleared, so that the hundreds of processes that the tests start reuse bytecode.
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
@@ -22,7 +22,7 @@ run: ## start all services in one process, and fill in the demo
 	@scripts/setup run
 	@.venv/bin/samtal demo
 
-# These tests hardly wait, so more workers than processors would only repeat the collection.
+# These tests are CPU-bound, so more workers than processors would only repeat the test collection.
 test: setup ## run the quick tests, which need only Python; TESTS=tests/metrics runs a part of them
 	@scripts/run-tests --kind quick --numprocesses logical --maxprocesses 4 $(TESTS) $(PYTEST_ARGS)
 
@@ -42,7 +42,7 @@ test-containers: setup ## run the tests that need Docker
 	@$(IN_TURN) tests/containers/images/provide
 	@$(IN_TURN) scripts/run-tests --numprocesses 0 --kind containers $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
 
-# The containers have a run of their own, since they need one process and the machine's clock, and would disturb Chromium.
+# The container tests run separately, because they need a single pytest process and the real clock, and Docker's network changes abort Chromium's requests.
 test-all: setup ## run the tests of all kinds, with more generated examples
 	@scripts/servers-install
 	@failed=0; \
@@ -90,7 +90,7 @@ check-lint:
 check-types:
 	.venv/bin/mypy
 
-# The second call lets the tests and tools import development packages, and leave the product's packages unused.
+# The second call lets tests and tools import development packages (DEP004), and not use every runtime package (DEP002).
 check-dependencies:
 	.venv/bin/deptry infra services samtal
 	.venv/bin/deptry tests bench scripts examples --ignore DEP002,DEP004

@@ -1,10 +1,10 @@
-# Samtal for real: a broker, a database server, the services and one door to them.
+# The production stack: RabbitMQ, PostgreSQL, the six services and an nginx gateway.
 #
-#   docker compose up    # on this machine only
-#   scripts/install      # for everybody, with https and mail
-#   scripts/upgrade      # later: a new version, and security fixes for the images, whose tags name a series
+#   docker compose up    # runs Samtal on localhost only
+#   scripts/install      # makes it public, with https and mail
+#   scripts/upgrade      # installs a new version, and the latest patch releases of the images
 #
-# The first start makes secrets/samtal.env. Keep a copy of that file: a backup cannot be read without it.
+# The first start creates secrets/samtal.env. Keep a copy of that file: a backup cannot be read without it.
 # Settings go into .env: docs/operating/configure.md. Apply them with `docker compose up --detach`.
 
 name: samtal
@@ -18,7 +18,7 @@ x-hardened: &hardened
 
 x-samtal: &samtal
   <<: *hardened
-  # Built once, for `secrets`. The tag never changes, so the operator's commands work in the middle of an upgrade.
+  # Built once, by the `secrets` service. The tag never changes, so the operator's commands work in the middle of an upgrade.
   image: samtal:local
   pull_policy: never
   user: "10001:10001"
@@ -26,13 +26,13 @@ x-samtal: &samtal
   tmpfs: [/tmp]
   env_file: [{path: .env, required: false}]
   volumes: [&programmes "./programmes:/app/programmes:ro"]
-  # Longer than a service gives the requests it has in hand.
+  # Longer than the services' shutdown timeout, so that running requests can finish.
   stop_grace_period: 30s
   deploy:
     resources:
       limits: {cpus: "2", memory: 512M, pids: 200}
 
-# The passwords in .env. Only the containers that need one get it back.
+# Blanks the passwords from .env, and the settings that go with them. Containers that need one set it again.
 x-blank-secrets: &blank-secrets
   SAMTAL_DATABASE_ADMIN: ""
   SAMTAL_BROKER_ADMIN: ""
@@ -47,7 +47,7 @@ x-settings: &settings
   SAMTAL_INSTALLATION: compose
   SAMTAL_EXTERNAL_SERVERS: ${SAMTAL_DATABASE_ADMIN:+postgres} ${SAMTAL_BROKER_ADMIN:+rabbitmq}
   SAMTAL_HOME: /tmp/samtal
-  # Passkeys are bound to its host name: docs/operating/configure.md#the-public-address
+  # Passkeys are bound to this URL's host name: docs/operating/configure.md#the-public-address
   SAMTAL_PUBLIC_URL: ${SAMTAL_PUBLIC_URL:-http://localhost:8080}
   SAMTAL_DEFAULT_HOST: "{service}"
   SAMTAL_LOG_FORMAT: ${SAMTAL_LOG_FORMAT:-json}
@@ -59,20 +59,20 @@ x-environment: &environment
   <<: *settings
   SAMTAL_SERVICE_KEY_FILE: /run/secrets/service_key
 
-# The database alone is waited for: a service is ready without the broker and without its peers.
+# A service waits only for the migrations, because it can become ready without the broker or the other services.
 x-service: &service
   <<: *samtal
   depends_on:
     migrate: {condition: service_completed_successfully}
 
-# The operator's commands: they alone can open every database.
+# For the containers that run the operator's commands. Only they have the credentials of every service's database.
 x-operator: &operator
   <<: *samtal
   volumes:
     - *programmes
     - secrets-operator:/run/secrets:ro
     - &backups ${SAMTAL_BACKUP_FOLDER:-./backups}:/backups
-    # On disk, since a restore unpacks its backup here. Every user may write to it.
+    # A volume instead of a tmpfs, because a restore unpacks its backup here. It is writable for every user.
     - operator:/var/tmp
     - certificate:/var/lib/certificate
   environment:
@@ -88,9 +88,9 @@ x-operator: &operator
 x-after-secrets: &after-secrets
   secrets: {condition: service_completed_successfully}
 
-# Patient, since `docker compose up` gives up when one container is unhealthy for a moment.
-# On a busy machine a start takes minutes. The start period ends at the first success.
-# Each check starts processes, so frequent checks would be a large part of an idle server's work.
+# The limits are generous, because `docker compose up` fails as soon as a container is unhealthy, and starting can
+# take minutes on a busy machine. The start period ends at the first successful check.
+# The interval is long, because each check starts processes, which would be much of an idle server's load.
 x-health: &health
   interval: 30s
   timeout: 20s
@@ -98,7 +98,7 @@ x-health: &health
   start_period: 10m
 
 services:
-  # Gives each container its own secrets, made from secrets/samtal.env and from a secret that never leaves this machine.
+  # Writes each container's secrets to its volume. They are derived from secrets/samtal.env and a secret that stays on this machine.
   secrets:
     <<: *samtal
     build: {context: ., dockerfile: infra/deploy/Dockerfile, args: {SAMTAL_COMMIT: "${SAMTAL_COMMIT:-}"}}
@@ -130,9 +130,9 @@ services:
   rabbitmq:
     <<: *hardened
     extends: {file: infra/deploy/external.yml, service: "server${SAMTAL_BROKER_ADMIN:+-external}"}
-    # The plain image collects no numbers: `samtal doctor` would not see that a disk is nearly full.
+    # Only the management image reports disk usage, which `samtal doctor` checks.
     image: rabbitmq:4.3-management
-    # A node's name, and so its data, goes by the host name.
+    # RabbitMQ names its node and its data folder after the host name, so the host name must not change.
     hostname: rabbitmq
     user: "999:999"
     tmpfs: [/tmp, /var/log/rabbitmq]
@@ -147,13 +147,13 @@ services:
         target: /etc/rabbitmq/conf.d/35-listeners.conf
         read_only: true
         bind: {create_host_path: false}
-    # For other systems that read events; the services do not need it.
+    # Published for external subscribers. The services connect over the Compose network.
     ports: ["${SAMTAL_BROKER_BIND:-127.0.0.1}:${SAMTAL_BROKER_PORT:-5672}:5670"]
     depends_on: *after-secrets
     stop_grace_period: 60s
     healthcheck:
       <<: *health
-      # RabbitMQ opens the port last. Its own checks start an Erlang each, which costs seconds.
+      # RabbitMQ opens this port at the end of its start. Its own health checks each start an Erlang VM, which takes seconds.
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/5672"]
     deploy:
       resources:
@@ -183,24 +183,24 @@ services:
     stop_grace_period: 60s
     healthcheck:
       <<: *health
-      # Over TCP: while it sets up the databases the server listens on its socket alone.
+      # Checks over TCP, because the server listens only on its Unix socket while the databases are being initialised.
       test: [CMD, pg_isready, --quiet, --dbname, "postgresql://127.0.0.1:5432/postgres"]
     deploy:
       resources:
         limits: {cpus: "2", memory: 1G}
 
+  # Migrates the databases. scripts/samtal also uses this definition to run the operator's other commands.
   migrate:
     <<: *operator
-    # It waits for the database itself: sooner ready than after a health check, and Compose gives up
-    # when it fails once. It refuses a programme that does not fit the data, and then no service starts.
+    # The command waits for the database itself, which is faster than a health check, and doesn't make Compose give up
+    # after one failure. It fails if the programme does not fit the stored data, and then no service starts.
     command: [samtal, migrate, --wait, "300"]
-    # The operator's other commands run here too, by scripts/samtal.
     restart: on-failure:5
     depends_on:
       <<: *after-secrets
       postgres: {condition: service_started}
 
-  # Says that all is ready.
+  # Prints the URL and the next step when all services are healthy.
   ready:
     <<: *samtal
     command:
@@ -219,14 +219,14 @@ services:
       mail: {condition: service_healthy}
       access: {condition: service_healthy}
 
-  # It alone has personal data, which it encrypts.
+  # The data key encrypts the personal data in the member register.
   membership:
     <<: *service
     command: [samtal, run, membership]
     volumes: [*programmes, "secrets-membership:/run/secrets:ro"]
     environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8001", SAMTAL_DATA_KEY_FILE: /run/secrets/data_key}
 
-  # It encrypts the sums of open consultations.
+  # The data key encrypts the running totals of open consultations.
   campaign:
     <<: *service
     command: [samtal, run, campaign]
@@ -252,9 +252,9 @@ services:
     environment:
       <<: *environment
       SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8005"
-      # A key of its own, for the codes and invitations that wait to be sent.
+      # Mail has its own data key, which encrypts the codes and invitations that are waiting to be sent.
       SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
-      # docs/operating/mail.md. Without a relay, messages stay in the volume.
+      # Without an SMTP relay, messages are stored in the `mailbox` volume: docs/operating/mail.md
       SAMTAL_HOME: /var/lib/samtal
       SAMTAL_SMTP_URL: ${SAMTAL_SMTP_URL:-}
       SAMTAL_BOUNCE_URL: ${SAMTAL_BOUNCE_URL:-}
@@ -267,29 +267,29 @@ services:
     environment:
       <<: *environment
       SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8000"
-      # It alone signs tokens, for the people who open its pages.
+      # Access is the only service with the signing key, since it issues the tokens.
       SAMTAL_SIGNING_KEY_FILE: /run/secrets/signing_key
       SAMTAL_WEBHOOK_KEY_FILE: /run/secrets/webhook_key
       SAMTAL_OIDC_ISSUER: ${SAMTAL_OIDC_ISSUER:-}
       SAMTAL_OIDC_CLIENT_SECRET: ${SAMTAL_OIDC_CLIENT_SECRET:-}
 
-  # Takes the nightly backup, and tells the operator when something breaks. Never more than one.
+  # Takes the nightly backup, and mails the operator when something breaks. Never run more than one replica.
   watch:
     <<: *operator
     command: [samtal, watch, /backups]
     depends_on:
-      # `docker compose up --wait` fails when a container ends, unless another one waits for its end.
+      # `docker compose up --wait` fails when a container exits, unless another container depends on its completion.
       ready: {condition: service_completed_successfully}
 
   gateway:
     <<: *hardened
     image: nginx:1.30
     user: "101:101"
-    # Not through the image's own entrypoint, which rewrites files of a read-only system.
+    # Bypasses the image's entrypoint script, which would try to edit files on the read-only file system.
     entrypoint: [nginx]
     command: [-e, stderr, -p, /tmp/, -c, /etc/samtal/nginx.conf, -g, "daemon off;"]
     volumes:
-      # On disk, so that unfinished uploads cost no memory.
+      # A volume instead of a tmpfs, so that buffered uploads use no memory.
       - uploads:/tmp
       - certificate:/var/lib/certificate:ro
       - ./infra/deploy/gateway/nginx.conf:/etc/samtal/nginx.conf:ro

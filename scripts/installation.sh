@@ -1,4 +1,4 @@
-# What the operator's scripts share. They source this file in the clone's folder.
+# Functions that the operator's scripts share. Most of them expect the clone's root as the working directory.
 # shellcheck shell=bash
 
 fail() { echo "$*" >&2; exit 1; }
@@ -26,7 +26,7 @@ git_command=(git)
 if [[ $(id -u) == 0 && $(stat -c %u .) != 0 ]]; then
     git_command=(setpriv --reuid "$(stat -c %u .)" --regid "$(stat -c %g .)" --clear-groups --reset-env git)
 fi
-# The lock is closed for git, since its background processes would keep holding it.
+# git must not inherit the lock's file descriptor, because its background processes would keep holding the lock.
 git() { command "${git_command[@]}" "$@" 9<&-; }
 
 # Without git, for example in an unpacked archive, Samtal can be installed but not upgraded.

@@ -25,7 +25,7 @@ jobs:
       matrix:
         # The oldest and the newest supported version.
         python: ["3.11", "3.14"]
-        # The second job runs the tests that do not fit in the first.
+        # `extended` runs the tests that do not fit in the time limit of `required`.
         part: [required, extended]
     steps:
       - uses: actions/checkout@v5
@@ -35,7 +35,7 @@ jobs:
         uses: actions/setup-python@v6
         with:
           python-version: ${{ matrix.python }}
-      # Root installs the servers and injects the faults. Without SUDO_USER, the npm packages are installed too.
+      # Installing the servers and injecting faults needs root. SUDO_USER is unset, or scripts/servers-install would skip the npm packages.
       - run: sudo env --unset=SUDO_USER "PATH=$PATH" "PYTHON=$PYTHON" CI=true .ci/run ${{ matrix.part }}
         env:
           PYTHON: ${{ steps.python.outputs.python-path }}

@@ -1,21 +1,21 @@
-# By default, one image for every service and command; the command says which.
-# Built from the project's root: docker build -f infra/deploy/Dockerfile .
+# By default, this builds one image that contains all services and commands. The container's command selects what runs.
+# Build it from the project's root: docker build -f infra/deploy/Dockerfile .
 #
 #   --build-arg SERVICE=metrics   builds an image with only that service's files and packages
 #   --build-arg EXTRA=traces      adds what SAMTAL_TRACES needs to such an image; the combined image always has it
 
 FROM python:3.14-slim-trixie AS build
 WORKDIR /source
-# The packages are layers of their own, which stay as they are while only the code changes.
+# The dependencies are installed before the code is copied, so that their layers stay cached when only the code changes.
 COPY scripts/uv.lock requirements.lock ./
 ENV PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_DEPS=1 PIP_ONLY_BINARY=:all: PIP_REQUIRE_HASHES=1
 RUN python -m venv /tools && /tools/bin/pip install --requirement uv.lock
-# pip checks every package against its hash in the lock, and uv then chooses among these packages alone.
+# pip verifies each download against its hash in the lock file. uv then installs from these downloads only.
 RUN /tools/bin/pip download --dest /wheels --requirement requirements.lock
 COPY pyproject.toml ./
 ARG SERVICE
 ARG EXTRA
-# Like pip, this tolerates a library's file that does not compile, such as a template.
+# Like pip, this ignores library files that cannot be byte-compiled, such as templates.
 RUN extras=${SERVICE:+--extra $SERVICE ${EXTRA:+--extra $EXTRA}} \
     && python -m venv --without-pip /venv \
     && /tools/bin/uv pip install --python /venv --no-cache --no-index --find-links /wheels \
@@ -34,8 +34,8 @@ RUN /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --no-bu
     && if [ "${SERVICE:-access}" != access ]; then rm -r /app/web; fi \
     && /venv/bin/python -m compileall -q -j 0 /app
 
-# `samtal backup` and `samtal restore` need client programs in the server's version, so they come from the image that
-# docker-compose.yml runs. They bring their own libraries and loader, and so depend on nothing in the final image.
+# `samtal backup` and `samtal restore` need pg_dump and pg_restore in the server's version, so these are copied from the image that
+# docker-compose.yml runs. Their shared libraries and dynamic loader are copied too, so they depend on nothing in the final image.
 FROM postgres:18-bookworm AS client
 ARG SERVICE
 RUN set -e; mkdir -p /client/bin /client/lib; \
@@ -50,7 +50,7 @@ RUN set -e; mkdir -p /client/bin /client/lib; \
     done
 
 FROM python:3.14-slim-trixie
-# A new volume gets the owner of the folder on which it is mounted.
+# Docker gives a new volume the owner of its mount point, so /var/lib/samtal must belong to the user.
 RUN useradd --uid 10001 --no-create-home --shell /usr/sbin/nologin samtal \
     && install --directory --owner samtal --mode 700 /var/lib/samtal
 # The standard library comes without bytecode, and a read-only container would compile it at every start.

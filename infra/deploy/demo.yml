@@ -1,7 +1,7 @@
 # Turns docker-compose.yml into the demo. Start it with scripts/compose-demo, which also keeps Compose from reading .env.
 #
-# Everything that the demo would share with a real installation in the same clone is replaced here: the project's name, and with
-# it the volumes, the image, the ports, the settings, the secrets and the backups.
+# This file overrides everything that the demo would otherwise share with a real installation in the same clone: the project's
+# name (and so the volumes), the image, the ports, the settings, the secrets and the backups.
 
 name: samtal-demo
 
@@ -12,13 +12,13 @@ x-demo: &demo
     SAMTAL_INSTALLATION: demo
     SAMTAL_PUBLIC_URL: http://localhost:${DEMO_PORT:-8090}
     SAMTAL_MAIL_FROM: Exempelpartiet <hej@party.example>
-    # In the volume `mailbox`. `samtal demo` reads mailed codes there, and writes its progress for access to show.
+    # The `mailbox` volume. `samtal demo` reads mailed codes from it, and writes its progress there for the access service to show.
     SAMTAL_HOME: /var/lib/samtal
 
 services:
   secrets:
     <<: *demo
-    # --demo marks the databases as the demo's, when PostgreSQL creates them in its empty volume.
+    # --demo marks the databases as demo databases. This happens only when PostgreSQL initialises an empty volume.
     command: [bash, infra/deploy/prepare, --demo]
     environment: {}
     volumes: ["keys:/clone/secrets", "backups:/backups"]

@@ -20,7 +20,7 @@ const DECORATION = /^(accent-color|break-\w+|cursor|\w+-color-adjust|size|@page|
 
 const { builtins } = data.javascript;
 const GLOBALS = new Map(Object.entries({ ...data.api.Window, ...data.api, ...builtins, ...builtins.Intl }));
-/** For each name of a member, the entry with the widest support. */
+/** Maps each property or method name to the most widely supported MDN entry of that name. */
 const MEMBERS = new Map();
 for (const [name, member] of [...GLOBALS.values()].flatMap(Object.entries)) {
   // MDN lists `style.maxHeight` only as a CSS property.
@@ -87,7 +87,7 @@ function findLacking(feature, browsers) {
   return browser && `${data.browsers[browser].name} ${version}`;
 }
 
-/** Whether the code only asks if the name exists. */
+/** Whether this use of the name is only a feature test. */
 function isTest(name) {
   const node = name.parent.name === name ? name.parent : name;
   const { parent } = node;

@@ -1,4 +1,4 @@
-"""Records the calls between services, and finds the changes that a released service cannot follow.
+"""Records the RPC calls between services, and finds changes that would break a released version.
 
 Either side of a call may be the older one, so the only allowed change is a new optional field.
 """

@@ -1,4 +1,4 @@
-"""Says for each public event which events of the same service correct it or take it back."""
+"""Maps each public event to the events of the same service that correct or void it."""
 
 CORRECTED_BY: dict[str, list[str]] = {
     "member_joined": ["membership_voided", "member_merged"],

@@ -43,7 +43,7 @@ def generate(project: Path = PROJECT) -> dict[Path, str]:
 
 
 def missing_sections(project: Path = PROJECT) -> list[str]:
-    """Report the sections that a translation lacks, or else those that a screen names in vain."""
+    """Report translations whose sections differ. If none do, report broken help links."""
     docs = project / "docs"
     if differences := [
         f"{path.relative_to(project)} needs the same sections as {english.relative_to(project)}"

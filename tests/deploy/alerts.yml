@@ -70,7 +70,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: Events of campaign wait, and the goal board counts nothing
+              summary: Campaign's events are waiting, but the goal board is not counting them
               runbook: docs/operating/runbook.md#countersstalled
 
   # A container that is stopped takes its name along: from then on there are no targets of it.
@@ -108,7 +108,7 @@ tests:
         exp_alerts: &failed
           - exp_labels: {severity: warning, service: campaign, route: /}
             exp_annotations:
-              summary: campaign answers / with 500
+              summary: campaign returns HTTP 500 for /
               runbook: docs/operating/runbook.md#requestsfail
 
   - name: all of it is wrong, and replicas agree
@@ -142,14 +142,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: campaign}
             exp_annotations:
-              summary: campaign does not reach its database
+              summary: campaign cannot reach its database
               runbook: docs/operating/runbook.md#databasedown
       - eval_time: 15s
         alertname: OutboxOld
         exp_alerts:
           - exp_labels: {severity: critical, service: campaign}
             exp_annotations:
-              summary: campaign has not published for 31s
+              summary: campaign has an unpublished event that has waited for 31s
               runbook: docs/operating/runbook.md#outboxold
       - eval_time: 30s
         alertname: EventsLate
@@ -163,7 +163,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, subscription: metrics}
             exp_annotations:
-              summary: metrics keeps 3 events that it could not handle
+              summary: metrics has 3 dead-lettered events
               runbook: docs/operating/runbook.md#deadletters
       - eval_time: 2m
         alertname: EventsLost
@@ -182,14 +182,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: a lets everybody wait 950ms
+              summary: The event loop of a delays requests by 950ms
               runbook: docs/operating/runbook.md#eventloopblocked
       - eval_time: 12m
         alertname: SubscriberBacklog
         exp_alerts:
           - exp_labels: {severity: warning, queue: atlas}
             exp_annotations:
-              summary: 100001 events wait for atlas, which will lose the oldest
+              summary: The queue atlas holds 100001 events, and will drop the oldest when it is full
               runbook: docs/operating/runbook.md#subscriberbacklog
 
   - name: the mail server is down
@@ -251,7 +251,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: Many wrong codes are tried
+              summary: More than 1,000 wrong codes were entered in the past hour
               runbook: docs/operating/runbook.md#codesguessed
 
   - name: a suspension alerts unless it is lifted at once

@@ -1,4 +1,4 @@
-# For infra/deploy/kubernetes, which may not read files outside its own folder.
+# Provides the nginx configuration to infra/deploy/kubernetes, because kustomize cannot read files outside a kustomization's folder.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:

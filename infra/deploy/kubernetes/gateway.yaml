@@ -1,4 +1,4 @@
-# The gateway of compose, with the cluster's names in its configuration. An Ingress or a load balancer goes before it.
+# The same nginx gateway as in docker-compose.yml, with the cluster's DNS names. Put an Ingress or a load balancer in front of it.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -32,7 +32,7 @@ spec:
       containers:
         - name: nginx
           image: nginx:1.30
-          # The tag names a series. By default, a node would keep its first copy and never get a security fix.
+          # The tag moves with each patch release. By default, a node would keep its cached image and never get a security fix.
           imagePullPolicy: Always
           # `auto` would start a worker for each core of the node, and a large node's workers exceed the memory limit.
           command:

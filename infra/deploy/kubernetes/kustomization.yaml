@@ -1,4 +1,4 @@
-# Samtal's own services. You bring PostgreSQL, RabbitMQ and an Ingress: docs/operating/install.md.
+# Deploys Samtal's services. You provide PostgreSQL, RabbitMQ and an Ingress: docs/operating/install.md.
 # Edit only this file, then: kubectl apply --kustomize infra/deploy/kubernetes
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -9,10 +9,10 @@ images:
   - {name: samtal, newName: registry.example.org/samtal, newTag: 1.0.0.dev0}
 
 configMapGenerator:
-  # Any setting of docs/operating/configure.md, but no password. A change replaces the pods.
+  # Add any setting from docs/operating/configure.md, except passwords. Changing a setting restarts the pods.
   - name: settings
     literals:
-      # The address of your Ingress. Passkeys are bound to its host name.
+      # The URL of your Ingress. Passkeys are bound to its host name.
       - SAMTAL_PUBLIC_URL=https://samtal.party.example
       - SAMTAL_MAIL_FROM=samtal@party.example
       - SAMTAL_OPERATOR_EMAIL=operator@party.example

@@ -1,4 +1,4 @@
-# Each pod has the Secret of its own name, made from a folder of `samtal secrets`.
+# Each service mounts the Secret with its own name. Create the Secrets from the folders that `samtal secrets` writes.
 apiVersion: v1
 kind: List
 items:
@@ -13,7 +13,7 @@ items:
       SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
       SAMTAL_TOKEN_JWKS: /run/secrets/public_keys.json
 
-  # Other namespaces reach the services only through the gateway, except to scrape them.
+  # Other namespaces can reach the services only through the gateway. The exception is `monitoring`, which scrapes them.
   - apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
     metadata: {name: services}
@@ -42,10 +42,10 @@ items:
           <<: &pod
             automountServiceAccountToken: false
             enableServiceLinks: false
-            # Longer than a service takes to finish its requests.
+            # Longer than the preStop delay plus the services' shutdown timeout.
             terminationGracePeriodSeconds: 40
-            # Each version of a service is spread over the nodes. A lost or drained node has a taint and
-            # does not count, so its replica can start elsewhere.
+            # Spread each version of a service over the nodes. Lost and drained nodes are tainted and therefore
+            # ignored, so that their replicas can start elsewhere.
             topologySpreadConstraints:
               - topologyKey: kubernetes.io/hostname
                 maxSkew: 1
@@ -64,7 +64,7 @@ items:
               runAsGroup: 10001
               fsGroup: 10001
               seccompProfile: {type: RuntimeDefault}
-          # The old version runs meanwhile, since it works on the new schema.
+          # The old pods keep running during the migration, because migrations are backward compatible.
           initContainers: &migrate
             - <<: &container
                 image: samtal
@@ -87,7 +87,7 @@ items:
                 - &name {name: SERVICE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}}
                 - &service_key {name: SAMTAL_SERVICE_KEY_FILE, value: /run/secrets/service_key}
           containers:
-            # kustomize overlooks a merge within a merge, so each container names both parts.
+            # kustomize ignores nested YAML merge keys, so each container merges both anchors itself.
             - <<:
               - *container
               - &service
@@ -98,7 +98,7 @@ items:
                   {httpGet: {path: /health/live, port: http}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 60}
                 livenessProbe: {httpGet: {path: /health/live, port: http}, timeoutSeconds: 5}
                 readinessProbe: {httpGet: {path: /health/ready, port: http}, periodSeconds: 5, timeoutSeconds: 5}
-                # Until no request is sent here any more.
+                # Keep serving until the pod has been removed from the Service's endpoints.
                 lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
               env:
                 - *name
@@ -197,7 +197,7 @@ items:
           containers:
             - <<: [*container, *service]
               env: [*name, *listen, *service_key, *data_key]
-              # SAMTAL_SMTP_URL and the settings for bounces. Not optional, since a pod loses its mailbox.
+              # SAMTAL_SMTP_URL and the settings for bounces. A relay is required, because mail stored in a pod would be lost with the pod.
               envFrom: [*settings, *platform, &relay {secretRef: {name: relay}}]
           volumes: [*tmp, {name: secrets, secret: {secretName: mail}}]
   - apiVersion: v1
@@ -228,7 +228,7 @@ items:
                 - *service_key
                 - &signing_key {name: SAMTAL_SIGNING_KEY_FILE, value: /run/secrets/signing_key}
                 - {name: SAMTAL_WEBHOOK_KEY_FILE, value: /run/secrets/webhook_key}
-              # SAMTAL_OIDC_ISSUER and SAMTAL_OIDC_CLIENT_SECRET.
+              # This Secret holds SAMTAL_OIDC_ISSUER and SAMTAL_OIDC_CLIENT_SECRET.
               envFrom: [*settings, *platform, {secretRef: {name: single-sign-on, optional: true}}]
           volumes: [*tmp, {name: secrets, secret: {secretName: access}}]
   - apiVersion: v1

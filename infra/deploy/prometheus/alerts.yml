@@ -1,5 +1,5 @@
-# What to do about each: docs/operating/runbook.md. Tried by tests/deploy/alerts.yml.
-# Gauges that come from a database are the same of every replica, so they are never summed over them.
+# docs/operating/runbook.md says what to do about each alert. The rules are tested by tests/deploy/alerts.yml.
+# All replicas report the same value for a gauge that is read from the database, so never sum such a gauge over replicas.
 groups:
   - name: samtal
     rules:
@@ -11,7 +11,7 @@ groups:
           summary: "{{ $labels.instance }} does not answer"
           runbook: docs/operating/runbook.md#servicedown
 
-      # A container that was stopped is no longer found by its name, and `up` says nothing of it.
+      # A stopped container disappears from DNS, so it has no `up` series and ServiceDown does not fire.
       - alert: ServiceAbsent
         expr: >
           absent(samtal_database_up{service="membership"}) or absent(samtal_database_up{service="campaign"})
@@ -28,14 +28,14 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.service }} does not reach its database"
+          summary: "{{ $labels.service }} cannot reach its database"
           runbook: docs/operating/runbook.md#databasedown
 
       - alert: OutboxOld
         expr: max by (service) (samtal_outbox_age_seconds) > 30
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.service }} has not published for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.service }} has an unpublished event that has waited for {{ $value | humanizeDuration }}"
           runbook: docs/operating/runbook.md#outboxold
 
       - alert: EventsLate
@@ -53,7 +53,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Events of campaign wait, and the goal board counts nothing"
+          summary: "Campaign's events are waiting, but the goal board is not counting them"
           runbook: docs/operating/runbook.md#countersstalled
 
       - alert: DeadLetters
@@ -61,7 +61,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.subscription }} keeps {{ $value }} events that it could not handle"
+          summary: "{{ $labels.subscription }} has {{ $value }} dead-lettered events"
           runbook: docs/operating/runbook.md#deadletters
 
       - alert: EventsLost
@@ -81,7 +81,7 @@ groups:
           summary: "The job {{ $labels.name }} of {{ $labels.service }} keeps failing, keeps skipping a record or has stalled"
           runbook: docs/operating/runbook.md#jobfails
 
-      # The first 500 of a route makes its series, which begins at 1: `increase` sees none there.
+      # A route's first 500 creates its series with the value 1, which `increase` misses. The `unless` clause catches new series.
       - alert: RequestsFail
         expr: >
           sum by (service, route) (
@@ -91,7 +91,7 @@ groups:
           )
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.service }} answers {{ $labels.route }} with 500"
+          summary: "{{ $labels.service }} returns HTTP 500 for {{ $labels.route }}"
           runbook: docs/operating/runbook.md#requestsfail
 
       - alert: EventLoopBlocked
@@ -99,19 +99,19 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} lets everybody wait {{ $value | humanizeDuration }}"
+          summary: "The event loop of {{ $labels.instance }} delays requests by {{ $value | humanizeDuration }}"
           runbook: docs/operating/runbook.md#eventloopblocked
 
-      # Queues of the services have a dot in their names; every node tells of each.
+      # Excludes the services' own queues, whose names contain a dot. Every node reports every queue, so take the maximum.
       - alert: SubscriberBacklog
         expr: max by (queue) (rabbitmq_detailed_queue_messages{queue!~".*[.].*"}) > 100000
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} events wait for {{ $labels.queue }}, which will lose the oldest"
+          summary: "The queue {{ $labels.queue }} holds {{ $value }} events, and will drop the oldest when it is full"
           runbook: docs/operating/runbook.md#subscriberbacklog
 
-      # A large mailing takes its time, so only a standstill alerts early.
+      # A large mailing is slow, so alert after an hour, or after ten minutes if nothing at all is being sent.
       - alert: MailWaits
         expr: >
           max(samtal_mail_wait_seconds) > 3600
@@ -138,10 +138,10 @@ groups:
         expr: sum(increase(samtal_wrong_codes_total[1h])) > 1000
         labels: {severity: warning}
         annotations:
-          summary: "Many wrong codes are tried"
+          summary: "More than 1,000 wrong codes were entered in the past hour"
           runbook: docs/operating/runbook.md#codesguessed
 
-      # A suspension that a re-election lifts within a minute is no reason for an alert.
+      # Waits two minutes, because a suspension is lifted within a minute if the connection's owner is re-elected.
       - alert: ConnectionSuspended
         expr: max(samtal_suspended_connections) > 0
         for: 2m

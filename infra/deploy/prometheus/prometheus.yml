@@ -1,4 +1,4 @@
-# Every replica of each service, found by the names that the compose files give them.
+# Scrapes every replica of each service. The replicas are discovered through the DNS names of the Compose services.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -16,7 +16,7 @@ scrape_configs:
       - {names: [mail], type: A, port: 8005}
       - {names: [access], type: A, port: 8000}
 
-  # How much waits in each queue, and nothing else of the broker's.
+  # From RabbitMQ, scrape only the queue lengths.
   - job_name: rabbitmq
     metrics_path: /metrics/detailed
     params: {family: [queue_coarse_metrics], vhost: [samtal]}

@@ -51,7 +51,7 @@ class Ticker:
     def describe(self, unit, count):
         self.sign_in()
         with eventlet.Timeout(30, TimeoutError):  # RpcProxy alone would wait forever.
-            return f"{count} conversations in {self.membership.get_unit(code=unit)['name']}"
+            return f"{count} conversations in {self.membership.get_unit(unit)['name']}"
 
     @rpc
     def total(self):
@@ -62,7 +62,7 @@ class Ticker:
         while True:
             self.sign_in()
             with eventlet.Timeout(30, TimeoutError):
-                page = self.campaign.list_events(query=place)
+                page = self.campaign.list_events(**place)
             for event in page["items"]:
                 keep(event)
             place.update(after=page["next"], epoch=page["epoch"])

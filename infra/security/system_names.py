@@ -6,8 +6,8 @@ from infra.config import SERVICES
 
 NAME = re.compile("[a-z][a-z0-9_]{0,62}")
 
-STANDALONE = "standalone_rpc_proxy"
-"""The name that nameko's `ClusterRpcProxy` gives itself."""
+STANDALONE_CLIENTS = ("standalone_rpc_proxy", "standalone_rpc_client")
+"""The names that nameko 2's `ClusterRpcProxy` and nameko 3's `ClusterRpcClient` give themselves."""
 
 RESERVED_NAMES = {
     *SERVICES,
@@ -18,6 +18,6 @@ RESERVED_NAMES = {
     "evt",
     "nameko",
     "anonymous",
-    STANDALONE,
+    *STANDALONE_CLIENTS,
 }
 """Names that external systems cannot use, because they would get access to internal queues."""

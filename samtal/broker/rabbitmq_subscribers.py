@@ -13,7 +13,6 @@ import click
 
 from infra.config import SERVICES
 from infra.events.event import routing_key
-from infra.security.system_names import STANDALONE
 from infra.transport.rabbitmq import topology
 from samtal.broker import users
 from samtal.broker.amqp import queue_counts
@@ -30,7 +29,7 @@ POLICY_PREFIX = "subscriber-"
 
 STANDALONE_POLICY = {
     "name": "standalone-replies",
-    "pattern": rf"^rpc\.reply-{STANDALONE}-",
+    "pattern": users.STANDALONE_PREFIX,
     "apply-to": "queues",
     "priority": 0,
     "definition": {"max-length": 10_000, "overflow": "drop-head", "expires": 300_000},

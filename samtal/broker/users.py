@@ -14,7 +14,7 @@ from typing import Any
 
 from infra.config import SERVICES
 from infra.events.event import routing_key
-from infra.security.system_names import NAME, RESERVED_NAMES, STANDALONE
+from infra.security.system_names import NAME, RESERVED_NAMES, STANDALONE_CLIENTS
 from infra.transport.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
@@ -44,8 +44,10 @@ SALT_BYTES = 4
 NOTHING = "^$"
 """The permission pattern that allows no queue or exchange."""
 
-STANDALONE_REPLIES = rf"^rpc\.reply-{STANDALONE}-{REPLY_KEY}$"
-"""The pattern of `ClusterRpcProxy`'s reply queues, which all trusted subscribers may use.
+STANDALONE_PREFIX = rf"^rpc\.reply-({'|'.join(STANDALONE_CLIENTS)})-"
+
+STANDALONE_REPLIES = f"{STANDALONE_PREFIX}{REPLY_KEY}$"
+"""The pattern of the standalone clients' reply queues, which all trusted subscribers may use.
 
 A queue is private because only its owner knows the UUID in its name.
 """

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from infra.core.errors import Invalid
 from tests.contract.api import HEADERS, Api, Operation
 from tests.contract.client import Answer
 from tests.support.process import answer_token
@@ -51,9 +52,11 @@ class RpcApi(Api):
             if name in op.in_path
         }
         headers = {**op.said(), **HEADERS.get(str(op), {}), **(more_headers or {})}
-        arguments |= {name: part for name, part in (("query", query), ("headers", headers)) if part}
-        if op.body is not None:
-            arguments["body"] = body
+        assert not isinstance(query, str), "RPC has no query string. Pass a mapping."
+        arguments |= {**(query or {}), "headers": headers}
+        if op.body is not None and body is not None:
+            # A body that is no object has no fields, so it becomes an unknown argument.
+            arguments |= body if isinstance(body, dict) else {"body": body}
         if token is None and op.scope == "campaign:answer":
             asked_in = arguments["consultation_id"]
             token = answer_token(self.respondents[asked_in], asked_in)
@@ -62,6 +65,10 @@ class RpcApi(Api):
         )
         if reply["error"] is None:
             return Answer(200, HTTPMessage(), json.dumps(reply["result"]).encode())
+        if reply["error"]["exc_type"] == "IncorrectSignature":
+            # Over HTTP, an unknown field is invalid.
+            problem = Invalid(reply["error"]["value"]).document()
+            return Answer(problem["status"], HTTPMessage(), json.dumps(problem).encode())
         assert "problem" in reply["error"], f"{op}: {reply}"
         problem = reply["error"]["problem"]
         return Answer(problem["status"], HTTPMessage(), json.dumps(problem).encode())

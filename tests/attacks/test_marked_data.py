@@ -124,9 +124,10 @@ def call_over_rpc(site: Site, person: Person) -> None:
     """Join over RPC, and send markers as arguments, tokens and method names."""
     with closing(PlainCaller(site.env["SAMTAL_AMQP_URI"])) as caller:
         token, texts = site.system.token(), (person.name, person.email, person.number)
-        joined = caller.call("membership.join", token, {"body": person.joining(site.unit)})
+        joined = caller.call("membership.join", token, person.joining(site.unit))
         site.said.append(str(joined["result"]["id"]))
-        calls = [{"body": body} for body in wrong_bodies(site, person) if type(body) is not bytes]
+        bodies = [body for body in wrong_bodies(site, person) if type(body) is not bytes]
+        calls = [body if isinstance(body, dict) else {"name": body} for body in bodies]
         for arguments in (*calls, *({text: text} for text in texts)):
             site.said.append(str(caller.call("membership.join", token, arguments)))
         for text in texts:
@@ -134,7 +135,8 @@ def call_over_rpc(site: Site, person: Person) -> None:
                 ("membership.get_member", text, {}),
                 ("membership.get_member", token, {"member_id": text}),
                 ("membership.get_unit", token, {"code": text}),
-                ("membership.list_members", token, {"query": {text: [text]}}),
+                ("membership.list_members", token, {"status": [text]}),
+                ("membership.list_members", token, {"headers": {text: [text]}}),
                 (f"membership.{person.mailbox}", token, {}),
             ):
                 site.said.append(str(caller.call(address, sent, arguments)))

@@ -123,7 +123,7 @@ class Visitor:
             suppress(RemoteError, RpcTimeout, UnknownService, MessageNacked, OperationalError),
             ClusterRpcProxy(config, {"auth_token": self.platform.token}, timeout=3) as rpc,
         ):
-            return all(rpc[name].list_events(query={"limit": 1}) for name in SERVICES)
+            return all(rpc[name].list_events(limit=1) for name in SERVICES)
         return False
 
 

@@ -250,7 +250,7 @@ def call_as_subscriber(running: ServiceProcess, servers: ExternalServers) -> Non
         "rpc_exchange": printed["RPC_EXCHANGE"],
     }
     with ClusterRpcProxy(settings, {"auth_token": running.token()}, timeout=60) as rpc:
-        assert rpc.membership.get_unit(code="1280")["code"] == "1280"
+        assert rpc.membership.get_unit("1280")["code"] == "1280"
 
 
 @pytest.mark.parametrize("route", ["direct", "pgbouncer"])

@@ -91,7 +91,7 @@ def test_unknown_unit_is_retryable_only_while_membership_is_silent(
         try:
             late = real.call("POST", "campaign", "/conversations", report)
             with pytest.raises(RemoteError, match="unavailable: "):
-                rpc.campaign.log_conversation(body=report)
+                rpc.campaign.log_conversation(**report)
             url = f"{real.url('campaign')}/activities/open?unit=nowhere"
             without_token = requests.get(url, timeout=30)
             ordinary = real.call("GET", "campaign", f"/conversations?unit={BRANCH}")

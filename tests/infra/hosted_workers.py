@@ -93,7 +93,7 @@ def join_through(hosted, kind, **changes):
     body = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital"}
     body |= PEOPLE[kind] | changes
     is_http = kind == "HttpEntrypoint"
-    return hosted.http("POST", "/members", body) if is_http else hosted.rpc("join", body=body)
+    return hosted.http("POST", "/members", body) if is_http else hosted.rpc("join", **body)
 
 
 def results(hosted, method):
@@ -144,7 +144,7 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
 def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
     monkeypatch.setattr("infra.transport.rpc.entrypoint.log", log := Mock())
     for body in ({"unit": "SE", "topic": "skola", "text": "More buses."}, {}):
-        hosted.rpc("submit_door_proposal", "campaign", body=body)
+        hosted.rpc("submit_door_proposal", "campaign", **body)
     assert log.mock_calls == []
     questions = ("voice_matters", "influence_local", "influence_regional", "influence_national")
     answer = {"token": "invitation", "participated": False} | dict.fromkeys(questions, 3)

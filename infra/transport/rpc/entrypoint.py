@@ -19,6 +19,7 @@ from infra.transport.api.admission import Admission
 from infra.transport.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
 from infra.transport.api.results import RawResponse, as_json, as_problem
 from infra.transport.rpc.server import RpcServer
+from infra.transport.rpc.signature import RpcSignature
 from infra.transport.workers import Resources, run_worker
 from infra.validation.fields import Id, StrictInt, Text, safe_field_name
 
@@ -33,8 +34,8 @@ CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
 class RpcEntrypoint(Entrypoint):
     """Runs a route's method in a worker, with the same checks as over HTTP.
 
-    A call has the path values, `body`, `query` and `headers` as keyword arguments. Its token is
-    `auth_token` in the context data. The worker's context data does not contain the token.
+    `RpcSignature` says which arguments a call takes. Its token is `auth_token` in the context data.
+    The worker's context data does not contain the token.
     """
 
     server = RpcServer()
@@ -44,6 +45,7 @@ class RpcEntrypoint(Entrypoint):
     def __init__(self, route: Route, **options: Any) -> None:
         super().__init__(**options)
         self.route = route
+        self.signature = RpcSignature(route)
 
     def setup(self) -> None:
         self.server.methods[self.method_name] = self
@@ -106,12 +108,12 @@ class RpcEntrypoint(Entrypoint):
             self.admission.reserve_memory(len(payload)),
             self.admission.admit(route, len(payload)) as pause,
         ):
-            kwargs = self._keyword_arguments(_parse(payload))
-            arguments = _path_values(route, kwargs)
+            parts = self._bind(_parse(payload))
+            arguments = _path_values(route, parts["path"])
             caller.check_resource(arguments.values())
-            sent = {name.lower(): text for name, text in _texts(kwargs, "headers").items()}
+            sent = {name.lower(): text for name, text in _texts(parts, "headers").items()}
             route.check_headers(sent)
-            arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
+            arguments |= route.load(caller, _texts(parts, "query"), sent, parts["body"])
             stack = [] if route.untraced else _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
             result = run_worker(
@@ -121,16 +123,13 @@ class RpcEntrypoint(Entrypoint):
                 return result.body
             return as_json(result, route.response)
 
-    def _keyword_arguments(self, call: Any) -> dict[str, Any]:
+    def _bind(self, call: Any) -> dict[str, Any]:
         if not isinstance(call, dict) or not isinstance(call.get("kwargs"), dict):
             raise MalformedRequest("The message has no `kwargs`.")
-        kwargs: dict[str, Any] = call["kwargs"]
-        # `@http` marks every argument as sensitive.
-        names = sorted(self.sensitive_arguments)
-        if call.get("args") or kwargs.keys() - {*names, "headers"}:
-            expected = ", ".join(names) or "none"
-            raise IncorrectSignature(f"Send only these arguments, each by its name: {expected}.")
-        return kwargs
+        args = call.get("args", [])
+        if not isinstance(args, list):
+            raise MalformedRequest("The message's `args` is not a list.")
+        return self.signature.bind(args, call["kwargs"])
 
 
 def _parse(payload: bytes) -> Any:
@@ -142,22 +141,22 @@ def _parse(payload: bytes) -> Any:
         raise Malformed("Send only JSON values, UUIDs, dates and times.") from None
 
 
-def _path_values(route: Route, kwargs: Mapping[str, Any]) -> dict[str, Any]:
+def _path_values(route: Route, sent: Mapping[str, Any]) -> dict[str, Any]:
     values = {}
     for variable in PATH_VARIABLE.finditer(route.url):
         name = variable["name"]
-        if kwargs.get(name) is None:
+        if sent.get(name) is None:
             raise invalid(name, "Missing data for required field.")
         try:
-            values[name] = PATH_FIELDS[variable["kind"]].deserialize(kwargs[name])
+            values[name] = PATH_FIELDS[variable["kind"]].deserialize(sent[name])
         except ValidationError as error:
             raise invalid(name, " ".join(error.messages)) from error
     return values
 
 
-def _texts(kwargs: Mapping[str, Any], part: str) -> dict[str, str]:
+def _texts(parts: Mapping[str, Any], part: str) -> dict[str, str]:
     """Return an RPC call's `query` or `headers` with string values, as they would be over HTTP."""
-    values = kwargs.get(part, {})
+    values = parts[part]
     if not isinstance(values, dict):
         raise invalid(part, "Send an object with names and values.")
     for name, value in values.items():

@@ -366,7 +366,7 @@ class SignInEntrypoints(AccessBase):
         # Choose the earliest member without a role, who stays the same when visitors add others.
         query, members = {"status": "member"}, []
         while True:
-            page = self.rpc.send("membership", "list_members", token, query=query)
+            page = self.rpc.send("membership", "list_members", token, **query)
             members += page["items"]
             if page["next"] is None:
                 break

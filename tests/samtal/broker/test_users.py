@@ -14,6 +14,7 @@ from click.testing import CliRunner, Result
 from infra.config import SERVICES
 from samtal.broker import users
 from samtal.broker.broker_definitions import command, own_users
+from samtal.broker.rabbitmq_subscribers import STANDALONE_POLICY
 
 
 def definitions(*arguments: str) -> Result:
@@ -65,7 +66,8 @@ def test_trusted_subscriber_can_access_only_its_own_queues() -> None:
         "a-b",
         ".*",
         "a\n",
-        users.STANDALONE,
+        "standalone_rpc_proxy",
+        "standalone_rpc_client",
     ],
 )
 def test_reserved_or_malformed_user_name_is_rejected(name: str) -> None:
@@ -79,6 +81,15 @@ def test_subscriber_has_no_permission_on_our_rpc() -> None:
     others = ["nameko-rpc", "rpc-metrics", f"rpc.reply-access-{key}", "ticker.rpc", "ticker.events"]
     for pattern in (user.configure, user.write, user.read):
         assert reaches(pattern, *own, *others) == own
+
+
+@pytest.mark.parametrize("client", ["standalone_rpc_proxy", "standalone_rpc_client"])
+def test_standalone_reply_queue_is_for_trusted_users_and_expires(client: str) -> None:
+    trusted, queue = users.subscriber("atlas", is_trusted=True), f"rpc.reply-{client}-{uuid4()}"
+    for pattern in (trusted.configure, trusted.write, trusted.read):
+        assert reaches(pattern, queue, f"rpc.reply-{client}-guessable") == [queue]
+    assert not reaches(users.subscriber("atlas").read, queue)
+    assert reaches(str(STANDALONE_POLICY["pattern"]), queue)
 
 
 @pytest.mark.slow

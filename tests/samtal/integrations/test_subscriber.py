@@ -178,13 +178,13 @@ def test_token_reads_only_the_granted_events_over_rpc(
 ) -> None:
     settings = operator.add("jet", events="membership.member_erased")
     with stock_proxy(broker.uri, request_token(settings).json()["access_token"]) as rpc:
-        page = rpc.membership.list_events(query={})
+        page = rpc.membership.list_events()
         assert page["head"] > 0
         assert {event["type"] for event in page["items"]} <= {"membership.member_erased.v1"}
         with pytest.raises(RemoteError, match="Forbidden"):
-            rpc.membership.list_events(query={"names": "unit_registered"})
+            rpc.membership.list_events(names="unit_registered")
         with pytest.raises(RemoteError, match="Forbidden"):
-            rpc.campaign.list_events(query={})
+            rpc.campaign.list_events()
 
 
 @pytest.fixture(scope="module")

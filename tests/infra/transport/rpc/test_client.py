@@ -99,11 +99,11 @@ def test_result_is_returned_and_correlation_id_passed_on(access: ServiceProcess)
 
 
 def test_problems_keep_their_type_and_fields(access: ServiceProcess) -> None:
-    invalid = call(access, "membership.join", body=joining(email="none"))
+    invalid = call(access, "membership.join", **joining(email="none"))
     assert (invalid["error"], list(invalid["fields"])) == ("Invalid", ["email"])
     first, second = (joining(personal_number="19121212-1212") for _ in range(2))
-    assert "result" in call(access, "membership.join", body=first)
-    duplicate = call(access, "membership.join", body=second)
+    assert "result" in call(access, "membership.join", **first)
+    duplicate = call(access, "membership.join", **second)
     assert (duplicate["error"], duplicate["member_id"]) == ("Conflict", first["id"])
     assert (invalid["code"], duplicate["code"]) == ("invalid", "person_registered")
     assert call(access, "membership.join", "forged")["error"] == "Unauthorized"

@@ -32,12 +32,14 @@ def is_answered(plain_caller: PlainCaller, token: str) -> bool:
         (b"[1, 2]", "MalformedRequest"),
         (b'{"args": 5, "kwargs": []}', "MalformedRequest"),
         (b"\xff\xfe" + NAME.encode(), "Malformed"),
-        (b'{"kwargs": {"body": %s}}' % (b"[" * 20_000 + b"]" * 20_000), "Malformed"),
-        (payload(body={"__type__": "uuid", "__value__": NAME}), "Malformed"),
-        (payload(body={"items": "\ud800", "\ud800": 1}), "Invalid"),
-        (payload(body={"items": [NAME * 850_000]}), "TooLarge"),
+        (b'{"kwargs": {"items": %s}}' % (b"[" * 20_000 + b"]" * 20_000), "Malformed"),
+        (payload(items={"__type__": "uuid", "__value__": NAME}), "Malformed"),
+        (payload(items="\ud800"), "Invalid"),
+        (payload(**{"\ud800": 1}), "IncorrectSignature"),
+        (b'{"args": 5, "kwargs": {}}', "MalformedRequest"),
+        (payload(items=[NAME * 850_000]), "TooLarge"),
     ],
-    ids=range(8),
+    ids=range(10),
 )
 def test_bad_body_gets_an_error_and_a_log_line(
     callee: Callee, plain_caller: PlainCaller, token: str, body: bytes, kind: str
@@ -183,9 +185,7 @@ def test_stop_answers_the_calls_in_progress(
     body = joining()
     with closing(psycopg2.connect(databases.url("calls_membership"))) as holding:
         holding.cursor().execute("LOCK TABLE member")
-        plain_caller.send(
-            "membership.join", payload(body=body), headers={"nameko.auth_token": token}
-        )
+        plain_caller.send("membership.join", payload(**body), headers={"nameko.auth_token": token})
         eventually(lambda: databases.execute(WAITING, database="calls_membership") != "0", "waits")
         callee.membership.process.send_signal(signal.SIGTERM)
         eventually(lambda: queue().consumer_count == 0, "new calls go to other replicas")

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 
 from bench.results import Results, Row, limit_row, size
 from infra.config import SERVICES
-from services.access.pages.files import WORKER, read_files, text_of
+from services.access.pages.files import WORKER, load_web_files, text_of
 from tests.support import browser, process
 from tests.support.process import ServiceProcess
 
@@ -54,7 +54,7 @@ def measure(home: Path) -> Results:
             taps = tap(chromium, running)
     finally:
         running.close()
-    files = read_files()
+    files = load_web_files().by_name
     names = re.findall(r'"/web/([^"]+)"', text_of(files[WORKER]))
     bodies = [body for name in names if isinstance(body := files[name].body, bytes)]
     return {

@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
+from typing import ClassVar
 
 from sqlalchemy import Connection, Engine, create_engine, event, make_url
 from sqlalchemy.engine.interfaces import DBAPIConnection, DBAPICursor, ExceptionContext
@@ -17,7 +18,6 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm import Session
 from sqlalchemy.pool import QueuePool
 
-from infra.config import DEMO_FILE
 from infra.database.fair_semaphore import FairSemaphore
 
 DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
@@ -83,14 +83,14 @@ class WriteSession(Session):
 
 
 class Database:
+    waits_for_disk: ClassVar[bool] = True
+    """Whether this process's commits to SQLite wait for the disk, to survive a power failure."""
+
     def __init__(self, url: str, service: str) -> None:
         self.service = service
         self.engine = _sqlite_engine(url) if url.startswith("sqlite") else _engine(url, service)
         self.is_sqlite = self.engine.dialect.name == "sqlite"
-        file = self.engine.url.database
-        self.is_demo = bool(self.is_sqlite and file and Path(file).with_name(DEMO_FILE).exists())
-        """Whether this is a SQLite database in the data folder of `samtal demo`."""
-        if self.is_demo:
+        if self.is_sqlite and not self.waits_for_disk:
             event.listen(self.engine, "connect", _skip_sync)
         self.commits = 0
         """The number of transactions this process has committed, excluding background ones."""
@@ -239,7 +239,7 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
 
 
 def _skip_sync(connection: sqlite3.Connection, _record: object) -> None:
-    """Skip the fsync at each commit, since the demo can afford to lose data in a power failure."""
+    """Skip the fsync at each commit. A power failure can then undo the latest commits."""
     connection.execute("PRAGMA synchronous=NORMAL")
 
 

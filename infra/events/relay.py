@@ -9,6 +9,7 @@ The relay uses the database in every round, so it also notices the end of a data
 import time
 from collections.abc import Callable
 from threading import Event as Signal
+from typing import ClassVar
 
 import structlog
 from amqp import AMQPError
@@ -31,10 +32,7 @@ Under load, the pause produces larger batches and leaves time for requests.
 """
 
 MAX_PAUSE_SECONDS = 0.12
-"""The longest time that the relay pauses after moving a batch of events."""
-
-DEMO_PAUSE_SECONDS = 0.5
-"""The relay's pause between batches in the demo. Fewer, larger batches fill the demo faster."""
+"""The longest pause that `PAUSE_FACTOR` can cause."""
 
 SEQUENCE_LIMIT_SECONDS = 0.5
 """The longest time that the relay spends numbering new events before it publishes them."""
@@ -48,6 +46,9 @@ class Relay:
 
     In embedded mode `deliver` is None, because consumers read the feed directly.
     """
+
+    min_pause_seconds: ClassVar[float] = 0.0
+    """A process can raise this to get fewer, larger batches, at the cost of later events."""
 
     def __init__(self, database: Database, deliver: Callable[[], None] | None = None) -> None:
         self._database = database
@@ -83,10 +84,9 @@ class Relay:
                 outages.broker(self._database.service).succeeded(self)
                 outages.publishing(self._database.service).succeeded(self)
                 self._failures = 0
-                if moved and self._database.is_demo:
-                    time.sleep(DEMO_PAUSE_SECONDS)
-                elif moved:
-                    time.sleep(min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS))
+                if moved:
+                    pause = min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS)
+                    time.sleep(max(pause, self.min_pause_seconds))
             self._wait(wait, started)
 
     def _wait(self, seconds: float, polled_at: float) -> None:

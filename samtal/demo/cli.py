@@ -47,7 +47,7 @@ What to try:
 )
 @click.option("--exit", "exits", is_flag=True, help="Stop when the demo is complete.")
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
-    """Fill Samtal with an invented party's data for last year and this year, through the APIs.
+    """Fill Samtal with an invented party's data for last year and this year.
 
     If no services are running, the demo starts them and keeps them running. Running the demo again
     adds only the new days.
@@ -113,7 +113,7 @@ def _services(
         return
     preflight.check(settings, SERVICES)
     if not any(settings.home.glob("*.db")):
-        # A new folder has no real data. Mark it as a demo now, so that the services skip fsync.
+        # A new folder has no real data. Mark it as a demo now, so that `tune_for_filling` applies.
         state.begin(settings.home, scale, seed, clock.today(), empty=True)
     with serving(settings, SAMTAL_MAIL_FROM=f"{PARTY_NAME} <hej@party.example>") as process:
         try:

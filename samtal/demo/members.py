@@ -10,7 +10,7 @@ from samtal.demo import people
 from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
-from services.access.sign_in.demo_roles import DEMO_BRANCH
+from services.access.demo.roles import DEMO_BRANCH
 
 YEARLY_NEW_MEMBERS = 9_237
 ASSOCIATIONS = {

@@ -15,7 +15,7 @@ from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS
 from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
 from samtal.demo.story_events import Count, Request, Step, StoryEvent
-from services.access.sign_in.demo_roles import DEMO_BRANCH
+from services.access.demo.roles import DEMO_BRANCH
 
 FEE_TEXT = "200 kr per kalenderår."
 COLOUR = "#b5122e"

@@ -14,7 +14,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.model import Unit
 from infra.programme.tree import ROOT
 from samtal.demo.profiles import FEATURED, OTHERS, Profile
-from services.access.sign_in.demo_roles import DEMO_BRANCH
+from services.access.demo.roles import DEMO_BRANCH
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 MEMBERS = 95_000

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, replace
 
-from services.access.sign_in.demo_roles import DEMO_BRANCH
+from services.access.demo.roles import DEMO_BRANCH
 
 CHAIR = "chair"
 

@@ -7,7 +7,7 @@ from datetime import date
 import click
 
 from samtal.client import Client
-from samtal.demo import check, story, visitors
+from samtal.demo import check, history, story, visitors
 from samtal.demo.filler import Filler
 from samtal.demo.plan import Plan
 from samtal.demo.progress import Progress
@@ -27,6 +27,8 @@ def fill(client: Client, state: State, today: date, *, every_unit: bool) -> bool
         stages = story.stages(plan)
         filler = Filler(client, progress, state.filled_until)
         filler.fill(stages)
+        history.backdate_topics(client.settings)
+        history.add_passkeys(client)
         progress.begin("Counting")
         expected = check.Expected(
             c for each in stages for event in each.events for c in event.counts

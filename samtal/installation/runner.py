@@ -30,6 +30,7 @@ from infra.observability import logging, outages, telemetry, tracing  # noqa: E4
 from infra.programme.faults import ProgrammeError  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.transport.workers import container_config  # noqa: E402
+from samtal.demo.speed import tune_for_filling  # noqa: E402
 
 psycopg_eventlet.install()
 log = structlog.get_logger("samtal.installation.runner")
@@ -57,6 +58,7 @@ class Runner:
     """Runs the containers of this process, one per service."""
 
     def __init__(self, services: Sequence[type[Service]], config: Config) -> None:
+        tune_for_filling(config)
         name = services[0].name if len(services) == 1 else "samtal"
         logging.setup(config.log_level, config.log_format, config.replica, name)
         if config.traces:

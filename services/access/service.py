@@ -7,6 +7,7 @@ The service's `events.py` lists all its events.
 
 from infra.service.unit_handlers import UnitHandlers
 from services.access.connections.entrypoints import ConnectionEntrypoints
+from services.access.demo.entrypoints import DemoEntrypoints
 from services.access.invitations.entrypoints import InvitationEntrypoints
 from services.access.links.entrypoints import LinkEntrypoints
 from services.access.members.entrypoints import MemberEntrypoints
@@ -19,6 +20,7 @@ from services.access.webhooks.entrypoints import WebhookEntrypoints
 
 class AccessService(
     SignInEntrypoints,
+    DemoEntrypoints,
     SessionEntrypoints,
     InvitationEntrypoints,
     LinkEntrypoints,

@@ -11,7 +11,7 @@ import jwt
 import requests
 
 from infra.localisation.clock import today
-from services.access.sign_in.demo_roles import DEMO_BRANCH
+from services.access.demo.roles import DEMO_BRANCH
 from tests.access.authenticator import Authenticator
 from tests.conftest import System
 from tests.support import process

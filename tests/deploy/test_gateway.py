@@ -16,7 +16,7 @@ from werkzeug.wrappers import Request, Response
 from infra.config import SERVICES
 from infra.core.error_codes import ERROR_CODES
 from infra.localisation.texts import CATALOGUES
-from services.access.pages.files import current_version, find_file
+from services.access.pages.files import load_web_files
 from services.mail.mailings.schemas import MAX_BODY
 from tests.samtal.doctor.web_server import serve
 from tests.servers import free_ports
@@ -146,10 +146,12 @@ def test_gateway_caches_each_file_of_the_running_version_once(tmp_path: Path) ->
     @Request.application
     def access(request: Request) -> Response:
         served.append(request.path)
-        file = find_file(request.path.removeprefix("/web/"))
+        file = load_web_files().find_file(request.path.removeprefix("/web/"))
         return Response(file.body, headers={**file.headers, "Vary": "Accept-Encoding"})
 
-    current, other = (f"/web/@{version}/routes.js" for version in (current_version(False), "other"))
+    current, other = (
+        f"/web/@{version}/routes.js" for version in (load_web_files().version, "other")
+    )
     with serve(access) as address:
         ports = dict.fromkeys(SERVICES, int(address.partition(":")[2]))
         with gateway(tmp_path, services=ports) as (url, _):
@@ -157,7 +159,7 @@ def test_gateway_caches_each_file_of_the_running_version_once(tmp_path: Path) ->
             for number, path in enumerate((disguised, other, other, current)):
                 headers = {"Accept-Encoding": f"gzip, invented-{number}"}
                 response = requests.get(f"{url}{path}?{number}", headers=headers, timeout=60)
-                assert response.content == find_file("routes.js").body
+                assert response.content == load_web_files().find_file("routes.js").body
                 assert response.headers["X-Content-Type-Options"] == "nosniff"
     assert served == [current, other, other]
 

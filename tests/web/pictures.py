@@ -9,7 +9,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page
 
 from infra import config
-from services.access.sign_in.demo_roles import DEMO_BRANCH as BRANCH
+from services.access.demo.roles import DEMO_BRANCH as BRANCH
 from tests.support.browser import headless_browser
 from tests.support.process import PROJECT
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from services.access.sign_in.demo_roles import DEMO_BRANCH
+from services.access.demo.roles import DEMO_BRANCH
 from tests.access.client import Member, ok
 from tests.access.conftest import set_progress  # noqa: F401
 from tests.conftest import System

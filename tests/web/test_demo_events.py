@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from infra.localisation.clock import TIME_ZONE, today
 from infra.programme.tree import ROOT
-from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
+from services.access.demo.roles import DEMO_BRANCH, DEMO_DISTRICT
 from tests.access.client import Member, ok
 from tests.access.conftest import set_progress
 from tests.conftest import System

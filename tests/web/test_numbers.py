@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, Request
 
 from infra.config import SERVICES
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
-from services.access.sign_in.demo_roles import DEMO_ROLES
+from services.access.demo.roles import DEMO_ROLES
 from tests.samtal.demo.plans import SMALL
 from tests.support import fork_server
 from tests.support.process import TIMEOUT_SECONDS, eventually

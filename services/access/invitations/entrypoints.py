@@ -35,7 +35,7 @@ class InvitationEntrypoints(AccessBase):
     ) -> Page[schemas.Holder]:
         """List the roles in a unit and the units below, and whether each holder can sign in."""
         check_caller(session, self.caller)
-        return list_holders(session, tree, query, is_demo=self.settings.is_demo)
+        return list_holders(session, tree, query)
 
     @http("POST", "/invitations", "membership:appoint", change_log="short")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:

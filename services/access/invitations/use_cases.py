@@ -1,5 +1,4 @@
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import datetime, timedelta
 from uuid import UUID, uuid4
 
@@ -51,9 +50,7 @@ def find_invitation(session: Session, token: str) -> Invitation:
     return invitation
 
 
-def list_holders(
-    session: Session, tree: Tree, query: HoldersQuery, *, is_demo: bool = False
-) -> Page[Holder]:
+def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Holder]:
     """Return a page of held roles, each saying whether its holder has a passkey or is invited."""
     statement = select(KnownRole).where(
         KnownRole.is_held(),
@@ -64,10 +61,7 @@ def list_holders(
         *equality_filters(KnownRole, query, "role"),
     )
     roles = page(session, statement, (KnownRole.role_id,), query, ascending=True)
-    holders = describe_holders(session, tree, [*roles.items])
-    if is_demo:
-        holders = [replace(h, state="passkey") if h.state == "uninvited" else h for h in holders]
-    return Page(holders, roles.next)
+    return Page(describe_holders(session, tree, [*roles.items]), roles.next)
 
 
 def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> list[Holder]:

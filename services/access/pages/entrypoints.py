@@ -13,6 +13,7 @@ from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http, internal_rpc
 from infra.transport.api.results import as_json
 from infra.transport.http import RawResponse
+from services.access.demo.status import DEMO_STATUS
 from services.access.pages import covers, files, status, unit_search
 from services.access.pages.branding import (
     DATA_URL,
@@ -32,12 +33,12 @@ from services.access.sessions.use_cases import check_caller
 class PageEntrypoints(Service):
     @classmethod
     def find_page(cls, path: str, settings: Config) -> RawResponse:
-        return files.find_page(path, settings.map_tiles, is_demo=settings.is_demo)
+        return files.web_files_of(settings).find_page(path, settings.map_tiles)
 
     @http("GET", "/web/<path:name>", None, quiet=True)
     def page_file(self, name: str) -> RawResponse:
         """A file of the web application."""
-        return files.find_file(name, is_demo=self.settings.is_demo)
+        return files.web_files_of(self.settings).find_file(name)
 
     @http("GET", "/covers/<path:name>", None, quiet=True)
     def get_cover(self, name: str) -> RawResponse:
@@ -90,7 +91,7 @@ class PageEntrypoints(Service):
         """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
         logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
         if logo is None:
-            return files.find_file("frame/icon.svg")
+            return files.web_files_of(self.settings).find_file("frame/icon.svg")
         return RawResponse.tagged(b64decode(logo[2]), f"image/{logo[1]}")
 
     @http(
@@ -116,7 +117,7 @@ class PageEntrypoints(Service):
         The status is 503 if the database is down, or if the background monitor `samtal watch`
         reports a failed check or has stopped reporting.
         """
-        if not status.read_status(session, is_demo=self.settings.is_demo).is_healthy:
+        if not self._read_status(session).is_healthy:
             raise Unavailable(
                 "A check has failed, or `samtal watch` is not running. Run: samtal doctor"
             )
@@ -126,14 +127,19 @@ class PageEntrypoints(Service):
     def get_status(self, session: Session) -> InstallationStatus:
         """Report the state of each part of the installation, such as its database and backups."""
         self.authorise_unit(session, ROOT)
-        return status.read_status(session, is_demo=self.settings.is_demo)
+        return self._read_status(session)
 
     @http("PUT", "/status", "ops", quiet=True, passkey=False, change_log=None)
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
         """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)
         status.save_report(session, body)
-        return status.read_status(session, is_demo=self.settings.is_demo)
+        return self._read_status(session)
+
+    def _read_status(self, session: Session) -> InstallationStatus:
+        # Read the report in the demo too, so that /health fails if the database is down.
+        reported = status.read_status(session)
+        return DEMO_STATUS if self.settings.is_demo else reported
 
     @internal_rpc(GET_PARTY, "access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:

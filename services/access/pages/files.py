@@ -9,6 +9,9 @@ from html import escape
 from pathlib import Path
 from typing import cast
 
+import orjson
+
+from infra.config import Config
 from infra.config.map_tiles import MapTiles
 from infra.core.errors import NotFound
 from infra.localisation.texts import ADDRESSES, CATALOGUES, TEXTS
@@ -50,71 +53,118 @@ DEMO_TAG = b'<meta name="demo" content="true">'
 MAIN_MODULE = "frame/main.js"
 
 
-@cache
-def read_files(is_demo: bool = False) -> dict[str, RawResponse]:
-    """Return the web application's files as responses, by their path in `web/`.
+class WebFiles:
+    """The web application's files, and the pages that are built from them.
 
-    With `is_demo`, the folder `demo/` is included, and each HTML page is marked as a demo.
+    The demo's files also include the folder `demo/`, and each of its pages is marked as a demo.
     """
-    files = {}
-    for path in sorted(FOLDER.rglob("*")):
-        name = path.relative_to(FOLDER).as_posix()
-        if path.suffix in CONTENT_TYPES and (is_demo or not name.startswith("demo/")):
-            body = path.read_bytes()
-            if path.suffix in (".html", ".webmanifest") or name == WORKER:
-                body = _fill_in(body.decode()).encode()
-            if path.suffix == ".html":
-                tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
-                body = body.replace(b"<title>", tags + (DEMO_TAG if is_demo else b"") + b"<title>")
-            files[name] = RawResponse.tagged(
-                body, CONTENT_TYPES[path.suffix], HEADERS, compress=True
-            )
-    if MAP.is_file():
-        files[MAP.name] = RawResponse.tagged(
-            MAP.read_bytes(), CONTENT_TYPES[".json"], HEADERS, compress=True
+
+    def __init__(self, *, is_demo: bool) -> None:
+        self.is_demo = is_demo
+        self.by_name = self._read_files()
+        """The files as responses, by their path in `web/`."""
+        self.version = _version_of(self.by_name.values())
+        """A hash of all files. Browsers cache the files under `/web/@<version>/` for good."""
+        prefixes = re.findall(r'path: "/([\w-]+)', text_of(self.by_name["routes.js"]))
+        public = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
+        self._route_prefixes = frozenset(prefixes + public)
+        self._find_frame = cache(self._build_frame)
+
+    def read_translations(self, language: str) -> dict[str, str]:
+        """Return the translations of the texts that the demo stores. Other sites have none."""
+        file = self.by_name.get(f"demo/{language}.json")
+        return orjson.loads(text_of(file)) if file else {}
+
+    def find_file(self, name: str) -> RawResponse:
+        """Return a file of the web application, or raise NotFound.
+
+        If the name starts with `@<current version>/`, browsers may cache the file indefinitely.
+        """
+        version, _, rest = name.partition("/")
+        file = self.by_name.get(rest if version.startswith("@") else name)
+        if file is None:
+            raise NotFound("The application has no such file.")
+        if version != f"@{self.version}":
+            return file
+        return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
+
+    def find_page(self, path: str, tiles: MapTiles | None) -> RawResponse:
+        """Return the HTML page for a URL path that starts with a route in `web/routes.js`.
+
+        Any other path gets the same page with status 404, which then links to the start page.
+        """
+        if path in FRAMELESS_PAGES:
+            return self.by_name[FRAMELESS_PAGES[path]]
+        if self.is_demo and path in DEMO_PAGES:
+            return self.by_name[DEMO_PAGES[path]]
+        prefix = path.removeprefix("/").partition("/")[0]
+        if path == "/" or prefix in self._route_prefixes:
+            screen = find_screen(text_of(self.by_name["routes.js"]), path)
+            return self._find_frame(screen, tiles if prefix == "doors" else None)
+        return replace(self._find_frame(None, None), status=404, tag=None)
+
+    def _build_frame(self, screen: str | None, tiles: MapTiles | None) -> RawResponse:
+        """Build the HTML page that can load any screen, and that preloads the module `screen`.
+
+        The page's only external content can be map tiles.
+        """
+        files = self.by_name
+        entries = [MAIN_MODULE, screen] if screen else [MAIN_MODULE]
+        names = dict.fromkeys(
+            name
+            for entry in entries
+            for name in list_modules(entry, lambda each: text_of(files[each]))
         )
-    return files | {WORKER: _build_worker(files)}
+        head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
+        sheets = {sheet for name in names for sheet in list_styles(name, text_of(files[name]))}
+        head += [f'<link rel="preload" href="/web/{n}" as="style">' for n in files if n in sheets]
+        policy = POLICY
+        if tiles:
+            head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
+            head.append(f'<meta name="map-attribution" content="{escape(tiles.attribution)}">')
+            # Leaflet writes HTML, which Trusted Types would refuse.
+            policy = policy.partition("; require-trusted-types-for")[0]
+            policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
+        page = text_of(files["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
+        page = page.replace('"/web/', f'"/web/@{self.version}/')
+        headers = {**HEADERS, "Content-Security-Policy": policy}
+        return RawResponse.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)
+
+    def _read_files(self) -> dict[str, RawResponse]:
+        files = {}
+        for path in sorted(FOLDER.rglob("*")):
+            name = path.relative_to(FOLDER).as_posix()
+            if path.suffix in CONTENT_TYPES and (self.is_demo or not name.startswith("demo/")):
+                body = path.read_bytes()
+                if path.suffix in (".html", ".webmanifest") or name == WORKER:
+                    body = _fill_in(body.decode()).encode()
+                if path.suffix == ".html":
+                    tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
+                    tags += DEMO_TAG if self.is_demo else b""
+                    body = body.replace(b"<title>", tags + b"<title>")
+                files[name] = RawResponse.tagged(
+                    body, CONTENT_TYPES[path.suffix], HEADERS, compress=True
+                )
+        if MAP.is_file():
+            files[MAP.name] = RawResponse.tagged(
+                MAP.read_bytes(), CONTENT_TYPES[".json"], HEADERS, compress=True
+            )
+        return files | {WORKER: _build_worker(files)}
 
 
-def find_file(name: str, *, is_demo: bool = False) -> RawResponse:
-    """Return a file of the web application, or raise NotFound.
-
-    If the name starts with `@<current version>/`, browsers may cache the file indefinitely.
-    """
-    version, _, rest = name.partition("/")
-    file = read_files(is_demo).get(rest if version.startswith("@") else name)
-    if file is None:
-        raise NotFound("The application has no such file.")
-    if version != f"@{current_version(is_demo)}":
-        return file
-    return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
+@cache
+def load_web_files(*, is_demo: bool = False) -> WebFiles:
+    """Return the web application's files, which a process reads only once."""
+    return WebFiles(is_demo=is_demo)
 
 
-def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> RawResponse:
-    """Return the HTML page for a URL path whose first segment is a route in `web/routes.js`.
-
-    Any other path gets the same page with status 404, and the page then links to the start page.
-    """
-    if path in FRAMELESS_PAGES:
-        return read_files(is_demo)[FRAMELESS_PAGES[path]]
-    if is_demo and path in DEMO_PAGES:
-        return read_files(is_demo)[DEMO_PAGES[path]]
-    prefix = path.removeprefix("/").partition("/")[0]
-    if path == "/" or prefix in _route_prefixes(is_demo):
-        screen = find_screen(text_of(read_files(is_demo)["routes.js"]), path)
-        return _build_frame(screen, tiles if prefix == "doors" else None, is_demo)
-    return replace(_build_frame(None, None, is_demo), status=404, tag=None)
+def web_files_of(settings: Config) -> WebFiles:
+    """Return the files to serve now. `samtal demo` can turn running, empty services into a demo."""
+    return load_web_files(is_demo=settings.is_demo)
 
 
 def text_of(file: RawResponse) -> str:
     return cast("bytes", file.body).decode()
-
-
-@cache
-def _route_prefixes(is_demo: bool) -> frozenset[str]:
-    prefixes = re.findall(r'path: "/([\w-]+)', text_of(read_files(is_demo)["routes.js"]))
-    public = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
-    return frozenset(prefixes + public)
 
 
 def _fill_in(source: str) -> str:
@@ -139,12 +189,6 @@ def _version_of(files: Iterable[RawResponse]) -> str:
     return hashlib.sha256(" ".join(str(file.tag) for file in files).encode()).hexdigest()[:16]
 
 
-@cache
-def current_version(is_demo: bool) -> str:
-    """Return a hash of all files. Browsers cache the files under `/web/@<version>/` for good."""
-    return _version_of(read_files(is_demo).values())
-
-
 def _build_worker(files: dict[str, RawResponse]) -> RawResponse:
     """Build the volunteer's service worker. Its version changes with the files that it caches."""
     source = text_of(files[WORKER])
@@ -154,30 +198,3 @@ def _build_worker(files: dict[str, RawResponse]) -> RawResponse:
     return RawResponse.tagged(
         source.replace("{version}", version).encode(), CONTENT_TYPES[".js"], headers
     )
-
-
-@cache
-def _build_frame(screen: str | None, tiles: MapTiles | None, is_demo: bool) -> RawResponse:
-    """Build the HTML page that can load any screen, and that preloads the module `screen`.
-
-    The page's only external content can be map tiles.
-    """
-    files = read_files(is_demo)
-    entries = [MAIN_MODULE, screen] if screen else [MAIN_MODULE]
-    names = dict.fromkeys(
-        name for entry in entries for name in list_modules(entry, lambda each: text_of(files[each]))
-    )
-    head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
-    sheets = {sheet for name in names for sheet in list_styles(name, text_of(files[name]))}
-    head += [f'<link rel="preload" href="/web/{n}" as="style">' for n in files if n in sheets]
-    policy = POLICY
-    if tiles:
-        head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
-        head.append(f'<meta name="map-attribution" content="{escape(tiles.attribution)}">')
-        # Leaflet writes HTML, which Trusted Types would refuse.
-        policy = policy.partition("; require-trusted-types-for")[0]
-        policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
-    page = text_of(files["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
-    page = page.replace('"/web/', f'"/web/@{current_version(is_demo)}/')
-    headers = {**HEADERS, "Content-Security-Policy": policy}
-    return RawResponse.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)

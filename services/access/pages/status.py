@@ -85,20 +85,17 @@ def save_report(session: Session, request: StatusRequest) -> None:
     upsert_all(session, StatusReport, [row], "checked_at", "report")
 
 
-def read_status(session: Session, *, is_demo: bool) -> InstallationStatus:
+def read_status(session: Session) -> InstallationStatus:
     row = session.get(StatusReport, ROOT)
-    if is_demo:
-        parts = _list_parts(well=("database", "services", "disk"), others="unused")
-        return InstallationStatus(watcher="demo", checked_at=None, parts=parts)
     if row is None or row.checked_at < clock.now() - MAX_AGE:
-        parts = _list_parts(well=("database",), others="unknown")
+        parts = list_parts(well=("database",), others="unknown")
         checked_at = row.checked_at if row else None
         return InstallationStatus(watcher="silent", checked_at=checked_at, parts=parts)
     parts = schema_of(StatusRequest).load(row.report).parts
     return InstallationStatus(watcher="running", checked_at=row.checked_at, parts=parts)
 
 
-def _list_parts(well: tuple[Part, ...], others: State) -> list[PartStatus]:
+def list_parts(well: tuple[Part, ...], others: State) -> list[PartStatus]:
     return [
         PartStatus(name=name, state="well" if name in well else others, time=None, problems=[])
         for name in PARTS

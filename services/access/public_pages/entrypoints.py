@@ -90,14 +90,14 @@ class PublicPageEntrypoints(Service):
     def _render(self, key: PageKey, language: str, preview_language: str) -> RawResponse:
         with self.database.read_only() as session:
             tree, organisation = self.unit_tree(session), read_organisation(session)
-        is_demo = self.settings.is_demo
+        web_files = files.web_files_of(self.settings)
         renderer = Renderer(
-            wording=Wording(language, is_demo=is_demo),
-            preview_wording=Wording(preview_language, is_demo=is_demo),
+            wording=Wording(language, web_files),
+            preview_wording=Wording(preview_language, web_files),
             tree=tree,
             organisation=organisation,
             site=self.settings.site,
-            is_demo=is_demo,
+            web_files=web_files,
             ask_campaign=lambda request: self._ask(LIST_PUBLIC_ACTIVITIES, request),
             ask_membership=lambda request: self._ask(GET_PUBLIC_DETAILS, request),
         )

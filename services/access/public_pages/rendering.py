@@ -52,7 +52,7 @@ class Renderer:
     tree: Tree
     organisation: OrganisationResponse
     site: str
-    is_demo: bool
+    web_files: files.WebFiles
     ask_campaign: Callable[[PublicActivitiesRequest], PublicActivities | None]
     ask_membership: Callable[[PublicDetailsRequest], PublicDetails | None]
 
@@ -112,8 +112,8 @@ class Renderer:
         **content: object,
     ) -> Html:
         branches = [each for each in self.tree if each.kind == "branch" and each.open]
-        assets = f"/web/@{files.current_version(self.is_demo)}"
-        style = _build_style(self.organisation.colour, assets)
+        assets = f"/web/@{self.web_files.version}"
+        style = _build_style(self.web_files, self.organisation.colour, assets)
         template = _load_templates().get_template(f"{name}.html")
         context = dict(
             vars(self) | content,
@@ -137,9 +137,9 @@ PageKey = tuple[Callable[..., Html], tuple[object, ...]]
 MISSING: PageKey = (Renderer.render_missing, ())
 
 
-def _build_style(colour: str, assets: str) -> str:
+def _build_style(web_files: files.WebFiles, colour: str, assets: str) -> str:
     """Return all CSS of a page. It is inlined, because a slow network makes a round trip costly."""
-    sheets = (files.find_file(name) for name in ("parts/theme.css", "public/public.css"))
+    sheets = (web_files.find_file(name) for name in ("parts/theme.css", "public/public.css"))
     style = "".join(map(files.text_of, sheets)).replace('url("../', f'url("{assets}/')
     return f"{style}:root {{ --brand: {colour}; --on-brand: {text_colour_on(colour)}; }}"
 

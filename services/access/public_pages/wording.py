@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from datetime import date, datetime
 from functools import cache
 
-import orjson
 from babel import Locale
 from babel.dates import format_date
 from babel.numbers import format_decimal
@@ -19,7 +18,7 @@ from infra.localisation.texts import CATALOGUES
 from infra.localisation.texts.sorting import name_key
 from infra.programme.current import PROGRAMME
 from infra.programme.names import fill_names
-from services.access.pages.files import FOLDER
+from services.access.pages.files import WebFiles
 
 
 def choose_language(chosen: str | None, accept_language: str) -> str:
@@ -43,10 +42,10 @@ def choose_preview_language(chosen: str | None) -> str:
 class Wording:
     """Words a page in one language, with `[public_pages]` in `infra/localisation/texts`."""
 
-    def __init__(self, language: str, *, is_demo: bool) -> None:
+    def __init__(self, language: str, web_files: WebFiles) -> None:
         self.language = language
         self._texts = CATALOGUES[language]["public_pages"]
-        self._translations = _list_translations(language, is_demo)
+        self._translations = _list_translations(language, web_files)
 
     def text(self, key: str, **values: object) -> Markup:
         """Return a text as HTML, with the values escaped. `count` chooses singular or plural."""
@@ -85,8 +84,7 @@ class Wording:
 
 
 @cache
-def _list_translations(language: str, is_demo: bool) -> Mapping[str, str]:
+def _list_translations(language: str, web_files: WebFiles) -> Mapping[str, str]:
     titles = {each.title[PROGRAMME.language]: each.title[language] for each in PROGRAMME.templates}
     titles[REMOVED] = CATALOGUES[language]["takedowns"]["removed"]
-    of_demo = FOLDER / "demo" / f"{language}.json"
-    return titles | (orjson.loads(of_demo.read_bytes()) if is_demo and of_demo.is_file() else {})
+    return titles | web_files.read_translations(language)

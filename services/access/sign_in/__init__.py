@@ -1,1 +1,1 @@
-"""The sign-in methods: mailed codes, passkeys, single sign-on, and picking a role in the demo."""
+"""The sign-in methods: mailed codes, passkeys and single sign-on."""

@@ -217,7 +217,7 @@ class ConversationEntrypoints(Service):
 
         Reports that are logged or voided today do not affect the counts until tomorrow.
         """
-        return list_topic_months(session, tree, query, is_demo=self.settings.is_demo)
+        return list_topic_months(session, tree, query)
 
     @http("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
     def get_campaign_progress(

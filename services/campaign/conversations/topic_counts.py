@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, time
 from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, exists, func, or_, select, true
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra.database import increment_all
@@ -71,13 +71,11 @@ def count_topics(
     increment_all(session, TopicCount, list(counts.values()), "conversations")
 
 
-def list_topic_months(
-    session: Session, tree: Tree, query: TopicMonthsQuery, *, is_demo: bool = False
-) -> Page[Any]:
+def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
     """Return conversation counts by topic and month for a unit and the units below it.
 
-    Rows are sorted by topic. Except in the demo, reports logged or voided today do not affect the
-    counts until tomorrow, so that watching the counts cannot reveal what one household said.
+    Rows are sorted by topic. Reports logged or voided today do not affect the counts until
+    tomorrow, so that watching the counts cannot reveal what one household said.
     """
     first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
     total = func.sum(TopicCount.conversations).label("conversations")
@@ -86,7 +84,7 @@ def list_topic_months(
         .where(
             TopicCount.month.between(first_month, last_month),
             is_within(TopicCount.unit, tree, query.unit),
-            true() if is_demo else is_topic_visible(),
+            is_topic_visible(),
         )
         .group_by(TopicCount.month, TopicCount.topic)
     )

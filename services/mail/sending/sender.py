@@ -33,11 +33,11 @@ from services.mail.sending.refusals import Refusal
 from services.mail.sending.reminder_limit import claim_reminder
 from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
-    RELAYED,
     ConnectionExhausted,
     Outcome,
     ServerDown,
     Transport,
+    has_reached_recipient,
     open_transport,
 )
 from services.mail.sending.stopping import pause_if_unauthorised
@@ -278,11 +278,13 @@ class Sender:
 
     def _record_sent(self, delivery_id: UUID, outcome: Outcome, content: Content) -> None:
         self._batch.outcomes[outcome] += 1
-        # A message in the local mailbox has reached nobody, but the demo pretends that it has.
-        counts_as_offer = outcome == RELAYED or self.settings.is_demo
         with self.database.transaction() as session:
             was_recorded = deliveries.mark_sent(session, delivery_id, outcome.reason)
-            if was_recorded and counts_as_offer and content.offered_id:
+            if (
+                was_recorded
+                and content.offered_id
+                and has_reached_recipient(outcome, self.settings)
+            ):
                 delivery = session.get_one(Delivery, delivery_id)
                 deliveries.record_offer(session, delivery, content.offered_id)
 

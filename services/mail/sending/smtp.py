@@ -64,6 +64,11 @@ def mailbox_path(settings: Config) -> Path | None:
     return settings.home / "mailbox" if is_local else None
 
 
+def has_reached_recipient(outcome: Outcome, settings: Config) -> bool:
+    """Whether a sent message can be read. Only the demo shows the local mailbox to its users."""
+    return outcome == RELAYED or settings.is_demo
+
+
 @contextmanager
 def open_transport(settings: Config, timeout: float = TIMEOUT_SECONDS) -> Iterator[Transport]:
     """Connect and log in, or raise ServerDown. `timeout` is the seconds for each reply."""

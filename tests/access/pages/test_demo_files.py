@@ -1,12 +1,12 @@
 import pytest
 
-from services.access.pages.files import WORKER, read_files, text_of
+from services.access.pages.files import WORKER, load_web_files, text_of
 
 pytestmark = pytest.mark.slow
 
 
 def test_only_the_demo_serves_its_files() -> None:
-    real, demo = read_files(), read_files(is_demo=True)
+    real, demo = load_web_files().by_name, load_web_files(is_demo=True).by_name
     assert not [name for name in real if name.startswith("demo/")]
     for page in ("frame/page.html", "screens/sign_in/page.html", "screens/volunteer/page.html"):
         assert ['name="demo"' in text_of(files[page]) for files in (real, demo)] == [False, True]

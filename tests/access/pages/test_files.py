@@ -8,7 +8,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from services.access.pages.files import WORKER, find_page, read_files, text_of
+from services.access.pages.files import WORKER, load_web_files, text_of
 from tests.conftest import System
 
 UTE = "screens/volunteer/page.html"
@@ -17,7 +17,7 @@ STATIC_IMPORT = re.compile(r'^(?:import|export) [^;(]*?"(\.\.?/[^"]+)"', re.MULT
 
 
 def content(name: str) -> bytes:
-    body = read_files()[name].body
+    body = load_web_files().by_name[name].body
     assert isinstance(body, bytes)
     return body
 
@@ -61,7 +61,11 @@ def test_the_page_for_volunteers_has_at_most_60_kb() -> None:
 
 
 def test_public_pages_load_only_their_own_texts() -> None:
-    screens = [name for name in read_files() if re.fullmatch(r"screens/public/.*page\.js", name)]
+    screens = [
+        name
+        for name in load_web_files().by_name
+        if re.fullmatch(r"screens/public/.*page\.js", name)
+    ]
     loaded = set().union(*(files_of(name, STATIC_IMPORT) for name in ["frame/main.js", *screens]))
     catalogues = {name for name in loaded if re.fullmatch(r"texts/\w+/index\.js", name)}
     assert catalogues == {"texts/common/index.js", "texts/public/index.js"}
@@ -78,7 +82,7 @@ def test_public_pages_load_only_their_own_texts() -> None:
     ],
 )
 def test_page_preloads_the_modules_of_its_screen_and_no_others(path: str, screen: str) -> None:
-    page = text_of(find_page(path, None))
+    page = text_of(load_web_files().find_page(path, None))
     preloaded = re.findall(r'"modulepreload" href="/web/@\w+/([^"]+)"', page)
     needed = files_of("frame/main.js", STATIC_IMPORT) | files_of(screen, STATIC_IMPORT)
     # STATIC_IMPORT does not find the imports of minified libraries.
@@ -87,7 +91,7 @@ def test_page_preloads_the_modules_of_its_screen_and_no_others(path: str, screen
 
 
 def test_home_preloads_its_styles_and_no_texts_of_other_places() -> None:
-    page = text_of(find_page("/me", None))
+    page = text_of(load_web_files().find_page("/me", None))
     assert re.findall(r'/web/@\w+/([^"]+)" as="style"', page) == ["screens/me/home.css"]
     assert re.findall(r"screens/(\w+)/texts/", page) == ["me"]
 

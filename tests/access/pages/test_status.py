@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.localisation import clock
+from services.access.demo.status import DEMO_STATUS
 from services.access.pages.status import (
     PartStatus,
     State,
@@ -29,21 +30,20 @@ def test_only_a_failing_part_fails_the_monitor(
 ) -> None:
     report(session, "failing")
     report(session, state)
-    assert read_status(session, is_demo=False).is_healthy == is_healthy
+    assert read_status(session).is_healthy == is_healthy
 
 
 def test_missing_or_old_report_is_not_well(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert not read_status(session, is_demo=False).is_healthy
+    assert not read_status(session).is_healthy
     report(session, "well")
     later = clock.now() + timedelta(minutes=3)
     monkeypatch.setattr(clock, "now", lambda: later)
-    status = read_status(session, is_demo=False)
+    status = read_status(session)
     assert (status.watcher, status.is_healthy) == ("silent", False)
     assert {part.name for part in status.parts if part.state != "unknown"} == {"database"}
 
 
-def test_demo_is_healthy_without_a_watcher(session: Session) -> None:
-    status = read_status(session, is_demo=True)
-    assert (status.watcher, status.is_healthy) == ("demo", True)
+def test_demo_is_healthy_without_a_watcher() -> None:
+    assert (DEMO_STATUS.watcher, DEMO_STATUS.is_healthy) == ("demo", True)

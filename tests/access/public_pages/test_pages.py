@@ -15,6 +15,7 @@ from infra.localisation.clock import now, rfc3339, today
 from infra.localisation.texts import CATALOGUES
 from infra.programme.tree import Node, Tree
 from services.access.pages.branding import OrganisationResponse
+from services.access.pages.files import load_web_files
 from services.access.public_pages.rendering import Html, Renderer, choose_page, next_milestone
 from services.access.public_pages.wording import Wording, choose_language
 from tests.access.client import ok
@@ -137,12 +138,12 @@ def make_renderer(branch: str = BRANCH) -> Renderer:
     units = (("SE", "party", None), (branch, "branch", "SE"))
     tree = Tree(Node(code, "Knivsta", kind, up, None, True, today()) for code, kind, up in units)
     return Renderer(
-        wording=Wording("en", is_demo=False),
-        preview_wording=Wording("sv", is_demo=False),
+        wording=Wording("en", load_web_files()),
+        preview_wording=Wording("sv", load_web_files()),
         tree=tree,
         organisation=OrganisationResponse(name="Party", colour="#ffd500", logo=None),
         site="https://party.example",
-        is_demo=False,
+        web_files=load_web_files(),
         ask_campaign=lambda _: PublicActivities(items=[]),
         ask_membership=lambda _: PublicDetails(contact_email="knivsta@example.org"),
     )
@@ -213,7 +214,7 @@ def test_languages_have_the_same_texts_and_placeholders() -> None:
 
 
 def test_demo_translates_the_title_of_a_leader() -> None:
-    byline = Wording("en", is_demo=True).byline("Bo Ek, Ledamot i fullmäktige")
+    byline = Wording("en", load_web_files(is_demo=True)).byline("Bo Ek, Ledamot i fullmäktige")
     assert byline == "Bo Ek, Member of the council"
 
 

@@ -160,18 +160,18 @@ def test_relay_assigns_all_feed_positions_before_publishing(
     assert heads == [5]
 
 
-def test_demo_relay_pauses_after_moving_events(
+def test_relay_pauses_for_at_least_its_minimum(
     quiet: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clock = Mock(**{"monotonic.return_value": 100.0})
     monkeypatch.setattr(relay, "time", clock)
-    quiet.is_demo = True
+    monkeypatch.setattr(Relay, "min_pause_seconds", 0.5)
     with quiet.transaction() as session:
         outbox.append(session, ThingHappened(1))
 
     waits_after(quiet, None, None)
 
-    clock.sleep.assert_called_once_with(relay.DEMO_PAUSE_SECONDS)
+    clock.sleep.assert_called_once_with(0.5)
 
 
 @pytest.mark.parametrize(("took", "pause"), [(0.002, 0.006), (0.4, relay.MAX_PAUSE_SECONDS)])

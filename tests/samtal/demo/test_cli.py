@@ -20,7 +20,7 @@ import requests
 from infra.config import DEMO_CALLER, DEMO_FILE, SERVICES
 from infra.localisation import clock
 from samtal.demo import voice
-from services.access.sign_in.demo_roles import DEMO_ROLES
+from services.access.demo.roles import DEMO_ROLES
 from tests.samtal.demo.plans import SMALL
 from tests.servers import free_ports
 from tests.support import fork_server, process

@@ -10,9 +10,11 @@ import orjson
 import pytest
 from sqlalchemy import text
 
+from infra import config
 from infra.config import DEMO_FILE
 from infra.database import Database
-from samtal.demo import state
+from infra.events.relay import Relay
+from samtal.demo import speed, state
 
 FIRST, LATER = date(2026, 11, 23), date(2027, 2, 1)
 NORMAL, FULL = 1, 2
@@ -38,8 +40,16 @@ def test_state_is_reset_if_there_are_no_members(tmp_path: Path) -> None:
     assert (begun.seed, begun.started_on, begun.filled_until) == (2, LATER, None)
 
 
-def test_only_demo_databases_skip_waiting_for_disk(tmp_path: Path) -> None:
+def test_only_demo_databases_skip_waiting_for_disk(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    # Restore the defaults after the test.
+    monkeypatch.setattr(Database, "waits_for_disk", Database.waits_for_disk)
+    monkeypatch.setattr(Relay, "min_pause_seconds", Relay.min_pause_seconds)
+
     def synchronous() -> int:
+        speed.tune_for_filling(config.load())
         database = Database(f"sqlite:///{tmp_path}/campaign.db", "campaign")
         with closing(database), database.read_only() as session:
             return int(session.scalar(text("PRAGMA synchronous")))

@@ -15,7 +15,7 @@ from samtal.demo import conversations, members, organisation, people, profiles, 
 from samtal.demo.check import Expected
 from samtal.demo.plan import BUSY_DISTRICTS, Plan, is_holiday
 from samtal.demo.state import PARTY_NAME
-from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT, DEMO_ROLES
+from services.access.demo.roles import DEMO_BRANCH, DEMO_DISTRICT, DEMO_ROLES
 from services.metrics.goals.pace import pace_of_goal
 from services.metrics.goals.programme import GOALS
 from tests.samtal.demo.plans import (

@@ -39,12 +39,13 @@ def patch(**values):
     except Invalid as error:
         return str(error.errors)
 
-pages = [files.find_page(path, None) for path in ("/out", "/start", "/join", "/ute", "/mot-oss")]
-extras = [files.find_file(f"screens/volunteer/{name}") for name in ("worker.js", "app.webmanifest")]
+web = files.load_web_files()
+pages = [web.find_page(path, None) for path in ("/out", "/start", "/join", "/ute", "/mot-oss")]
+extras = [web.find_file(f"screens/volunteer/{name}") for name in ("worker.js", "app.webmanifest")]
 print(json.dumps({
     "statuses": [page.status for page in pages],
     "pages": "".join(map(files.text_of, pages + extras)),
-    "has_map": "map.json" in files.read_files(),
+    "has_map": "map.json" in web.by_name,
     "phone": patch(phone="087 123 4567"),
     "prefix": describe_formats()["prefix"],
     "postal_code": patch(postal_code="D02 X285"),

@@ -8,14 +8,14 @@ from sqlalchemy.orm import Session
 from infra.config import DEMO_CALLER, DEMO_FILE
 from infra.localisation.clock import TIME_ZONE, now, today
 from infra.programme.tree import ROOT, Node, Tree
-from services.access.roles.holders import KnownRole
-from services.access.sign_in.demo_roles import (
+from services.access.demo.roles import (
     DEMO_BRANCH,
     DEMO_ROLES,
     find_canvass_end,
     list_demo_roles,
     read_progress,
 )
+from services.access.roles.holders import KnownRole
 from tests.access.client import Device, Member, ok
 from tests.conftest import System
 

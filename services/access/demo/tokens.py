@@ -7,7 +7,7 @@ from infra.contracts.public_events import CORE_EVENTS
 from infra.localisation import clock
 from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
-from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
+from services.access.demo.roles import DEMO_BRANCH, DEMO_DISTRICT
 
 SUBJECT = "demo-visitor"
 """Every token has the same subject, because only the sender of a request can repeat it."""

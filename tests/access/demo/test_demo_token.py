@@ -1,7 +1,7 @@
 import pytest
 import requests
 
-from services.access.pages.files import DEMO_PAGES, find_page, read_files
+from services.access.pages.files import DEMO_PAGES, load_web_files
 from tests.access.client import ok
 from tests.conftest import System
 
@@ -12,9 +12,9 @@ def ask_for_token(system: System, headers: dict[str, str] | None = None) -> requ
 
 @pytest.mark.parametrize("path", DEMO_PAGES)
 def test_page_exists_only_in_the_demo(path: str) -> None:
-    assert find_page(path, None, is_demo=True).status == 200
-    assert find_page(path, None).status == 404
-    assert DEMO_PAGES[path] not in read_files()
+    assert load_web_files(is_demo=True).find_page(path, None).status == 200
+    assert load_web_files().find_page(path, None).status == 404
+    assert DEMO_PAGES[path] not in load_web_files().by_name
 
 
 def test_no_token_is_issued_outside_the_demo(embedded: System) -> None:

@@ -129,9 +129,14 @@ def record(
     unit: str,
     member_ids: Iterable[UUID | None],
     role: str | None = None,
+    who_unit: str | None = None,
 ) -> None:
-    """Add an audit entry for each member. Pass `[None]` if the action names no single member."""
+    """Add an audit entry for each member. Pass `[None]` if the action names no single member.
+
+    `who_unit` is the unit in which the caller acts, if it is not the unit of their token.
+    """
     actor = actor_columns(context.current().caller or "service:membership")
+    actor["who_unit"] = who_unit or actor["who_unit"]
     session.add_all(
         AuditEntry(
             id=new_id(), at=clock.now(), kind=kind, unit=unit, member_id=each, role=role, **actor
@@ -140,11 +145,13 @@ def record(
     )
 
 
-def record_roles(session: Session, kind: str, *held_roles: Held) -> None:
+def record_roles(
+    session: Session, kind: str, *held_roles: Held, who_unit: str | None = None
+) -> None:
     """Add an audit entry for each given role, skipping roles that grant no permissions."""
     for each in held_roles:
         if each.role in OFFICER_ROLES:
-            record(session, kind, each.unit, [each.member_id], each.role)
+            record(session, kind, each.unit, [each.member_id], each.role, who_unit)
 
 
 def record_invitation(session: Session, event: Event[InvitationData]) -> None:

@@ -147,12 +147,14 @@ class Matches:
             or member.personal_number_index in (None, number)
         ]
 
-    def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
+    def blocking(
+        self, tree: Tree, unit: str, indexes: Indexes, visible_unit: str | None
+    ) -> list[Match]:
         """Return the existing members who would make registering this person a duplicate."""
         return [
             (name, member)
             for name, member in self.of(indexes)
-            if member.status != "merged" and blocks_registration(tree, member, unit)
+            if member.status != "merged" and blocks_registration(tree, member, unit, visible_unit)
         ]
 
 
@@ -162,13 +164,14 @@ def caller_unit() -> str | None:
     return None if unit == ROOT else unit
 
 
-def blocks_registration(tree: Tree, record: Record, unit: str) -> bool:
+def blocks_registration(tree: Tree, record: Record, unit: str, visible_unit: str | None) -> bool:
     """Return whether `record` prevents registering the same person again in `unit`.
 
-    A record that the caller may not see never does, because the error would reveal it. The person
-    is then registered twice, and appears in the list of possible duplicates.
+    A record outside `visible_unit` never does, because the error would reveal it. The person is
+    then registered twice, and appears in the list of possible duplicates. `visible_unit` is usually
+    `caller_unit()`, and None stands for the whole party.
     """
-    if (callers_unit := caller_unit()) and not tree.within(record.unit, callers_unit):
+    if visible_unit and not tree.within(record.unit, visible_unit):
         return False
     # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
     # its own unit and in the units that token covers.
@@ -222,13 +225,14 @@ def update_identity_indexes(
     vault: Vault,
     member_id: UUID,
     personal: PersonalData,
+    visible_unit: str | None,
     apart_from: UUID | None = None,
 ) -> None:
     """Recompute a member's blind indexes from their personal data.
 
-    Raises Duplicate if a changed value matches another member. `apart_from` is the id of a member
-    to ignore in that check. If a caller who is limited to a unit changes an identifying value,
-    that unit is stored in the member's `identified_by`.
+    Raises Duplicate if a changed value matches another member in `visible_unit`. `apart_from` is
+    the id of a member to ignore in that check. If an identifying value changes, `visible_unit` is
+    stored in the member's `identified_by`, unless it is None, which stands for the whole party.
     """
     lock_identities(session)
     member = get_row(session, Member, member_id)
@@ -247,8 +251,8 @@ def update_identity_indexes(
     if new:
         matches = Matches(session, [{name: indexes[name] for name in new}])
         # In a request, check even without a match, or the response time would reveal a match.
-        if matches or context.current().unit:
-            blocking = matches.blocking(load_tree(session), member.unit, indexes)
+        if matches or visible_unit or context.current().unit:
+            blocking = matches.blocking(load_tree(session), member.unit, indexes, visible_unit)
             others = [
                 (name, other)
                 for name, other in blocking
@@ -256,7 +260,7 @@ def update_identity_indexes(
             ]
             if others:
                 raise Duplicate(others)
-        member.identified_by = caller_unit() or member.identified_by
+        member.identified_by = visible_unit or member.identified_by
     change = update(Member).where(Member.id == member_id).values(**indexes)
     session.execute(change, execution_options=UNWATCHED)
 
@@ -286,10 +290,12 @@ class ErasedIndex(Base):
     identified_by: Mapped[str | None] = mapped_column(String(64))
     was_pseudonymised: Mapped[bool]
 
-    def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
+    def refuses(self, tree: Tree, unit: str, joined_on: date, visible_unit: str | None) -> bool:
         # Refusing a pseudonymised person only in their own branch would reveal that branch.
-        in_any_unit = self.was_pseudonymised and tree.within(self.unit, caller_unit() or ROOT)
-        return joined_on < self.new_from and (in_any_unit or blocks_registration(tree, self, unit))
+        in_any_unit = self.was_pseudonymised and tree.within(self.unit, visible_unit or ROOT)
+        return joined_on < self.new_from and (
+            in_any_unit or blocks_registration(tree, self, unit, visible_unit)
+        )
 
 
 class Erased(Conflict):
@@ -320,13 +326,15 @@ class ErasedPeople:
     def may_include(self, indexes: Indexes) -> bool:
         return any(indexes[name] in self._rows for name in IDENTIFYING_INDEXES)
 
-    def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
+    def includes(
+        self, tree: Tree, member: Member, joined_on: date, visible_unit: str | None
+    ) -> bool:
         """Return whether registering this member would bring back a person who was erased.
 
         A new membership that begins after the erased one ended is allowed.
         """
         return any(
-            row.refuses(tree, member.unit, joined_on)
+            row.refuses(tree, member.unit, joined_on, visible_unit)
             for blind_index in identifying_indexes(member).values()
             for row in self._rows.get(blind_index, ())
         )

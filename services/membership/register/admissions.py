@@ -3,8 +3,7 @@
 Lock order: call `lock_identities`, which prevents duplicate members, before locking an application.
 """
 
-from contextlib import AbstractContextManager, nullcontext, suppress
-from dataclasses import replace
+from contextlib import suppress
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -16,7 +15,6 @@ from infra.database.queries import get_row
 from infra.domain.mailed_codes import wrong_code
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
-from infra.security import context
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import (
@@ -37,7 +35,7 @@ from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.contact_flags import remove_bounces_of_address
-from services.membership.member_details.identities import Erased, lock_identities
+from services.membership.member_details.identities import Erased, caller_unit, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
 from services.membership.member_details.vault import Vault
@@ -87,27 +85,21 @@ def confirm_form(
     application.token_digest = digest(token)
     application.set_status("waiting")
     remove_bounces_of_address(session, application.email_index, application.unit)
-    known = find_member(session, tree, vault, application)
+    known = find_member(session, tree, vault, application, caller_unit())
     if known and known.relation == "member":
         application.set_status("joined")
         return application
-    with _limited_to(application.unit):
-        must_wait = (
-            find_member(session, tree, vault, application)
-            or get_rule(session).needs_approval
-            or has_too_many_new_memberships(session, application.client_index)
-        )
+    must_wait = (
+        find_member(session, tree, vault, application, visible_unit=application.unit)
+        or get_rule(session).needs_approval
+        or has_too_many_new_memberships(session, application.client_index)
+    )
     if not must_wait:
         # Somebody who was erased today cannot join until tomorrow, so the application waits.
         with suppress(Erased):
             _admit(session, tree, vault, application, by_officer=False)
             application.set_status("joined")
     return application
-
-
-def _limited_to(unit: str) -> AbstractContextManager[None]:
-    """Make duplicate checks ignore the records outside `unit`, as they do for its officers."""
-    return context.use_context(replace(context.current(), unit=unit))
 
 
 def approve(session: Session, tree: Tree, vault: Vault, application: Application) -> None:
@@ -118,7 +110,7 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
         raise Conflict(
             "application_declined", "The application was declined. Ask the person to apply again."
         )
-    known = find_member(session, tree, vault, application)
+    known = find_member(session, tree, vault, application, caller_unit())
     if known is None or known.relation == "same_address":
         _admit(session, tree, vault, application, by_officer=True)
     elif known.relation == "former_member":
@@ -151,8 +143,9 @@ def _admit(
     member.name_phone_index = None
     if not by_officer:
         member.confirmed_at = None
-    with nullcontext() if by_officer else _limited_to(application.unit):
-        _, created = NewMembershipRules(session, tree, [new]).accept(new)
+    # A refusal makes the application wait, which would reveal the record to the chosen unit.
+    visible_unit = caller_unit() if by_officer else application.unit
+    _, created = NewMembershipRules(session, tree, [new], visible_unit).accept(new)
     if not created:
         return
     store_new_memberships(session, vault, [new])

@@ -60,12 +60,12 @@ class RejoinRequest(Revised):
 
 
 def end_membership(
-    session: Session, member: Member, request: DepartureRequest
+    session: Session, member: Member, request: DepartureRequest, *, who_unit: str | None = None
 ) -> tuple[Member, bool]:
     """End a membership, along with the member's roles and mentorships.
 
     Returns (member, changed), where `changed` is False for a replayed request. The member must be
-    locked.
+    locked. In the audit log, `who_unit` replaces the unit of the caller's token.
     """
     left_on, reason = request.left_on, request.reason
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
@@ -93,11 +93,13 @@ def end_membership(
                 revision=member.revision,
             ),
         )
-        end_roles_and_mentorships(session, member.id, left_on)
+        end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
     return member, new
 
 
-def end_roles_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
+def end_roles_and_mentorships(
+    session: Session, member_id: UUID, left_on: date, *, who_unit: str | None = None
+) -> None:
     """End the open roles and mentorships of a member who leaves the party.
 
     The date is also stored in `ended_by_departure`, so that they can be reopened if the departure
@@ -105,7 +107,7 @@ def end_roles_and_mentorships(session: Session, member_id: UUID, left_on: date) 
     """
     held_roles = lock_open_roles(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
-    end_roles(session, held_roles, left_on)
+    end_roles(session, held_roles, left_on, who_unit=who_unit)
     end_mentorships(session, mentorships, left_on)
     periods: list[Period] = [*held_roles, *mentorships]
     for each in periods:

@@ -27,6 +27,7 @@ from services.membership.member_details.contact_flags import merge_bounces
 from services.membership.member_details.events import MemberMerged, MergeVoided
 from services.membership.member_details.identities import (
     LIKELY_INDEXES,
+    caller_unit,
     erase_identity_indexes,
     erase_name,
     index_names,
@@ -298,7 +299,9 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     # importing an old file does not recreate the duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)
     erase_name(session, member.id)
-    update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
+    update_identity_indexes(
+        session, vault, target.id, personal, caller_unit(), apart_from=member.id
+    )
     target.personal = vault.encrypt(personal)
     member.is_fee_exempt &= member.status == "member"
     target.own_paid_until = target.own_paid_until or target.paid_until or date.min
@@ -432,10 +435,12 @@ def _restore_details(
     personal = _unmerged_personal(current, before["personal"], own["personal"])
     check_holder_keeps_number(session, vault, target, personal)
     record_number_change(session, vault, target, current, personal)
-    update_identity_indexes(session, vault, target.id, personal)
+    update_identity_indexes(session, vault, target.id, personal, caller_unit())
     # The person may have been registered again since the merge.
     erase_identity_indexes(session, member.id)
-    update_identity_indexes(session, vault, member.id, own["personal"], apart_from=target.id)
+    update_identity_indexes(
+        session, vault, member.id, own["personal"], caller_unit(), apart_from=target.id
+    )
     index_names(session, vault, {member.id: own["personal"]["name"]})
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
     keeps_address = address_of(current) == address_of(personal)

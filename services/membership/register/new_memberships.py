@@ -91,7 +91,9 @@ def join(
     former member who is visible to the caller.
     """
     [new] = prepare_new_memberships(session, vault, [request])
-    member, created = NewMembershipRules(session, tree, [new], can_access).accept(new)
+    member, created = NewMembershipRules(session, tree, [new], caller_unit(), can_access).accept(
+        new
+    )
     if created:
         store_new_memberships(session, vault, [new])
     return member, created
@@ -105,9 +107,8 @@ def join_all(
     can_access: UnitAccessCheck = allow_all_units,
 ) -> list[CreateResult[Member]]:
     """Register a batch of members in order, with one outcome per request."""
-    rules = NewMembershipRules(
-        session, tree, prepare_new_memberships(session, vault, requests), can_access
-    )
+    memberships = prepare_new_memberships(session, vault, requests)
+    rules = NewMembershipRules(session, tree, memberships, caller_unit(), can_access)
     outcomes = rules.accept_all()
     store_new_memberships(session, vault, rules.accepted)
     return outcomes
@@ -149,13 +150,17 @@ class NewMembershipRules:
         session: Session,
         tree: Tree,
         memberships: Sequence[NewMembership],
+        visible_unit: str | None,
         can_access: UnitAccessCheck = allow_all_units,
         matches: Matches | None = None,
     ) -> None:
-        """Load the existing records to check against. Pass `matches` if duplicates are known."""
+        """Load the existing records to check against. Pass `matches` if duplicates are known.
+
+        Only records in `visible_unit` can cause a refusal. None stands for the whole party.
+        """
         self.accepted: list[NewMembership] = []
         self._session, self._tree, self._memberships = session, tree, memberships
-        self._reaches = can_access
+        self._visible_unit, self._reaches = visible_unit, can_access
         members = [member for _, member in memberships]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
@@ -197,9 +202,9 @@ class NewMembershipRules:
 
     def _check_new_person(self, member: Member) -> None:
         indexes = identifying_indexes(member)
-        if matches := self._matches.blocking(self._tree, member.unit, indexes):
+        if matches := self._matches.blocking(self._tree, member.unit, indexes, self._visible_unit):
             raise Duplicate(matches)
-        if self._erased.includes(self._tree, member, member.joined_on):
+        if self._erased.includes(self._tree, member, member.joined_on, self._visible_unit):
             raise Erased
 
     @cached_property

@@ -13,7 +13,11 @@ from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.fee_status import record_payment
 from services.membership.member_details.formats import birth_date_of, normalise_address
-from services.membership.member_details.identities import replace_name, update_identity_indexes
+from services.membership.member_details.identities import (
+    caller_unit,
+    replace_name,
+    update_identity_indexes,
+)
 from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
@@ -60,12 +64,28 @@ def update_member(
         raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     member.check_no_code_name()
     with nullcontext() if cause == "import" else note_update(session, vault, member):
-        _update(session, member, changes, vault, cause)
+        _update(session, member, changes, vault, cause, caller_unit())
     return member
 
 
+def update_own_member(session: Session, member: Member, changes: MemberPatch, vault: Vault) -> None:
+    """Like `update_member`, for the signed-in member's changes on their own pages.
+
+    Duplicates are sought only in the member's own unit, even if their token covers more, because
+    the error could otherwise reveal a member of another unit.
+    """
+    member.check_no_code_name()
+    with note_update(session, vault, member):
+        _update(session, member, changes, vault, "edit", visible_unit=member.unit)
+
+
 def _update(
-    session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: Cause
+    session: Session,
+    member: Member,
+    changes: MemberPatch,
+    vault: Vault,
+    cause: Cause,
+    visible_unit: str | None,
 ) -> None:
     check_words(session, changes, member)
     check_personal_dates(changes)
@@ -85,7 +105,7 @@ def _update(
         if personal["name"] != stored["name"]:
             keep_officer_name(session, vault, member)
             record_effects(session, [(str(member.id), "member_renamed", member.unit)])
-        update_identity_indexes(session, vault, member.id, personal)
+        update_identity_indexes(session, vault, member.id, personal, visible_unit)
         replace_name(session, vault, member.id, personal["name"])
         member.personal = vault.encrypt(personal)
         record_number_change(session, vault, member, stored, personal)

@@ -283,7 +283,9 @@ def end_role(session: Session, held_role: HeldRole, ended_on: date) -> tuple[Hel
     return held_role, new
 
 
-def end_roles(session: Session, held_roles: Sequence[HeldRole], on: date) -> None:
+def end_roles(
+    session: Session, held_roles: Sequence[HeldRole], on: date, *, who_unit: str | None = None
+) -> None:
     """End open roles on the given day.
 
     A role that starts after that day is ended on its start date.
@@ -292,7 +294,7 @@ def end_roles(session: Session, held_roles: Sequence[HeldRole], on: date) -> Non
     for held_role in held_roles:
         held_role.ended_on = max(on, held_role.started_on)
     outbox.append(session, *map(_ended, held_roles))
-    record_roles(session, "role_ended", *held_roles)
+    record_roles(session, "role_ended", *held_roles, who_unit=who_unit)
     note_changes(session, {(held_role.unit, ONE_TIME_YEAR) for held_role in held_roles})
 
 

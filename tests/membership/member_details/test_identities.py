@@ -22,6 +22,7 @@ from services.membership.member_details.identities import (
     LIKELY_INDEXES,
     Duplicate,
     Erased,
+    caller_unit,
     erase_identity_indexes,
     identity_indexes_of,
     update_identity_indexes,
@@ -297,7 +298,7 @@ def renew(database: Database, vault: Vault, member: Member, **changes: Any) -> N
     """Recompute the member's blind indexes with `changes` applied to their details."""
     with database.transaction() as session:
         personal: PersonalData = vault.decrypt(member.personal) | changes
-        update_identity_indexes(session, vault, member.id, personal)
+        update_identity_indexes(session, vault, member.id, personal, caller_unit())
 
 
 def test_duplicate_check_uses_new_details_after_update(database: Database, vault: Vault) -> None:

@@ -11,7 +11,11 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from services.membership.member_details.identities import Duplicate, update_identity_indexes
+from services.membership.member_details.identities import (
+    Duplicate,
+    caller_unit,
+    update_identity_indexes,
+)
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import WordRequest, add_word
@@ -135,7 +139,9 @@ def test_two_members_cannot_concurrently_get_same_personal_number(
 
     def tell(member: Member) -> Callable[[Session], Any]:
         personal: PersonalData = vault.decrypt(member.personal) | {"personal_number": NUMBER}
-        return lambda session: update_identity_indexes(session, vault, member.id, personal)
+        return lambda session: update_identity_indexes(
+            session, vault, member.id, personal, caller_unit()
+        )
 
     refused = run_overlapping(small_postgresql, tell(both[0]), tell(both[1])).exception()
 

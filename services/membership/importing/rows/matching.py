@@ -22,6 +22,7 @@ from services.membership.member_details.identities import (
     NameWord,
     blind_indexes_of_name,
     blocks_registration,
+    caller_unit,
     identity_indexes_of,
 )
 from services.membership.member_details.member import Member
@@ -144,7 +145,9 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
 
 
 def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
-    return member.identified_by is None if unit is None else blocks_registration(tree, member, unit)
+    if unit is None:
+        return member.identified_by is None
+    return blocks_registration(tree, member, unit, caller_unit())
 
 
 def _find_renamed(

@@ -14,7 +14,7 @@ from infra.database.queries import is_among
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.membership.importing.rows.matching import Lookup
-from services.membership.member_details.identities import ErasedPeople
+from services.membership.member_details.identities import ErasedPeople, caller_unit
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import MemberRequest
@@ -88,5 +88,7 @@ class NewMembers:
         for _, member in memberships:
             member.imported_on = today
         matches = lookup.matches if lookup else None
-        rules = NewMembershipRules(self.session, self.tree, memberships, self.can_access, matches)
+        rules = NewMembershipRules(
+            self.session, self.tree, memberships, caller_unit(), self.can_access, matches
+        )
         return rules, dict(zip(requests, rules.accept_all(), strict=True))

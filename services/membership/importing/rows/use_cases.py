@@ -43,6 +43,7 @@ from services.membership.member_details.identities import (
     Erased,
     ErasedPeople,
     Indexes,
+    caller_unit,
     identifying_indexes,
     lock_identities,
 )
@@ -355,7 +356,7 @@ class RegisterImport:
         """Raise Erased if the row backdates joining into an earlier membership that was erased."""
         if last_day(row.joined_on) < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
-            if erased.includes(self.tree, member, first_day(row.joined_on)):
+            if erased.includes(self.tree, member, first_day(row.joined_on), caller_unit()):
                 raise Erased
 
     def _apply(self, member: Member, row: RegisterRow, fields: list[str]) -> bool:

@@ -41,25 +41,28 @@ from services.membership.member_details.vault import PersonalData, Vault
 
 
 def find_member(
-    session: Session, tree: Tree, vault: Vault, application: Application
+    session: Session, tree: Tree, vault: Vault, application: Application, visible_unit: str | None
 ) -> KnownMember | None:
     """Return the member who has the applicant's e-mail address and best matches their name.
+
+    Only members in `visible_unit` are considered. None stands for the whole party.
 
     The result's `relation` is never `member` for a record entered by an unrelated unit's officer,
     because a fake record could otherwise stop the applicant from joining.
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
-    callers_unit = caller_unit()
     members = [
         member
         for member in session.scalars(query.order_by(Member.id))
-        if callers_unit is None or tree.within(member.unit, callers_unit)
+        if visible_unit is None or tree.within(member.unit, visible_unit)
     ]
     name = fold_name(details["name"])
     namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
     for member in namesakes:
-        if member.status == "member" and blocks_registration(tree, member, application.unit):
+        if member.status == "member" and blocks_registration(
+            tree, member, application.unit, visible_unit
+        ):
             return KnownMember(member_id=member.id, relation="member")
     for member in namesakes:
         if member.status == "left":

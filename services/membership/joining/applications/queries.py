@@ -41,7 +41,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
     if not (is_open or needs_result or application.status == "declined"):
         raise NotFound("The application needs no mail any more.")
     details = details_of(vault, application)
-    known = find_member(session, tree, vault, application)
+    known = find_member(session, tree, vault, application, caller_unit())
     relation = known.relation if known else None
     recipient = Recipient(
         person_id=application.id,
@@ -89,7 +89,7 @@ def list_waiting(
 
 def _applicant(session: Session, tree: Tree, vault: Vault, application: Application) -> Applicant:
     details = details_of(vault, application)
-    known = find_member(session, tree, vault, application)
+    known = find_member(session, tree, vault, application, caller_unit())
     likely = [
         LikelyMember(member_id=member_id, reasons=reasons)
         for member_id, reasons in find_likely_members(session, tree, vault, application).items()

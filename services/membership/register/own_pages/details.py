@@ -1,7 +1,5 @@
 """Describes the signed-in member's details, and the changes that they can make themselves."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Annotated
@@ -12,7 +10,6 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.languages import LANGUAGES
 from infra.programme.tree import Tree
-from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -29,7 +26,6 @@ from services.membership.member_details.formats import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.privacy_notice import current_version
-from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import (
     MemberPatch,
     OwnUnion,
@@ -38,7 +34,7 @@ from services.membership.member_details.schemas import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import UnionResponse, describe_personal
-from services.membership.register.updates import update_member
+from services.membership.register.updates import update_own_member
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -98,17 +94,6 @@ class LeftResponse:
     left_on: date
 
 
-@contextmanager
-def acting_for_self(session: Session) -> Iterator[Member]:
-    """Lock the signed-in member, and run the `with` block without any officer permissions.
-
-    Otherwise an error, such as one about a duplicate, could reveal a member of another unit.
-    """
-    member = get_own_member(session, lock=True)
-    with context.use_context(replace(context.current(), unit=member.unit, scopes=("me",))):
-        yield member
-
-
 def change_self(session: Session, vault: Vault, member: Member, changes: MePatch) -> None:
     """Apply a member's changes to their own details. The member must be locked.
 
@@ -121,7 +106,7 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
     if changes.union:
         union = OwnUnion(**vars(changes.union), notice_version=current_version(session))
         patch = replace(patch, union=union)
-    update_member(session, member, patch, vault)
+    update_own_member(session, member, patch, vault)
 
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:

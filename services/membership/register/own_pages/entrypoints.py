@@ -37,7 +37,7 @@ from services.membership.member_details.vocabulary import (
 )
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.own_pages import details, leaders, new_address, tasks
-from services.membership.register.own_pages.details import acting_for_self, describe_self
+from services.membership.register.own_pages.details import describe_self
 from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.welcome import contacts
 
@@ -58,9 +58,9 @@ class OwnPageEntrypoints(EntrypointsBase):
         """Change the details of the member who has signed in."""
         self.refusal_purpose = OWN_CHANGE
         lock_identities(session)
-        with acting_for_self(session) as member:
-            details.change_self(session, vault, member, body)
-            return describe_self(session, vault, self.unit_tree(session), member)
+        member = get_own_member(session, lock=True)
+        details.change_self(session, vault, member, body)
+        return describe_self(session, vault, self.unit_tree(session), member)
 
     @http("POST", "/me/address", "me")
     def request_new_address(
@@ -72,8 +72,8 @@ class OwnPageEntrypoints(EntrypointsBase):
         The daily limit is five requests per member and ten per mailbox, after which the status is
         429. An officer must have just used their passkey.
         """
-        with acting_for_self(session) as member:
-            new_address.request_address(session, vault, member, body.email)
+        member = get_own_member(session, lock=True)
+        new_address.request_address(session, vault, member, body.email)
         return details.EmptyRequest()
 
     @http("POST", "/me/address/confirm", "me")
@@ -86,9 +86,9 @@ class OwnPageEntrypoints(EntrypointsBase):
         """
         with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
             lock_identities(session)
-            with acting_for_self(session) as member:
-                is_right = new_address.confirm_address(session, vault, member, body.code)
-                me = describe_self(session, vault, self.unit_tree(session), member)
+            member = get_own_member(session, lock=True)
+            is_right = new_address.confirm_address(session, vault, member, body.code)
+            me = describe_self(session, vault, self.unit_tree(session), member)
         if not is_right:
             raise wrong_code()
         return me
@@ -114,8 +114,8 @@ class OwnPageEntrypoints(EntrypointsBase):
     @http("PUT", "/me/visibility", "me")
     def set_my_visibility(self, session: Session, body: contacts.Visibility) -> contacts.Visibility:
         """Choose which of the signed-in member's details their contacts can see."""
-        with acting_for_self(session) as member:
-            contacts.set_visibility(session, member, body)
+        member = get_own_member(session, lock=True)
+        contacts.set_visibility(session, member, body)
         return body
 
     @http("GET", "/me/willingness", "me")
@@ -131,11 +131,11 @@ class OwnPageEntrypoints(EntrypointsBase):
         self, session: Session, body: tasks.OwnWillingness
     ) -> tasks.OwnWillingness:
         """Agree to be asked about volunteer tasks and elected offices, or withdraw that consent."""
-        with acting_for_self(session) as member:
-            stored = session.get(TaskConsent, member.id)
-            if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
-                request = WillingnessRequest(**vars(body), consent_at=clock.now())
-                set_consent(session, member, request, current_version(session))
+        member = get_own_member(session, lock=True)
+        stored = session.get(TaskConsent, member.id)
+        if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
+            request = WillingnessRequest(**vars(body), consent_at=clock.now())
+            set_consent(session, member, request, current_version(session))
         return body
 
     @http("GET", "/me/tasks", "me")
@@ -148,18 +148,18 @@ class OwnPageEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, vault: Vault, body: tasks.TakeTaskRequest
     ) -> tasks.OwnTasks:
         """Take a vacant volunteer task from today. Responds with 409 if it is already taken."""
-        with acting_for_self(session) as member:
-            tasks.take_task(session, tree, member, body.task_id)
-            return tasks.list_tasks(session, vault, tree, member)
+        member = get_own_member(session, lock=True)
+        tasks.take_task(session, tree, member, body.task_id)
+        return tasks.list_tasks(session, vault, tree, member)
 
     @http("POST", "/me/tasks/<uuid:role_id>/end", "me", manual_auth=("role_id",))
     def end_my_task(
         self, session: Session, vault: Vault, role_id: UUID, body: details.EmptyRequest
     ) -> tasks.OwnTasks:
         """Give up one of the signed-in member's volunteer tasks, so that others can take it."""
-        with acting_for_self(session) as member:
-            tasks.hand_back(session, member, role_id)
-            return tasks.list_tasks(session, vault, self.unit_tree(session), member)
+        member = get_own_member(session, lock=True)
+        tasks.hand_back(session, member, role_id)
+        return tasks.list_tasks(session, vault, self.unit_tree(session), member)
 
     @http("POST", "/me/leave", "me")
     def leave_party(self, session: Session, body: details.EmptyRequest) -> details.LeftResponse:
@@ -168,13 +168,13 @@ class OwnPageEntrypoints(EntrypointsBase):
         An officer must have just used their passkey.
         """
         request = DepartureRequest(left_on=clock.today(), reason="own_request")
-        with acting_for_self(session) as member:
-            if member.previous_left_on == request.left_on:
-                raise Conflict(
-                    "rejoined_today",
-                    "You left and joined again today. You can leave from tomorrow on.",
-                )
-            end_membership(session, member, request)
+        member = get_own_member(session, lock=True)
+        if member.previous_left_on == request.left_on:
+            raise Conflict(
+                "rejoined_today",
+                "You left and joined again today. You can leave from tomorrow on.",
+            )
+        end_membership(session, member, request, who_unit=member.unit)
         return details.LeftResponse(left_on=request.left_on)
 
     @internal_rpc(GET_ADDRESS_CODE, "membership:mail")

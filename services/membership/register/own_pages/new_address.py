@@ -29,7 +29,7 @@ from services.membership.register.addresses import (
     AddressRequested,
     address_of,
 )
-from services.membership.register.updates import update_member
+from services.membership.register.updates import update_own_member
 from services.membership.roles.holders import check_may_change
 
 MAX_REQUESTS_PER_DAY = 5
@@ -75,7 +75,7 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
         return False
     email, request.wanted = vault.decrypt_as(EmailData, request.wanted or b"")["email"], None
     if not _is_present(vault, member, email):
-        update_member(session, member, MemberPatch(email=email), vault)
+        update_own_member(session, member, MemberPatch(email=email), vault)
     remove_bounces_of_address(session, vault.index("email", email.casefold()), member.unit)
     return True
 

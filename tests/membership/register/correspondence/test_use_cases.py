@@ -18,7 +18,7 @@ from services.membership.member_details.contact_flags import (
     CallChoice,
     remove_bounces,
 )
-from services.membership.member_details.identities import update_identity_indexes
+from services.membership.member_details.identities import caller_unit, update_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
@@ -62,7 +62,9 @@ def count_rows(database: Database) -> int:
 
 def change_address(database: Database, vault: Vault, member_id: UUID) -> None:
     with database.transaction() as session:
-        update_identity_indexes(session, vault, member_id, {"email": f"{uuid4()}@example.se"})
+        update_identity_indexes(
+            session, vault, member_id, {"email": f"{uuid4()}@example.se"}, caller_unit()
+        )
 
 
 def test_bounced_address_is_flagged_and_gets_no_mail(any_database: Database, vault: Vault) -> None:

@@ -82,7 +82,7 @@ check: setup ## check code, web pages, documents and published names; check-type
 $(CHECKS): setup
 
 check-format:
-	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; exit 1; }
+	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Run: make format"; exit 1; }
 
 check-lint:
 	.venv/bin/ruff check --quiet --output-format concise .

@@ -80,18 +80,18 @@ class MemberNumbers:
             else true(),
         )
         for blind_index, personal, unit in self.session.execute(members):
-            if self._reaches(unit):
+            if self._can_access(unit):
                 holders[by_index[blind_index or b""]].append(personal)
         # Without this, a file that has lost its zeros would bring back a person who was erased.
         unused = [index for index, number in by_index.items() if number not in holders]
         if unused and not self.upload.is_fees_only:
             is_erased = is_among(self.session, ErasedIndex.blind_index, unused)
             for erased in self.session.scalars(select(ErasedIndex).where(is_erased)):
-                if self._reaches(erased.unit):
+                if self._can_access(erased.unit):
                     holders[by_index[erased.blind_index]].append(ERASED)
         return holders
 
-    def _reaches(self, unit: str) -> bool:
+    def _can_access(self, unit: str) -> bool:
         return self.upload.uploader.can_access(self.tree, unit)
 
     def _may_be(self, row: dict[str, Any], personal: bytes) -> bool:

@@ -91,9 +91,8 @@ def join(
     former member who is visible to the caller.
     """
     [new] = prepare_new_memberships(session, vault, [request])
-    member, created = NewMembershipRules(session, tree, [new], caller_unit(), can_access).accept(
-        new
-    )
+    rules = NewMembershipRules(session, tree, [new], caller_unit(), can_access)
+    member, created = rules.accept(new)
     if created:
         store_new_memberships(session, vault, [new])
     return member, created
@@ -160,7 +159,7 @@ class NewMembershipRules:
         """
         self.accepted: list[NewMembership] = []
         self._session, self._tree, self._memberships = session, tree, memberships
-        self._visible_unit, self._reaches = visible_unit, can_access
+        self._visible_unit, self._can_access = visible_unit, can_access
         members = [member for _, member in memberships]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
@@ -214,7 +213,7 @@ class NewMembershipRules:
     @cached_property
     def _prospects(self) -> ClaimedProspects:
         ids = {request.prospect_id for request, _ in self._memberships}
-        return lock_prospects(self._session, ids, self._reaches)
+        return lock_prospects(self._session, ids, self._can_access)
 
 
 def store_new_memberships(

@@ -337,7 +337,7 @@ class EnrolmentEntrypoints(Service):
 
     @timer(interval=60, eager=True)
     def create_first_courses(self) -> bool:
-        """Create the predefined courses if they are missing, so that welcome mails can offer them."""
+        """Create any missing predefined courses, so that welcome mails can offer them."""
         with self.database.transaction() as session:
             create_introduction(session)
             create_first_courses(session)

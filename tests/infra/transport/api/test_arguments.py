@@ -44,7 +44,11 @@ class Workplaces(Service):
         return workplace.name
 
     @http("GET", "/counts/<unit>", "campaign:read")
-    def count(self, unit: str, query: Change) -> int:
+    def count_by_path(self, unit: str) -> int:
+        return 1
+
+    @http("GET", "/counts", "campaign:read")
+    def count_by_query(self, query: Change) -> int:
         return 1
 
     @http("GET", "/units/<code>/count", "campaign:read")
@@ -101,10 +105,12 @@ def test_annotation_replaces_the_unit_check(service_for) -> None:
     assert service_for("halland").get_name(MILL) == "Bruket"
 
 
-@pytest.mark.parametrize(("path", "query"), [("halland", "skane"), ("skane", "halland"), ("", "")])
-def test_unit_is_checked_without_a_session(service_for, path, query) -> None:
+@pytest.mark.parametrize("unit", ["halland", ""])
+def test_unit_is_checked_without_a_session(service_for, unit) -> None:
     with pytest.raises(Forbidden):
-        service_for("skane").count(path, Change(unit=query))
+        service_for("skane").count_by_path(unit)
+    with pytest.raises(Forbidden):
+        service_for("skane").count_by_query(Change(unit=unit))
 
 
 def test_code_in_path_is_checked_as_a_unit(service_for) -> None:

@@ -1,6 +1,6 @@
 """Time series of a goal by day, week or month."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, NamedTuple
@@ -22,7 +22,6 @@ from services.metrics.trends.schemas import PointResponse, SeriesResponse
 MAX_POINTS = 3_660  # ten years of daily points
 ONE_DAY = timedelta(days=1)
 COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time_count", "expected")
-ByDay = Mapping[date, int]
 
 
 @dataclass(frozen=True)

@@ -78,7 +78,7 @@ class Conversations:
         with db:
             keep(event)
 
-    @timer(interval=CATCH_UP_SECONDS, eager=True)
+    @timer(CATCH_UP_SECONDS)
     def catch_up_regularly(self):  # Nothing tells you that the queue was purged.
         catch_up()
 

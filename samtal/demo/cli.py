@@ -72,7 +72,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
                     import_module("samtal.demo.run")
                     wait_until_ready(process, client, settings.home / LOG_FILE)
             separation.check_no_real_data(settings, client)
-            is_right = _play(client, scale, seed, exits=exits)
+            is_right = _fill(client, scale, seed, exits=exits)
             if process is not None and not exits:
                 _keep_serving(process, settings)
                 return
@@ -81,7 +81,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     sys.exit(0 if is_right else 1)
 
 
-def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
+def _fill(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
     """Send the demo's data. Return whether all requests succeeded and the statistics match it."""
     settings, today, is_right = client.settings, clock.today(), True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]

@@ -98,9 +98,8 @@ def test_no_request_is_lost_during_rolling_upgrade(
 
 def add_field_to_calls(folder: Path) -> None:
     """Add an optional field to every class in the modules that declare internal calls."""
-    modules = [
-        each for each in folder.glob("infra/contracts/*.py") if b"Call(" in each.read_bytes()
-    ]
+    contracts = folder.glob("infra/contracts/*.py")
+    modules = [each for each in contracts if b"import Call" in each.read_bytes()]
     assert modules
     for module in modules:
         source = module.read_text(encoding="utf-8")

@@ -34,7 +34,7 @@ function skipped(unit, list, count) {
   if (!count) return () => nothing;
   const query = { unit: unit.code, fee_list: list, limit: MAX_NAMES };
   const members = loadOnce(() => get("/membership/fees", { query, purpose: storedText("purpose.fees") }));
-  const all = html`<a href=${addressWith({ list })}>${t("lapses.export_reader")}</a>`;
+  const all = html`<a href=${addressWith({ list })}>${t("lapses.whole_list")}</a>`;
   return () =>
     part(members, ({ items, next }) => {
       const names = items.map(({ name }) => name).join(", ");

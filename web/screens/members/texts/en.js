@@ -132,7 +132,7 @@ export default {
     one: "One member whose fee is unknown is skipped:",
     other: "{count} members whose fees are unknown are skipped:",
   },
-  "lapses.export_reader": "Open the whole list",
+  "lapses.whole_list": "Open the whole list",
   "lapses.can_undo": "A member whose payment is recorded meanwhile is kept. You can undo this for 30 days.",
   "lapses.status.ending": "Ending memberships: {part} of {whole}. You can leave this page.",
   "lapses.status.ended": "Memberships ended on {day}: {part} of {whole}.",

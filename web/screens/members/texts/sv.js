@@ -137,7 +137,7 @@ export default {
     one: "En medlem med okänd avgift hoppas över:",
     other: "{count} medlemmar med okänd avgift hoppas över:",
   },
-  "lapses.export_reader": "Öppna hela listan",
+  "lapses.whole_list": "Öppna hela listan",
   "lapses.can_undo": "Den vars betalning registreras under tiden får vara kvar. Du kan ångra i 30 dagar.",
   "lapses.status.ending": "Avslutar medlemskap: {part} av {whole}. Du kan lämna sidan.",
   "lapses.status.ended": "Medlemskap som avslutades {day}: {part} av {whole}.",

@@ -97,12 +97,12 @@ def _event_findings(client: Client, service: str) -> Iterator[Finding]:
     stopped = report["exhausted"]
     text = "none"
     if report["dead_letters"]:
-        text = f"{report['kept']}, of which {stopped} are not retried automatically"
+        text = f"{report['dead_letters']}, of which {stopped} are not retried automatically"
     if recent:
         text += f". {recent}{' or more' if recent == MAX_LETTERS else ''} are from the last hour"
     if stopped or recent:
         text += f". List them with: samtal dead-letters list --subscription {service}"
-    summary = f"dead letters {report['kept']}"
+    summary = f"dead letters {report['dead_letters']}"
     yield Finding(not (stopped or recent), f"{service} dead letters", text, summary=summary)
 
 

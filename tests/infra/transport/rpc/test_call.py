@@ -11,7 +11,7 @@ import pytest
 from marshmallow import EXCLUDE, fields
 from nameko.exceptions import MethodNotFound, RemoteError
 
-from infra import domain
+from infra import contracts
 from infra.contracts.call import Call, CallFailed
 from infra.contracts.privacy import GET_HISTORY, History, PersonRequest
 from infra.core.errors import Forbidden, Invalid, NotFound, Problem, Unauthorized, Unavailable
@@ -29,7 +29,7 @@ def replying(*replies: object) -> Rpc:
 
 def declared_calls() -> Iterator[Call[Any, Any]]:
     yield from LIST_CHANGES.values()
-    for module in walk_packages(domain.__path__, "infra.domain."):
+    for module in walk_packages(contracts.__path__, "infra.contracts."):
         for value in vars(import_module(module.name)).values():
             values = value.values() if isinstance(value, dict) else [value]
             yield from (each for each in values if isinstance(each, Call))

@@ -11,7 +11,7 @@ from datetime import date, datetime, timedelta
 from typing import Annotated, Literal
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, Uuid, delete, exists, insert, literal, select
+from sqlalchemy import ColumnElement, String, Uuid, delete, exists, insert, literal, select, text
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
@@ -236,6 +236,9 @@ def advance_endings(session: Session, tree: Tree) -> bool:
     if (ending := find_running(session)) is None:
         return False
     is_ending = ending.status == "ending"
+    if session.get_bind().dialect.name == "postgresql":
+        # Until the new rows are analysed, a bitmap scan looks cheap, but it reads all that wait.
+        session.execute(text("SET LOCAL enable_bitmapscan = off"))
     query = select(EndedLapse).filter_by(ending_id=ending.id).limit(BATCH_MEMBERS)
     rows = take_batch(
         session, query.filter_by(left_on=None) if is_ending else query, EndedLapse.member_id

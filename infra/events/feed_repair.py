@@ -17,6 +17,7 @@ from typing import Any
 
 import structlog
 from sqlalchemy import update
+from sqlalchemy.exc import ProgrammingError
 
 from infra.database import DATABASE_ERRORS
 from infra.events.cursor import Cursor
@@ -84,7 +85,8 @@ class FeedRepair:
                 is_behind = not self.catch_up()
                 if self._is_check_due():
                     self.check()
-            except DATABASE_ERRORS as error:
+            except (*DATABASE_ERRORS, ProgrammingError) as error:
+                # The tables are missing if the service has started before its first migration.
                 database.failed(error, self)
                 is_behind, self._checked_at = True, -math.inf
             else:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from unittest.mock import Mock
 
 import pytest
+from sqlalchemy.exc import ProgrammingError
 from structlog.testing import capture_logs
 
 from infra.database import Database
@@ -146,3 +147,13 @@ def test_event_that_crashes_the_process_becomes_a_dead_letter(
     assert [(each.body, each.exhausted) for each in stored_dead_letters(database)] == [
         (culprit, True)
     ]
+
+
+def test_loop_outlives_a_database_that_is_not_migrated(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("infra.events.feed_repair.outages", outages := Mock())
+    repair = FeedRepair(Mock(), {})
+    repair.reader = Mock(**{"behind.side_effect": ProgrammingError("", None, Exception())})
+    outages.database.return_value.failed.side_effect = lambda *_: repair.stop()
+    repair.wake()
+    repair.run()
+    assert repair.reader.behind.call_count == 1

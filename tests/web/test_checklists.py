@@ -105,7 +105,7 @@ def test_established_party_is_not_asked_for_chairs(
     call(empty_installation, f"{path}/attendance", {})
     with new_device(browser, empty_installation) as page:
         sign_in(page, empty_installation, "chair", "SE")
-        expect_steps_done(page, empty_installation, 0)
+        expect_steps_done(page, empty_installation, 0, total=6)
         expect(page.locator(".all-steps a[href*=chairs]")).to_have_count(0)
 
 

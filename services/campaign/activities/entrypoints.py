@@ -570,10 +570,7 @@ class ActivityEntrypoints(Service):
             hosting = get_hosting(session, tree, body.unit)
             return replace(
                 calendars,
-                waiting={
-                    "answer_hosts": len(hosting.offers),
-                    "replace_hosts": len(hosting.without_host),
-                },
+                waiting={"answer_hosts": len(hosting.offers)},
                 unanswered=unanswered_by_unit(session, tree, body.unit),
                 proposals=summarise_inboxes(session, body.units(tree)),
             )

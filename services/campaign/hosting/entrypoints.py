@@ -51,7 +51,7 @@ class HostingEntrypoints(Service):
 
     @http("GET", "/hosting", "campaign:activities")
     def get_hosting(self, session: Session, tree: Tree, query: UnitQuery) -> queries.Hosting:
-        """Show the offers to host, and the activities without a host, that wait for a unit."""
+        """Show the offers to host that wait for a unit, and count its unreported activities."""
         return queries.get_hosting(session, tree, query.unit, boards_of_caller(self.caller))
 
     @http("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", everyday=True)

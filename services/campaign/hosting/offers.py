@@ -1,5 +1,6 @@
 """A member's offer to host an activity. No activity exists until an officer accepts the offer."""
 
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Annotated, Literal
@@ -21,9 +22,10 @@ from infra.validation.fields import NewId, NoticeVersion
 from infra.validation.schema import from_attributes, not_none
 from services.campaign.activities.events import HostAccepted, HostDeclined
 from services.campaign.activities.leaders import check_leader
-from services.campaign.activities.queries import get_activity
+from services.campaign.activities.models import Activity
+from services.campaign.activities.queries import get_activity, stage_conditions
 from services.campaign.activities.schemas import ActivityRequest, Link, Time
-from services.campaign.activities.use_cases import check_times, plan_activity
+from services.campaign.activities.use_cases import cancel_activity, check_times, plan_activity
 from services.campaign.annual_plans.templates import Template, read_plan
 from services.campaign.fields import ImpersonalText
 from services.campaign.known_members import CurrentMember, has_left, lock_merges
@@ -159,6 +161,18 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
         activity.leader_is_public, activity.leader_notice_version = True, offer.notice_version
     check_leader(session, tree, activity)
     outbox.append(session, HostAccepted(activity_id=activity.id, member_id=offer.member_id))
+
+
+def cancel_hosted_by(session: Session, member_ids: Collection[UUID]) -> None:
+    """Cancel the upcoming activities that these members host. Those who signed up are mailed."""
+    hosted = select(Activity).where(
+        Activity.leader_id.in_(member_ids),
+        Activity.is_hosted,
+        Activity.leader_answer != "declined",
+        stage_conditions()["upcoming"],
+    )
+    for activity in session.scalars(hosted.order_by(Activity.id).with_for_update()).all():
+        cancel_activity(session, activity, "no_leader")
 
 
 def expire_offers(session: Session) -> None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from uuid import UUID
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -30,8 +29,6 @@ class OwnHosting:
 @dataclass(frozen=True, kw_only=True)
 class Hosting:
     offers: list[HostOfferResponse]
-    without_host: list[UUID]
-    """The upcoming activities whose host has left the party or stepped down."""
     unreported: int
     """How many of the unit's own activities wait for a report."""
 
@@ -51,16 +48,9 @@ def get_hosting(session: Session, tree: Tree, unit: str, boards: Collection[str]
     seats = seats.where(BoardSeat.started_on <= clock.today(), BoardSeat.ended_on.is_(None))
     units = _with_unstaffed(tree, unit, set(session.scalars(seats.distinct())))
     waiting = session.scalars(offers.select_waiting().where(HostOffer.unit.in_(units)))
-    without_host = select(Activity.id).where(
-        Activity.unit.in_(units),
-        Activity.is_hosted,
-        Activity.leader_answer.is_distinct_from("accepted"),
-        stage_conditions()["upcoming"],
-    )
     own = select(func.count()).where(Activity.unit == unit, is_visible_to_boards(boards))
     return Hosting(
         offers=[offers.describe_offer(session, each) for each in waiting],
-        without_host=list(session.scalars(without_host.order_by(Activity.starts_at))),
         unreported=session.scalars(own.where(stage_conditions()["unreported"])).one(),
     )
 

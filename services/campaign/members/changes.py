@@ -27,7 +27,7 @@ from services.campaign.conversations.use_cases import (
     erase_volunteers,
     reassign_conversations,
 )
-from services.campaign.hosting.offers import HostOffer
+from services.campaign.hosting.offers import HostOffer, cancel_hosted_by
 from services.campaign.known_members import (
     MemberDeparture,
     delete_known_members,
@@ -94,9 +94,9 @@ def apply_membership_changes(
 ) -> None:
     """Handle events about members joining and leaving the party.
 
-    When a member leaves, their areas are released and their sign-ups are cancelled. If the
-    departure is later voided, the sign-ups are restored but the areas are not. A member who leaves
-    and then joins again gets neither back.
+    When a member leaves, their areas are released, and their sign-ups and the activities that they
+    host are cancelled. If the departure is later voided, only the sign-ups are restored. A member
+    who leaves and then joins again gets nothing back.
     """
     changes = store_membership_changes(session, events)
     if changes.left:
@@ -144,6 +144,7 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, with_duplicates)
     erase_seats(session, with_duplicates)
+    cancel_hosted_by(session, member_ids)
     release_leaders(session, member_ids)
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))
     erase_volunteers(session, member_ids)
@@ -183,5 +184,6 @@ def move_to_survivor(session: Session, member_id: UUID) -> None:
 def _release(session: Session, member_ids: Collection[UUID]) -> None:
     release_areas_of(session, member_ids)
     release_signups(session, member_ids)
+    cancel_hosted_by(session, member_ids)
     release_leaders(session, member_ids, Activity.status != "held")
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))

@@ -1,5 +1,6 @@
 """A member offers to host an activity, and an officer answers."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 from inspect import unwrap
@@ -7,7 +8,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.contracts.public_pages import PublicActivitiesRequest
@@ -16,8 +17,11 @@ from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.events.event import Event
 from infra.validation.schema import not_none
+from services.campaign.activities.mail_lookups import participants_of
 from services.campaign.activities.models import Activity
 from services.campaign.activities.public_pages import list_public_activities
+from services.campaign.activities.signups import sign_up_prospect
+from services.campaign.activities.use_cases import restore_activity
 from services.campaign.annual_plans.templates import Template, TemplateRequest, add_template
 from services.campaign.hosting import offers
 from services.campaign.hosting.entrypoints import HostAnswerRequest
@@ -25,7 +29,7 @@ from services.campaign.hosting.led_activities import use_cases as leading
 from services.campaign.hosting.offers import HostOffer, HostOfferRequest
 from services.campaign.hosting.queries import Hosting, get_hosting
 from services.campaign.known_members import MemberConfirmation, find_current_member
-from services.campaign.members.changes import apply_membership_changes, merge_members
+from services.campaign.members.changes import apply_membership_changes, erase_members, merge_members
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.service import CampaignService
 from tests.campaign.activities.boards import appoint, deliver
@@ -136,17 +140,52 @@ def test_district_answers_only_if_nobody_in_the_branch_can(session: Session) -> 
     assert not waiting_for(session, "1281").offers
 
 
-def test_departure_deletes_offers_and_returns_the_activity(session: Session) -> None:
-    activity = accept(session, offer(session))
-    offer(session)
-    assert waiting_for(session).without_host == []
+def leave(session: Session) -> None:
     left = LeftData(member_id=ANNA, left_on=NOW.date())
     apply_membership_changes(
         session, [Event(uuid4(), "membership", "membership.member_left.v1", "", left, 1, "one")]
     )
-    assert waiting_for(session) == Hosting(offers=[], without_host=[activity.id], unreported=0)
-    apply_change(session, activity, leader_id=BO)
-    assert waiting_for(session).without_host == []
+
+
+def erase(session: Session) -> None:
+    erase_members(session, {ANNA})
+
+
+def step_down(session: Session) -> None:
+    activity_id = session.scalars(select(Activity.id)).one()
+    leading.answer_request(session, ANNA, activity_id, leading.LeaderAnswerRequest(accepts=False))
+
+
+def test_departure_deletes_offers(session: Session) -> None:
+    offer(session)
+    leave(session)
+    assert waiting_for(session).offers == []
+
+
+@pytest.mark.parametrize("lose_host", [leave, erase, step_down])
+def test_activity_that_loses_its_host_is_cancelled_until_restored(
+    session: Session, lose_host: Callable[[Session], None]
+) -> None:
+    activity, guest_id = accept(session, offer(session)), uuid4()
+    sign_up_prospect(session, activity.id, guest_id, uuid4())
+    lose_host(session)
+    assert (activity.status, activity.cancel_reason) == ("cancelled", "no_leader")
+    assert published_names(session).count("activity_cancelled") == 1
+    assert participants_of(session, activity).seated == [guest_id]
+    restore_activity(session, activity)
+    lose_host(session)
+    assert (activity.status, activity.has_leader) == ("planned", False)
+
+
+@pytest.mark.parametrize("lose_leader", [leave, step_down])
+@pytest.mark.parametrize("change", [{"is_hosted": False}, {"ends_at": NOW}])
+def test_only_an_upcoming_hosted_activity_is_cancelled(
+    session: Session, lose_leader: Callable[[Session], None], change: dict[str, Any]
+) -> None:
+    activity = accept(session, offer(session))
+    session.execute(update(Activity).values(change))
+    lose_leader(session)
+    assert activity.status == "planned"
 
 
 def test_offer_follows_merges_without_the_consent_to_be_named(session: Session) -> None:
@@ -189,6 +228,7 @@ def test_unmarking_stops_waiting_offers_but_a_host_keeps_the_plan(session: Sessi
 
 def test_host_cannot_hide_the_notice_about_names_by_stepping_down(session: Session) -> None:
     activity = accept(session, offer(session))
-    leading.answer_request(session, ANNA, activity.id, leading.LeaderAnswerRequest(accepts=False))
+    step_down(session)
+    restore_activity(session, activity)
     request = PublicActivitiesRequest(unit="1280", activity_id=activity.id)
     assert list_public_activities(session, load_tree(session), request)[0].has_leader

@@ -7,8 +7,8 @@ export async function countUnreported(unit) {
   return years.items.reduce((sum, year) => sum + year.unreported, 0);
 }
 
-/** Returns how much waits at the top of the calendar: reports, offers to host, and activities without a host. @param {Unit} unit */
+/** Returns how much waits at the top of the calendar: reports and offers to host. @param {Unit} unit */
 export async function count(unit) {
-  const { unreported, offers, without_host } = await get("/campaign/hosting", { query: { unit: unit.code } });
-  return unreported + offers.length + without_host.length;
+  const { unreported, offers } = await get("/campaign/hosting", { query: { unit: unit.code } });
+  return unreported + offers.length;
 }

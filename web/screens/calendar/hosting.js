@@ -1,9 +1,8 @@
-/** Members' offers to host an activity, and the activities that have lost their host. */
+/** Members' offers to host an activity. */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Explain } from "../../parts/errors.js" */
 import { get, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
 import { openDialog } from "../../parts/dialog.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, facts, rows } from "../../parts/layout.js";
@@ -69,30 +68,16 @@ const offerRow = (offer) => ({
   end: button(t("leading.answer"), () => openOffer(offer), { about: offer.title }),
 });
 
-/** @param {Campaign["ActivityResponse"]} activity */
-const withoutHostRow = ({ id, title, starts_at, link }) => ({
-  lead: dateBadge(starts_at),
-  title: html`<a href=${addressOf(`/activities/${id}`)}>${title}</a>`,
-  about: t(link ? "hosting.replace_link" : "week.why.replace_hosts"),
-});
-
 /** @param {Unit} unit */
 export function hostingCards(unit) {
   const waiting = load(async () => {
-    const { offers, without_host } = await get("/campaign/hosting", { query: { unit: unit.code } });
-    if (!offers.length && !without_host.length) return null;
-    const reads = without_host.map((activity_id) =>
-      get("/campaign/activities/{activity_id}", { path: { activity_id } }),
-    );
-    return { offers, activities: await Promise.all(reads), total: await count(unit) };
+    const { offers } = await get("/campaign/hosting", { query: { unit: unit.code } });
+    return offers.length ? { offers, total: await count(unit) } : null;
   });
-  /** @type {(title: string, entries: Parameters<typeof rows>[0]) => unknown} */
-  const list = (title, entries) => (entries.length ? card({ title }, rows(entries)) : nothing);
   return () => {
     if (!waiting.value) return nothing;
-    const { offers, activities, total } = waiting.value;
-    return html`<div class="stack" data-total=${total}>
-      ${list(t("week.answer_hosts", { count: offers.length }), offers.map(offerRow))}
-      ${list(t("week.replace_hosts", { count: activities.length }), activities.map(withoutHostRow))}</div>`;
+    const { offers, total } = waiting.value;
+    const title = t("week.answer_hosts", { count: offers.length });
+    return html`<div class="stack" data-total=${total}>${card({ title }, rows(offers.map(offerRow)))}</div>`;
   };
 }

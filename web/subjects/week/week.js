@@ -22,7 +22,6 @@ const ICONS = {
   check_expelled: "users",
   decide_applications: "user-plus",
   answer_hosts: "hand-helping",
-  replace_hosts: "calendar-days",
   reinstate_members: "user-check",
   read_nominations: "inbox",
   report_activities: "calendar-check",
@@ -130,7 +129,7 @@ function actionOf({ kind, remedy, role, branches, activity_id, year }, unit) {
   if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
   if (kind === "print_report") return addressOf("/annual-report", { year });
   if (kind === "set_targets") return addressOf("/goals/targets", { year });
-  if (kind === "answer_hosts" || kind === "replace_hosts") return addressOf("/activities");
+  if (kind === "answer_hosts") return addressOf("/activities");
   if (kind === "record_fees") return addressOf("/fees");
   if (kind === "call_members") return addressOf("/calls");
   if (remedy === "knock") return addressOf("/doors");

@@ -371,8 +371,6 @@ export default {
   "units.vacancy": "No {role}",
   "units.no_members": "No members",
   "week.answer_hosts": { one: "A member wants to host an activity", other: "{count} offers to host an activity" },
-  "week.replace_hosts": { one: "An activity has lost its host", other: "{count} activities have lost their hosts" },
-  "week.why.replace_hosts": "Choose another leader, or cancel.",
   "week.why.support_branches": "Nothing in the last week, and nothing in the next 30 days.",
   "takedown.title": "Take down",
   "takedown.about":

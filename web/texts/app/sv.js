@@ -370,8 +370,6 @@ export default {
   "units.vacancy": "Saknar {role}",
   "units.no_members": "Inga medlemmar",
   "week.answer_hosts": { one: "En medlem vill ordna ett möte", other: "{count} erbjudanden att ordna möten" },
-  "week.replace_hosts": { one: "Ett möte står utan värd", other: "{count} möten står utan värd" },
-  "week.why.replace_hosts": "Välj en annan ledare, eller ställ in.",
   "week.why.support_branches": "Inget den senaste veckan, och inget de närmaste 30 dagarna.",
   "takedown.title": "Ta ner",
   "takedown.about":

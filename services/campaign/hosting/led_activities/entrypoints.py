@@ -52,7 +52,10 @@ class LeaderEntrypoints(Service):
     def answer_leader_request(
         self, session: Session, tree: Tree, activity_id: UUID, body: LeaderAnswerRequest
     ) -> LedActivity:
-        """Accept or decline to lead an activity, or change that answer."""
+        """Accept or decline to lead an activity, or change that answer.
+
+        If a host declines, their upcoming activity is cancelled.
+        """
         member_id = self._lock_member(session)
         activity = use_cases.answer_request(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)

@@ -142,7 +142,11 @@ def answer_request(
 ) -> Activity:
     """Store the answer. `series` includes the leader's later dates that had the same answer."""
     first = _get_led(session, member_id, activity_id)
+    if first.is_hosted and first.leader_answer == "declined" and not request.accepts:
+        return first  # A repeated answer must not cancel what an officer has restored.
     first.check_planned()
+    if first.is_hosted and not request.accepts and first.ends_at > clock.now():
+        cancel_activity(session, first, "no_leader")
     later = lock_later_dates(session, first) if request.series else []
     state = (member_id, first.leader_answer)
     for activity in [first, *(one for one in later if (one.leader_id, one.leader_answer) == state)]:

@@ -10,7 +10,6 @@ export default {
   "hosting.decline": "Decline",
   "hosting.host": "Host",
   "hosting.moved": "The member no longer belongs here, so you can only decline.",
-  "hosting.replace_link": "Choose another leader and replace the host’s link, or cancel.",
   "hosting.template.allow": "Let members host it",
   "hosting.template.allowed": "Members can now offer to host it.",
   "hosting.template.gone": "Members may no longer use the template, so you can only decline.",

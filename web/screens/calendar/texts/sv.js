@@ -10,7 +10,6 @@ export default {
   "hosting.decline": "Tacka nej",
   "hosting.host": "Värd",
   "hosting.moved": "Medlemmen hör inte längre hit, så du kan bara tacka nej.",
-  "hosting.replace_link": "Välj en annan ledare och byt ut värdens länk, eller ställ in.",
   "hosting.template.allow": "Låt medlemmar ordna mötet",
   "hosting.template.allowed": "Nu kan medlemmar erbjuda sig att ordna mötet.",
   "hosting.template.gone": "Medlemmar får inte längre använda mallen, så du kan bara tacka nej.",

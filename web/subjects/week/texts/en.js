@@ -2,7 +2,6 @@
 
 export default {
   "week.action.answer_hosts": "Answer",
-  "week.action.replace_hosts": "Open the calendar",
   "week.missing": "A part of Samtal does not answer, so there may be more to do than is shown.",
   "week.action.check_expelled": "Compare them",
   "week.action.print_report": "Open the report",

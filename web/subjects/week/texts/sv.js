@@ -2,7 +2,6 @@
 
 export default {
   "week.action.answer_hosts": "Svara",
-  "week.action.replace_hosts": "Öppna kalendern",
   "week.missing": "En del av Samtal svarar inte, så det kan finnas mer att göra än vad som visas.",
   "week.action.check_expelled": "Jämför",
   "week.action.print_report": "Öppna rapporten",

@@ -190,10 +190,10 @@ def rejected_lines(
     headers = _headers(upload.read_details(vault))
     rows = _page_of_rows(session, upload, "rejected", paging)
     lines = [header_line(headers, ";")] if paging.cursor is None else []
-    for _, content in _read_rows(session, vault, caller, rows.items, purpose):
-        lines.append(
-            rejected_line(headers, content["texts"], _advice(content, language) or "", ";")
-        )
+    for row, content in _read_rows(session, vault, caller, rows.items, purpose):
+        texts, advice = content["texts"], _advice(content, language) or ""
+        problem = advice if texts else f"#{row.number}: {advice}"
+        lines.append(rejected_line(headers, texts, problem, ";"))
     return b"".join(lines), rows.next
 
 

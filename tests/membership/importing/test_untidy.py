@@ -10,6 +10,7 @@ from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
+from infra.validation.query_strings import Paging
 from services.membership.importing import queries, schemas
 from services.membership.importing.models import ImportRow
 from services.membership.importing.use_cases import export_import_rows
@@ -321,3 +322,17 @@ def test_column_that_renames_most_members_is_called_wrong(upload) -> None:
     upload(HEADER, *(f"{n};Bo Ek;Lund;;" for n in "123")).preview().apply()
     done = upload(HEADER, *(f"{n};Ek {n};Lund;;" for n in "123")).preview()
     assert done.findings["replaced:name"].is_wrong_column
+
+
+@pytest.mark.parametrize(
+    "line", ["1;Sara Dold;Malmö;Gömda gatan 1; ;ja", "1;Sara Dold;Gömda gatan 1;ja"]
+)
+def test_row_with_shifted_cells_is_stored_with_only_its_number(
+    vault: Vault, upload, line: str
+) -> None:
+    header = "Medlemsnr;Namn;Kommun;Adress;Skyddad identitet"
+    with upload(header, "2;Bo Ek;Malmö;Torget 2;nej", line).preview().open() as (session, stored):
+        row = session.scalars(select(ImportRow).filter_by(status="rejected")).one()
+        assert (row.number, row.read_content(vault)["texts"], row.name_index) == (3, [], None)
+        lines, _ = queries.rejected_lines(session, vault, OPERATOR, stored, Paging(), "Test", "en")
+    assert lines.splitlines()[1].startswith(b";;;;;#3: ")

@@ -118,9 +118,16 @@ class MemberRows:
         return ["" if n in self._union_columns else text for n, text in enumerate(row.texts)]
 
     def _records(self) -> Iterator[Row]:
-        """Yield the rows, replacing each ditto mark with the value of the cell above it."""
+        """Yield the rows, replacing each ditto mark with the value of the cell above it.
+
+        A row with too many or too few cells is emptied, because a trade union or a mark of
+        protected identity may have been shifted out of its column, and would then be stored.
+        """
         above: dict[str, str] = {}
+        columns = self._table.columns
         for row in self._table.records():
+            if any(row.texts[len(columns) :]) or any(columns[len(row.texts) :]):
+                row.texts.clear()
             for header, text in row.cells.items():
                 if 0 < len(text) <= MAX_DITTO_CHARACTERS and WORDS["ditto"].fullmatch(text):
                     row.cells[header] = above.get(header, "")
@@ -162,7 +169,7 @@ class MemberRows:
         return self._text(row, "unit"), self._text(row, "association")
 
     def _person(self, row: Row) -> dict[str, str]:
-        # Accept a row with too many or too few cells too, so that an erasure can find it.
+        # Accept a hidden row too, so that an erasure can find it.
         cells = dict(zip(self._table.columns, row.texts, strict=False))
         return fields_of_row(Row(row.number, row.texts, cells), self._columns)
 

@@ -86,6 +86,7 @@ class FakeLookups:
     waiting: set[UUID] = field(default_factory=set)
     details: OccasionDetails = field(default_factory=activity)
     contacts: dict[str | None, str] = field(default_factory=dict)
+    merged_into: dict[str, str] = field(default_factory=dict)
     is_down: bool = False
     reminder_due_on: date = date.min
     read_ids: list[UUID] = field(default_factory=list)
@@ -100,8 +101,10 @@ class FakeLookups:
         due_on = dict.fromkeys(map(str, page.ids), self.reminder_due_on)
         return DebtorPage(**vars(page), due_on=due_on, stale=0, to_end=[], fee=Fee())
 
-    def remaining(self, audience: object, ids: Collection[UUID]) -> dict[UUID, bool]:
-        return {each: each not in self.bounced for each in ids if each not in self.gone}
+    def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
+        units = {self.merged_into.get(each, each) for each in audience["units"]}
+        moved = {e.person_id for e in self.people.values() if units.isdisjoint(TREE.path(e.unit))}
+        return {each: each not in self.bounced for each in ids if each not in self.gone | moved}
 
     def recipients(self, request: RecipientsRequest) -> RecipientsResponse:
         ids, despite_bounce = request.person_ids, request.despite_bounce

@@ -302,8 +302,10 @@ def _find_in_audience(
         return ids
     if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.remaining(audience, ids)
-    return {
+    inside = {
         each.person_id
         for each in recipients
         if any(unit == ROOT or reader.tree.within(each.unit, unit) for unit in audience["units"])
     }
+    # The others may have been moved by a merge of units that this service has not yet heard of.
+    return inside.union(reader.lookups.remaining(audience, ids - inside))

@@ -185,6 +185,14 @@ def test_mailing_that_is_being_sent_follows_merge(mail_harness: MailHarness) -> 
     assert mail_harness.state_of(moved) == ("sent", None)
 
 
+def test_mailing_follows_merge_before_its_event_arrives(mail_harness: MailHarness) -> None:
+    moved = mail_harness.person(unit="1281")
+    mail_harness.write()
+    mail_harness.lookups.merged_into["1280"] = "1281"
+    mail_harness.send()
+    assert mail_harness.state_of(moved) == ("sent", None)
+
+
 def test_series_invitation_outlives_its_cancelled_first_date(
     mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select
 
-from infra.contracts.recipients import AuthorityRequest
+from infra.contracts.recipients import AudienceRequest, AuthorityRequest
 from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
@@ -132,9 +132,15 @@ def test_successor_must_be_another_open_unit_of_same_kind(
     assert set(refused.value.errors) == {"into"}
 
 
-def test_no_mail_is_sent_in_the_name_of_a_merged_unit(small_database: Database) -> None:
+def test_mail_to_a_merged_unit_still_finds_its_recipients(
+    small_database: Database, vault: Vault
+) -> None:
+    members = {seed_member(small_database, vault, unit=each) for each in ("0001", "0001-by")}
+    merge(small_database, "0001", "0003")
     service = Mock(database=small_database, authorise_unit=lambda session, _: load_tree(session))
+    page = CorrespondenceEntrypoints.internal_list_audience(
+        service, AudienceRequest(units=["0001"])
+    )
+    assert set(page.ids) == members
     request = AuthorityRequest(author="samtal-cli", unit="0001", responsibilities=["mailings"])
     assert CorrespondenceEntrypoints.internal_get_authority(service, request).is_held
-    merge(small_database, "0001", "0003")
-    assert not CorrespondenceEntrypoints.internal_get_authority(service, request).is_held

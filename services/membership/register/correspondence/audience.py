@@ -1,6 +1,7 @@
 """Lists the members or prospects whom a message is for, without decrypting anything."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
@@ -41,12 +42,26 @@ def list_audience(
         has_bounced(person.id, person.email_index).label("bounced"),
     ).where(*_conditions(session, tree, request), *only)
     rows = session.execute(query.order_by(person.id).limit(AUDIENCE_PAGE_SIZE)).all()
+    # Look for merges last, so that one that commits during the query above is noticed too.
+    if successors := _find_successors(session, request):
+        return list_audience(
+            session, tree, replace(request, units=request.units + successors), *only
+        )
     return AudiencePage(
         reachable=[each for each, has_address, bounced in rows if has_address and not bounced],
         no_address=[each for each, has_address, _ in rows if not has_address],
         bounced_before=[each for each, _, bounced in rows if bounced],
         next=rows[-1].id if len(rows) == AUDIENCE_PAGE_SIZE else None,
     )
+
+
+def _find_successors(session: Session, request: AudienceRequest) -> list[str]:
+    """Return the further units that the audience has moved to, because its units were merged."""
+    # A board ends with its unit, and `in_units_since` already includes those who have moved.
+    if request.member_list == "board" or request.in_units_since:
+        return []
+    merges = select(UnitVersion.merged_into).where(UnitVersion.unit.in_(request.units))
+    return [each for each in session.scalars(merges) if each and each not in request.units]
 
 
 def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudienceCounts:

@@ -2,7 +2,6 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Annotated
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import (
@@ -56,7 +55,6 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details.contact_flags import OptOutRequest, opt_out, remove_bounces
 from services.membership.member_details.member import Member
-from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.contact_addresses import (
     add_reply_addresses,
     describe_contacts,
@@ -163,9 +161,6 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             is_held = has_authority(session, tree, body.author, body.unit, body.responsibilities)
-            # Until mail has heard of a merge, it would skip the unit's members as having left.
-            successor = select(UnitVersion.merged_into).filter_by(unit=body.unit)
-            is_held &= not session.scalar(successor.order_by(UnitVersion.version.desc()).limit(1))
             unit, chair_ids = nearest_chairs(session, tree, body.unit)
             return Authority(is_held=is_held, chair_unit=unit, chair_ids=chair_ids)
 

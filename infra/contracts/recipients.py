@@ -143,7 +143,7 @@ class RecipientsRequest:
 
     `purpose` is recorded in each person's access log. Each `despite_` flag includes people who are
     normally left out, such as former members. Replies go to `sending_unit`, which defaults to the
-    recipient's own unit.
+    recipient's own unit. `choice` is the setting that turns the mail off, such as `mailings`.
 
     `is_logged` is false only for the authors of proposals, whom a log entry would identify.
     """
@@ -154,6 +154,7 @@ class RecipientsRequest:
     despite_bounce: bool = False
     despite_departure: bool = False
     sending_unit: UnitCode | None = None
+    choice: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -163,7 +164,7 @@ class Recipient:
     `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
     members of the unit who use that address. `invitation_token` lets a prospect sign up for an
     activity without typing their details, and `subscription_token` confirms their mailings.
-    `opted_out_at` is when somebody else last reported that the member wants no mail.
+    `opted_out_at` is when somebody else last reported that the member wants no such mail.
     """
 
     person_id: UUID

@@ -17,7 +17,11 @@ from services.mail.choices.preferences import (
     apply_opt_outs,
 )
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.contact_flags import OptOut, record_opt_outs
+from services.membership.member_details.contact_flags import (
+    RECORDED_CHANNELS,
+    OptOut,
+    record_opt_outs,
+)
 from services.membership.member_details.member import Member
 
 CHOICES_PER_BATCH = 500
@@ -28,7 +32,7 @@ Saved = list[tuple[str, str, str]]
 
 def read_recorded(settings: Config) -> Saved:
     """Read the opt-outs that others have recorded, which the mail service may not have yet."""
-    query = select(OptOut).where(OptOut.channel.in_(("mail", "calls")))
+    query = select(OptOut).where(OptOut.channel.in_(RECORDED_CHANNELS))
     with open_database(settings, "membership") as database, database.read_only() as session:
         rows = session.scalars(query)
         return [(str(each.member_id), each.channel, str(each.recorded_at)) for each in rows]

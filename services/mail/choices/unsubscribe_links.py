@@ -26,7 +26,6 @@ from services.mail.choices.preferences import (
 from services.mail.events import MailEvent
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import housemates_of
-from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 
 URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the token exactly as it is in the link.")
@@ -124,7 +123,7 @@ def _find_owner(session: Session, token: str) -> TokenOwner:
     ends = follow_merges(session, MergedPerson, [delivery.person_id])
     person_id = ends[delivery.person_id].last_id
     is_prospect = message.is_to_prospects and person_id == delivery.person_id
-    return TokenOwner(person_id, delivery, KINDS[message.kind].choice, is_prospect)
+    return TokenOwner(person_id, delivery, message.choice, is_prospect)
 
 
 def _describe(session: Session, owner: TokenOwner) -> ChoicesResponse:

@@ -11,7 +11,8 @@ from infra.database import Database
 from services.mail.choices.preferences import Choice
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Addressees
-from services.mail.messages.kinds import KINDS
+
+CHOICE_OF = {"mailing": "mailings", "invitation": "invitations", "summons": None}
 
 
 def audience_of(addressees: Addressees) -> AudienceRequest:
@@ -42,11 +43,11 @@ def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
 
 
 def count_audience(
-    database: Database, lookups: Lookups, audience: AudienceRequest
+    database: Database, lookups: Lookups, audience: AudienceRequest, sent_as: str
 ) -> dict[str, int]:
     """Count the members who would get a mailing, and those who would not, by reason."""
     counts = lookups.ask(COUNT_AUDIENCE, audience)
-    query = select(Choice.person_id).where(Choice.name == KINDS["mailing"].choice, ~Choice.wanted)
+    query = select(Choice.person_id).where(Choice.name == CHOICE_OF[sent_as], ~Choice.wanted)
     if audience.member_ids:
         query = query.where(Choice.person_id.in_(audience.member_ids))
     with database.read_only() as session:

@@ -41,11 +41,11 @@ OfficersMessage = Annotated[Message, use_cases.check_visible]
 
 class MailingEntrypoints(MailBase):
     @http("POST", "/audience", "mail:send", passkey=False, change_log=None)
-    def count_audience(self, tree: Tree, body: schemas.Addressees) -> schemas.AudienceResponse:
+    def count_audience(self, tree: Tree, body: schemas.CountRequest) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
         audience = audiences.audience_of(body)
-        counts = audiences.count_audience(self.database, self.lookups(), audience)
+        counts = audiences.count_audience(self.database, self.lookups(), audience, body.sent_as)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
     @http(

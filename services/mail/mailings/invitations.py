@@ -31,6 +31,7 @@ class Topic(NamedTuple):
     deadline: datetime | None
     only_confirmed: bool
     confirmed_by: datetime | None = None
+    is_formal: bool = False
 
 
 def new_invitation(
@@ -62,6 +63,7 @@ def new_invitation(
         unit=request.unit,
         subject=" ".join(topic.title.split())[:MAX_LINE_LENGTH],
         text=request.text,
+        is_summons=topic.is_formal and request.member_list != "prospects",
         digest=digest_of(vars(request)),
         **extra_columns(request, topic.deadline),
     )
@@ -85,7 +87,9 @@ def _check_occasion(
         )
     is_for_all = occasion.open or request.kind == "course"
     start = occasion.starts_at or (morning_of(occasion.starts_on) if occasion.starts_on else None)
-    return Topic(occasion.title, [request.unit], start, only_confirmed=not is_for_all)
+    return Topic(
+        occasion.title, [request.unit], start, not is_for_all, is_formal=occasion.is_formal
+    )
 
 
 def _check_consultation(

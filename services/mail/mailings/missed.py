@@ -28,7 +28,7 @@ from services.mail.messages.deliveries import (
     add_deliveries,
     settle_waiting,
 )
-from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.kinds import QUESTIONS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.reminder_limit import lock_reminded
 from services.mail.sending.screening import EXPIRED, outcome_for_all
@@ -100,7 +100,7 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         check_not_removed(message.subject)
         ids = []
         for chunk in in_chunks(reachable, MAX_IDS):
-            willing = {*chunk} - unsubscribed(session, KINDS[message.kind].choice, chunk)
+            willing = {*chunk} - unsubscribed(session, message.choice, chunk)
             if message.kind == "fee_reminder":
                 willing -= lock_reminded(session, chunk)
             # A new delivery has a new return address, so a late bounce notice cannot affect it.

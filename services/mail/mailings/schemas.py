@@ -39,6 +39,12 @@ class Addressees(Selection):
 
 
 @dataclass(frozen=True, kw_only=True)
+class CountRequest(Addressees):
+    sent_as: Literal["mailing", "invitation", "summons"] = "mailing"
+    """Decides which opt-outs apply. None applies to a summons to a meeting that takes decisions."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class AudienceResponse:
     """How many members would get a mailing now, and why the others would not.
 

@@ -12,6 +12,7 @@ from infra.database.idempotent_create import Replayable
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.security import context
+from services.mail.messages.kinds import KINDS
 
 
 class Message(Replayable):
@@ -26,6 +27,7 @@ class Message(Replayable):
     An officer's message has `unit`, `subject`, `text`, and the officer's member id in `creator`.
     `send_at` is the time that the officer chose. `board_only` marks mail from a unit's board to
     itself. In a security notice, `subject` is the role or the day that the notice concerns.
+    `is_summons` marks an invitation of members to a meeting that takes decisions.
 
     `ordered_by` is the token subject that last sent, resent or confirmed it. A message with
     `paused_at` was stopped because that author lost the right to send it, and waits for a chair.
@@ -53,6 +55,7 @@ class Message(Replayable):
     ordered_by: Mapped[str | None] = mapped_column(Text)
     paused_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     board_only: Mapped[bool] = mapped_column(default=False, server_default=false())
+    is_summons: Mapped[bool] = mapped_column(default=False, server_default=false())
     send_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))
     correlation_id: Mapped[str | None] = mapped_column(String(64))
@@ -63,6 +66,11 @@ class Message(Replayable):
         if self.about_ids:
             return [UUID(each) for each in self.about_ids]
         return [self.about_id] if self.about_id else []
+
+    @property
+    def choice(self) -> str | None:
+        """The setting with which a recipient opts out of the message, or None if nobody can."""
+        return None if self.is_summons else KINDS[self.kind].choice
 
     @property
     def is_to_prospects(self) -> bool:

@@ -20,7 +20,6 @@ from services.mail.choices.preferences import Choice, MergedPerson, lock_choices
 from services.mail.messages.bounces import reason_of, record_bounce
 from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.households import housemates_of
-from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 from services.mail.sending.bounce_notices import BounceNotice, parse_headers, read_bounce_notice
 
@@ -94,7 +93,7 @@ def record_complaint(session: Session, delivery_id: UUID) -> None:
     if delivery.address_id is None or delivery.token_digest is None:
         return
     person_ids = [delivery.person_id, *housemates_of(session, delivery.id)]
-    group = KINDS[session.get_one(Message, delivery.message_id).kind].choice
+    group = session.get_one(Message, delivery.message_id).choice
     for merged in follow_merges(session, MergedPerson, person_ids).values():
         for name in {"mailings", group or "mailings"}:
             choice = session.get(Choice, (merged.last_id, name))

@@ -94,6 +94,7 @@ class Composer:
     language: Language = DEFAULT_LANGUAGE
     files: bytes = b""
     is_to_prospects: bool = False
+    is_summons: bool = False
 
     def compose(self, delivery_id: UUID, address: str, token: str, content: Content) -> Envelope:
         """Build one e-mail, whose unsubscribe link has the given token.
@@ -121,7 +122,7 @@ class Composer:
         email.set_raw("Auto-Submitted", "auto-generated")
         email.set_raw("MIME-Version", "1.0")
         site = self.settings.site
-        if KINDS[self.kind].choice:
+        if KINDS[self.kind].choice and not self.is_summons:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
         phrases = PHRASES[self.language]

@@ -16,7 +16,7 @@ from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
-from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.kinds import QUESTIONS
 from services.mail.messages.models import Message, morning_of
 from services.mail.sending.reminder_limit import lock_reminded
 from services.mail.sending.stopping import pause_if_unauthorised
@@ -88,7 +88,7 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
         if message.kind == "fee_reminder":
             # A recipient keeps the first delivery that is added.
             add_deliveries(session, message, lock_reminded(session, page.ids), "reminded")
-        opted_out = unsubscribed(session, KINDS[message.kind].choice, page.reachable)
+        opted_out = unsubscribed(session, message.choice, page.reachable)
         add_deliveries(session, message, opted_out, "unsubscribed")
         add_deliveries(session, message, page.no_address, "no_address")
         add_deliveries(session, message, page.bounced_before, "bounced_before")

@@ -64,7 +64,7 @@ class Screening:
         The opt-out's event may not have arrived yet, so this service's own choices can lack it.
         """
         for person_id, (recipient, _) in list(self.letters.items()):
-            if recipient.opted_out_at is None or not KINDS[message.kind].choice:
+            if recipient.opted_out_at is None or not message.choice:
                 continue
             opted_in = opted_in_at.get(person_id)
             has_resubscribed = opted_in is not None and opted_in > recipient.opted_out_at
@@ -267,6 +267,7 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
             despite_bounce=KINDS[message.kind].is_security,
             despite_departure=message.kind in CANCELLATIONS,
             sending_unit=find_sending_unit(lookups, message),
+            choice=message.choice,
         )
         return lookups.recipients(request)
     try:

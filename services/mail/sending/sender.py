@@ -194,8 +194,8 @@ class Sender:
         with self.database.read_only() as session:
             session.add(message)
             outcome = outcome_for_all(message, restored_at(session))
-            opted_out = unsubscribed(session, KINDS[message.kind].choice, ids)
-            opted_in_at = resubscribed(session, KINDS[message.kind].choice, ids)
+            opted_out = unsubscribed(session, message.choice, ids)
+            opted_in_at = resubscribed(session, message.choice, ids)
             composers = {each: self._composer(session, message, each) for each in LANGUAGES}
         # A large mailing can take weeks within a quota, so only its refused deliveries expire.
         if outcome == EXPIRED and self.settings.mail.quota:
@@ -230,9 +230,8 @@ class Sender:
     def _composer(self, session: Session, message: Message, language: Language) -> Composer:
         template = template_for(session, message.kind, language)
         files = message.encoded_files if message.files else None
-        return Composer(
-            self.settings, message.kind, template, language, files or b"", message.is_to_prospects
-        )
+        flags = {"is_to_prospects": message.is_to_prospects, "is_summons": message.is_summons}
+        return Composer(self.settings, message.kind, template, language, files or b"", **flags)
 
     def _deliver(
         self,

@@ -58,8 +58,11 @@ class CallChoice(Base):
     version: Mapped[int] = mapped_column(BigInteger)
 
 
+RECORDED_CHANNELS = ("mail", "mailings", "calls")
+
+
 class OptOut(Base):
-    """The latest time that somebody recorded that a member wants no `mail` or no `calls`.
+    """The latest time that somebody recorded that a member wants no `mail`, `mailings` or `calls`.
 
     The mail service owns the member's current choices, which the member may have changed since.
     The channels TURNED_OFF and TURNED_ON say when it last turned a member's or prospect's mailings
@@ -77,11 +80,12 @@ class OptOut(Base):
 class OptOutRecorded(MembershipEvent, subject="member/{member_id}"):
     """An officer, a file or another system reported that a member wants no mail, or no calls.
 
+    Another system's opt-out from mail has the channel `mailings`, and stops only those.
     A choice that the member makes after `recorded_at` takes precedence.
     """
 
     member_id: UUID
-    channel: Annotated[str, ChoiceField("mail", "calls")]
+    channel: Annotated[str, ChoiceField(*RECORDED_CHANNELS)]
     recorded_at: datetime
 
 
@@ -90,7 +94,7 @@ class OptOutRequest:
     """What a member has declined. False changes nothing: only the member can opt in again."""
 
     mail: bool = False
-    """Whether to stop all mail that a member can turn off, including invitations and reminders."""
+    """Whether to stop mailings. An officer's request also stops invitations and reminders."""
     calls: bool = False
     """Whether to take the member off the call lists."""
 
@@ -130,11 +134,17 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
         raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     member.check_no_code_name()
     channels = [channel for channel, is_declined in vars(request).items() if is_declined]
+    if context.current().is_connection:
+        channels = ["mailings" if each == "mail" else each for each in channels]
     record_opt_outs(session, [(member.id, channel) for channel in channels])
 
 
-def mail_opt_out_times(session: Session, member_ids: Collection[UUID]) -> dict[UUID, datetime]:
-    query = select(OptOut).where(OptOut.member_id.in_(member_ids), OptOut.channel == "mail")
+def mail_opt_out_times(
+    session: Session, member_ids: Collection[UUID], choice: str | None = None
+) -> dict[UUID, datetime]:
+    """Return when each member's latest opt-out from all mail, or from `choice`, was recorded."""
+    query = select(OptOut).where(OptOut.member_id.in_(member_ids)).order_by(OptOut.recorded_at)
+    query = query.where(OptOut.channel.in_(("mail", choice or "mail")))
     return {each.member_id: each.recorded_at for each in session.scalars(query)}
 
 
@@ -146,7 +156,8 @@ def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
         later.channel == TURNED_ON,
         later.recorded_at > OptOut.recorded_at,
     )
-    query = select(OptOut.member_id).where(OptOut.channel.in_(("mail", TURNED_OFF)), ~is_taken_back)
+    is_off = OptOut.channel.in_(("mail", "mailings", TURNED_OFF))
+    query = select(OptOut.member_id).where(is_off, ~is_taken_back)
     return set(session.scalars(query.where(is_among(session, OptOut.member_id, person_ids))))
 
 

@@ -29,7 +29,7 @@ from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.contact_flags import find_opted_out, record_opt_outs
+from services.membership.member_details.contact_flags import OptOut, find_opted_out, record_opt_outs
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
@@ -250,9 +250,12 @@ def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_
         assert session.scalars(select(Application)).all() == []
 
 
-def test_opt_outs_are_repeated_unless_erased(samtal: Installation, tmp_path: Path) -> None:
+@pytest.mark.parametrize("channel", ["mail", "mailings"])
+def test_opt_outs_are_repeated_unless_erased(
+    samtal: Installation, tmp_path: Path, channel: str
+) -> None:
     with transaction(samtal, "membership") as session:
-        record_opt_outs(session, [(STAYS, "mail")])
+        record_opt_outs(session, [(STAYS, channel)])
     with transaction(samtal, "mail") as session:
         newer_id = uuid4()
         session.add(MergedPerson(member_id=STAYS, into_id=newer_id))
@@ -263,6 +266,7 @@ def test_opt_outs_are_repeated_unless_erased(samtal: Installation, tmp_path: Pat
 
     with transaction(samtal, "membership") as session:
         assert find_opted_out(session, [STAYS, ERASED]) == {STAYS}
+        assert session.scalars(select(OptOut.channel)).all() == [channel]
     with transaction(samtal, "mail") as session:
         choices = session.execute(select(Choice.person_id, Choice.name).where(~Choice.wanted))
         assert set(map(tuple, choices)) == {(STAYS, "calls"), (STAYS, "mailings")}

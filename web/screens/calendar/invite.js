@@ -10,6 +10,7 @@ import { Invalid } from "../../parts/errors.js";
 import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { hasRule } from "../../subjects/activities/details.js";
 import { Extras } from "../../subjects/mail/message_fields.js";
 import {
   describeAudience,
@@ -22,12 +23,13 @@ import { readWords } from "../../subjects/roles/cells.js";
 import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
-export function inviteMembers({ id: about_id, unit, unit_name, board_only, open }) {
+export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only, open }) {
   const id = newId();
   const extras = new Extras(unit);
   /** @type {Selection} */
   const selection = board_only ? { member_list: "board" } : {};
-  const count = () => post("/mail/audience", { body: { unit, ...selection } });
+  const sent_as = hasRule(kind, "decides") ? "summons" : "invitation";
+  const count = () => post("/mail/audience", { body: { unit, sent_as, ...selection } });
   const [audience, interests] = [loadOnce(count), loadOnce(() => readWords("interest"))];
   const summary = (/** @type {Mail["AudienceResponse"]} */ counts) =>
     html`${describeAudience(counts, selection)}<p>${describeLetters(counts, selection)}</p>`;

@@ -89,7 +89,7 @@ export default {
   "choices.about.reminders": "The day before something that you have signed up for, and if your fee is unpaid.",
   "choices.about.week": "On Mondays, if you hold a role in {branch.a}.",
   "choices.always":
-    "We always send the welcome, confirmations, and notice that your activity or course is moved or cancelled.",
+    "We always send the welcome, confirmations, the summons to meetings that take decisions, and notice that your activity or course is moved or cancelled.",
   "choices.label.calls": "Do not call me",
   "choices.label.invitations": "Invitations",
   "choices.label.mailings": "Mailings",

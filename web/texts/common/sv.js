@@ -88,7 +88,7 @@ export default {
   "choices.about.reminders": "Dagen före något som du har anmält dig till, och om din avgift är obetald.",
   "choices.about.week": "På måndagar, till dig som har ett uppdrag i {branch.a}.",
   "choices.always":
-    "Vi skickar alltid välkomstbrev, bekräftelser och besked om att ditt möte eller din kurs flyttas eller ställs in.",
+    "Vi skickar alltid välkomstbrev, bekräftelser, kallelser till beslutande möten och besked om att ditt möte eller din kurs flyttas eller ställs in.",
   "choices.label.calls": "Ring mig inte",
   "choices.label.invitations": "Inbjudningar",
   "choices.label.mailings": "Utskick",

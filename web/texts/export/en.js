@@ -344,6 +344,7 @@ export default {
   "word.prospect_erased": "A prospect was erased",
   "word.reading_limit_passed": "Read about many people",
   "word.opt_out_mail": "Opt-out from mail recorded",
+  "word.opt_out_mailings": "Opt-out from mailings recorded",
   "word.opt_out_calls": "Opt-out from calls recorded",
   "word.opt_out_turned_off": "Mailings last turned off",
   "word.opt_out_turned_on": "Mailings last turned on",

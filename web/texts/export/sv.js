@@ -344,6 +344,7 @@ export default {
   "word.prospect_erased": "En intresserad raderades",
   "word.reading_limit_passed": "Läste om många personer",
   "word.opt_out_mail": "Nej till mejl noterades",
+  "word.opt_out_mailings": "Nej till utskick noterades",
   "word.opt_out_calls": "Nej till att bli uppringd noterades",
   "word.opt_out_turned_off": "Utskick stängdes senast av",
   "word.opt_out_turned_on": "Utskick slogs senast på",

@@ -66,6 +66,7 @@ def upgrade() -> None:
         sa.Column("due_at", INSTANT, nullable=False),
         sa.Column("stopped_at", INSTANT),
         sa.Column("creator", sa.Uuid),
+        sa.Column("is_summons", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("board_only", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("digest", sa.LargeBinary),
         sa.Column("send_at", INSTANT),

@@ -134,7 +134,7 @@ def get_recipients(
     """Return people's e-mail addresses. If `request.is_logged`, write to members' access logs."""
     people = find_people(session, request.person_ids, despite_departure=request.despite_departure)
     households = _find_households(session, people.values())
-    opt_outs = mail_opt_out_times(session, [each.id for each in people.values()])
+    opt_outs = mail_opt_out_times(session, [each.id for each in people.values()], request.choice)
     asked = select(Member.id).where(Member.id.in_(people), is_asked_to_pay())
     fees = dict.fromkeys(session.scalars(asked), get_fee(session))
     recipients, unreachable = [], []

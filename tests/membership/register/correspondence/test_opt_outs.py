@@ -5,16 +5,20 @@ from uuid import UUID, uuid4
 
 from sqlalchemy import func, select
 
+from infra.contracts.recipients import RecipientsRequest
 from infra.database import Database
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from infra.security.caller import Person
+from infra.security.context import Context, use_context
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import (
     OptOut,
+    OptOutRequest,
     export_flags,
     find_opted_out,
     mail_opt_out_times,
+    opt_out,
     record_opt_outs,
 )
 from services.membership.member_details.member import Member
@@ -24,6 +28,7 @@ from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.register.correspondence.recipients import (
     MailingChoiceData,
     apply_mailing_choices,
+    get_recipients,
 )
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import clear_outbox, leave, seed_member
@@ -68,6 +73,18 @@ def test_own_choice_changes_nothing_that_officers_see(database: Database, vault:
     with database.read_only() as session:
         assert revision_of(session.get_one(Member, member_id)) == revision
         assert mail_opt_out_times(session, [member_id]) == {}
+
+
+def test_connection_opts_out_of_only_mailings_and_calls(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, email="bo@example.org")
+    with use_context(Context(scopes=["connection"])), database.transaction() as session:
+        opt_out(session, session.get_one(Member, member_id), OptOutRequest(mail=True, calls=True))
+        assert set(session.scalars(select(OptOut.channel))) == {"mailings", "calls"}
+        assert find_opted_out(session, [member_id]) == {member_id}
+        for choice in ("mailings", "invitations"):
+            request = RecipientsRequest(person_ids=[member_id], purpose="Test", choice=choice)
+            [recipient] = get_recipients(session, vault, request, "mail").recipients
+            assert bool(recipient.opted_out_at) == (choice == "mailings")
 
 
 def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:

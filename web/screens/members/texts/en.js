@@ -594,7 +594,7 @@ export default {
   "person.opt_out_mail": "Mailings, invitations and reminders",
   "person.opt_out_calls": "Calls",
   "person.opt_out_consequence":
-    "Only the member can turn these on again, on their own pages. Sign-in codes and confirmations are still sent.",
+    "Only the member can turn these on again, on their own pages. Sign-in codes, confirmations and summonses to meetings are still sent.",
   "person.mail_opt_out": "Opt-out from mail",
   "person.mail_opt_out_recorded": "Recorded on {day}. The member may have turned mail on again since.",
   "person.opt_out_done": "The opt-out is recorded.",

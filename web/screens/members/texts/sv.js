@@ -600,7 +600,7 @@ export default {
   "person.opt_out_mail": "Utskick, inbjudningar och påminnelser",
   "person.opt_out_calls": "Att bli uppringd",
   "person.opt_out_consequence":
-    "Bara medlemmen kan slå på det igen, på sina egna sidor. Inloggningskoder och bekräftelser skickas fortfarande.",
+    "Bara medlemmen kan slå på det igen, på sina egna sidor. Inloggningskoder, bekräftelser och kallelser skickas fortfarande.",
   "person.mail_opt_out": "Nej till mejl",
   "person.mail_opt_out_recorded": "Noterat {day}. Medlemmen kan själv ha slagit på mejl igen sedan dess.",
   "person.opt_out_done": "Medlemmens nej är noterat.",

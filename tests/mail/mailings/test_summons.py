@@ -1,0 +1,86 @@
+"""The summons to a meeting that takes decisions, from which members cannot opt out."""
+
+from unittest.mock import Mock
+from uuid import uuid4
+
+import pytest
+
+from infra.contracts.recipients import AudienceCounts, AudienceRequest, MailList, Recipient
+from infra.localisation import clock
+from infra.security.caller import Caller
+from services.mail.choices.preferences import save_choices
+from services.mail.mailings.audiences import count_audience
+from services.mail.mailings.invitations import new_invitation
+from services.mail.mailings.missed import read_paper_copy, resend
+from services.mail.mailings.schemas import InvitationRequest
+from services.mail.messages.models import Message
+from services.mail.sending.preparation import prepare_messages
+from tests.mail.harness import TREE, MailHarness, activity
+from tests.servers.smtp import SmtpServer
+
+pytestmark = pytest.mark.slow
+
+SENT, UNSUBSCRIBED = ("sent", None), ("suppressed", "unsubscribed")
+
+
+def opted_out(mail_harness: MailHarness) -> Recipient:
+    person = mail_harness.person()
+    with mail_harness.database.transaction() as session:
+        save_choices(session, person.person_id, {"invitations": False})
+    return person
+
+
+def invite(mail_harness: MailHarness, member_list: MailList = "all", *, is_formal: bool) -> Message:
+    lookups, database = mail_harness.lookups, mail_harness.database
+    lookups.details = activity(is_formal=is_formal)
+    request = InvitationRequest(
+        id=uuid4(),
+        unit="1280",
+        kind="activity",
+        about_id=lookups.details.id,
+        member_list=member_list,
+    )
+    caller = Caller("test", frozenset(), "SE", 0)
+    with database.transaction() as session:
+        session.add(new_invitation(lookups, TREE, caller, request))
+    while prepare_messages(database, lookups):
+        pass
+    mail_harness.send()
+    with database.read_only() as session:
+        return session.get_one(Message, request.id)
+
+
+@pytest.mark.parametrize(
+    ("member_list", "is_formal", "outcome"),
+    [("all", True, SENT), ("all", False, UNSUBSCRIBED), ("prospects", True, UNSUBSCRIBED)],
+)
+def test_only_a_summons_to_members_overrides_opt_outs(
+    mail_harness: MailHarness, member_list: MailList, is_formal: bool, outcome: tuple[str, str]
+) -> None:
+    people = opted_out(mail_harness), mail_harness.person(opted_out_at=clock.now())
+    invite(mail_harness, member_list, is_formal=is_formal)
+    assert [mail_harness.state_of(each) for each in people] == [outcome, outcome]
+
+
+def test_summons_that_missed_an_opted_out_member_is_printed_and_resent(
+    mail_harness: MailHarness, smtp: SmtpServer
+) -> None:
+    person, database, lookups = opted_out(mail_harness), mail_harness.database, mail_harness.lookups
+    lookups.bounced.add(person.person_id)
+    message = invite(mail_harness, is_formal=True)
+    assert read_paper_copy(database, lookups, message.id).member_ids == [person.person_id]
+    lookups.bounced.clear()
+    assert resend(database, lookups, message) == 1
+    mail_harness.send()
+    (received,) = smtp.received(person.email)
+    assert "List-Unsubscribe" not in received.email
+
+
+def test_audience_is_counted_by_the_opt_outs_that_apply(mail_harness: MailHarness) -> None:
+    opted_out(mail_harness)
+    lookups = Mock(ask=lambda *_: AudienceCounts(reachable=1, no_address=0, bounced_before=0))
+    counts = [
+        count_audience(mail_harness.database, lookups, AudienceRequest(units=["1280"]), sent_as)
+        for sent_as in ("mailing", "invitation", "summons")
+    ]
+    assert [each["recipients"] for each in counts] == [1, 0, 1]

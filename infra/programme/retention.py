@@ -28,6 +28,8 @@ class RetentionPeriods:
     """Everything about a member, counted from their departure or a later last paid day."""
     recorded_departures: timedelta = timedelta(days=90)
     """The least time between recording a departure and the automatic erasure of the member."""
+    requested_erasures: timedelta = timedelta(days=14)
+    """How long an officer's erasure waits after the recording of a departure, or after a merge."""
     prospects: timedelta = timedelta(days=_CHOSEN.prospects_days)
     """A prospect who has not joined, counted from their consent or the latest contact."""
     withdrawn_consents: timedelta = timedelta(days=365)
@@ -56,8 +58,8 @@ class RetentionPeriods:
     mail: timedelta = timedelta(days=400)
     """A message, and the record of who received it."""
     former_addresses: timedelta = timedelta(days=14)
-    """A replaced e-mail address, and a notice of a changed membership with its e-mail address.
-    The mail service retries a notice for seven days."""
+    """A replaced e-mail address, and a notice of a changed membership. The mail service retries a
+    notice for seven days."""
     merged_duplicates: timedelta = timedelta(days=30)
     """The details of a duplicate record, which are kept so that the merge can be undone."""
     uploads: timedelta = timedelta(days=7)

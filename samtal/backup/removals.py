@@ -11,7 +11,7 @@ from uuid import UUID
 
 import click
 from cryptography.fernet import InvalidToken
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.config import Config
@@ -168,8 +168,11 @@ def reapply(settings: Config, taken_at: datetime) -> str:
     since = f"Erasures, opt-outs and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
     with open_database(settings, "membership") as database:
-        with database.read_only() as session:
+        with database.transaction() as session:
             created_at = session.scalars(select(FeedHead.created_at)).one()
+            # A waiting request may have been cancelled since, or be the reason for the restore.
+            waiting = update(Member).where(Member.erasure_unit.is_not(None))
+            session.execute(waiting.values(erasure_unit=None))
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
         known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])

@@ -94,6 +94,7 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
         raise click.ClickException("The restore was interrupted: restore again.") from None
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
     click.echo(report)
+    click.echo("Any erasure that was waiting for its day is cancelled: ask for it again.")
     if manifest.why_no_subscribers:
         click.echo(
             "This backup lacks the broker's users for other systems. If the broker has lost them, "

@@ -122,6 +122,26 @@ def test_erasure_cancels_no_notice(embedded: System, registrar: Member) -> None:
     wait_for_notices(embedded, victim.email, "togs bort")
 
 
+def test_registrar_cannot_destroy_member_in_one_sitting(
+    embedded: System, registrar: Member, chair: Member
+) -> None:
+    victim = Member(embedded, BRANCH)
+    path = f"/members/{victim.member_id}"
+    left = call(registrar, f"POST {path}/leave", {"left_on": str(clock.today()), "reason": "death"})
+
+    first, again = (call(registrar, f"POST {path}/erase", {}) for _ in "12")
+
+    assert (first["status"], first) == ("left", again)
+    assert first["erases_on"] == call(chair, f"GET {path}/profile")["erases_on"] > left["left_on"]
+    entries = call(chair, f"GET /audit?unit={BRANCH}")["items"]
+    [entry] = [
+        each
+        for each in entries
+        if (each["kind"], each["member_id"]) == ("erasure_requested", victim.member_id)
+    ]
+    assert (entry["member_name"], entry["who"]) == (victim.name, registrar.member_id)
+
+
 def test_exported_list_is_mailed_to_the_chair(embedded: System, registrar: Member) -> None:
     with closing(Officers(embedded)) as officer:
         email = officer("chair").email

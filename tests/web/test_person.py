@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
@@ -120,8 +121,12 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     end_membership(page, "Egen begäran")
     choose_more_option(page, "Radera personen")
     expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
-    submit(page, "Radera för alltid", "Personen är raderad.")
+    submit(page, "Radera för alltid", "Personen raderas ")
     page.goto(omar)
+    expect(page.locator("main")).to_contain_text("Vill du stoppa raderingen")
+    erasure = f"/members/{urlsplit(omar).path.rpartition('/')[2]}/erase"
+    assert embedded.call("POST", "membership", erasure, {}).ok
+    page.reload()
     expect(page.locator("h1")).to_have_text("Personen finns inte i registret")
 
     # Only Greta remains. The duplicate is no recruit, and the death is no loss.

@@ -43,6 +43,7 @@ AUDIT_KINDS = (
     "lapses_ended",
     "lapses_restored",
     "member_exported",
+    "erasure_requested",
     "member_erased",
     "member_pseudonymised",
     "prospect_exported",

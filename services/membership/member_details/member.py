@@ -82,6 +82,7 @@ class Member(Joining, Base):
     of their latest transfer. `previous_left_on` is the end of the previous membership.
     `departure_recorded_on` is the day on which `left_on` was entered or last corrected.
     `unlisted_on` is the day on which it was first entered, which took them off the voting roll.
+    `erasure_unit` is the unit of the officer whose request to erase the member is waiting.
 
     `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
     hash of the registration request. Columns ending in `_index` are blind indexes.
@@ -127,6 +128,7 @@ class Member(Joining, Base):
     departure_reason: Mapped[str | None] = mapped_column(String(20))
     departure_recorded_on: Mapped[date | None]
     unlisted_on: Mapped[date | None]
+    erasure_unit: Mapped[str | None] = mapped_column(String(64))
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
     once_paid_until: Mapped[date | None]
@@ -156,9 +158,11 @@ class Member(Joining, Base):
 
     @validates("left_on")
     def _note_recording_day(self, _: str, left_on: date | None) -> date | None:
-        """Note the day whenever `left_on` changes, since automatic erasure waits after that."""
+        """Note when `left_on` changes, since erasure waits after that. A return cancels it."""
         if left_on != self.left_on:
             self.departure_recorded_on = clock.today() if left_on else None
+        if left_on is None:
+            self.erasure_unit = None
         return left_on
 
     @validates("paid_until")
@@ -388,6 +392,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "is_fee_exempt": Column(merge=max, erased=True, empty=bool),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),
+    "erasure_unit": Column(erased=True),
     "prospect_id": Column(merge=combine, erased=True),
     "notice_version": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),

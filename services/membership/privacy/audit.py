@@ -42,6 +42,7 @@ ABOUT_RECORDS = (
     "merge_voided",
     "member_confirmed",
     "member_exported",
+    "erasure_requested",
     "member_erased",
 )
 """The kinds of audit entry that name a member only if the caller may access the member's unit."""

@@ -58,7 +58,7 @@ from services.membership.member_details.permissions import (
     RequiredPurpose,
 )
 from services.membership.member_details.queries import get_own_member
-from services.membership.member_details.schemas import MemberResponse, describe_member
+from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.support import delete_expired_notes
 from services.membership.privacy import expiry, history
@@ -73,6 +73,7 @@ from services.membership.privacy.audit import (
 from services.membership.privacy.erasure import (
     ErasedProspectResponse,
     EraseRequest,
+    ErasureResponse,
     erase_member,
     erase_prospect,
 )
@@ -90,7 +91,7 @@ from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonym
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.references import anonymise_expired_calls
 from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.merges import has_voidable_merge
+from services.membership.register.merges import has_voidable_merge, planned_erasure_day
 
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that is logged when members export their own data."""
@@ -210,10 +211,12 @@ class PrivacyEntrypoints(EntrypointsBase):
     )
     def erase_member(
         self, session: Session, vault: Vault, member_id: UUID, body: EraseRequest
-    ) -> MemberResponse:
+    ) -> ErasureResponse:
         """Erase a former member's personal data. Statistics are not affected.
 
-        An officer must have just used their passkey.
+        A connection erases at once. An officer must have just used their passkey, and their request
+        waits until 14 days after the departure was recorded or a duplicate was merged into the
+        member. Undoing the departure or the merge, or rejoining, cancels the request.
         """
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
@@ -227,7 +230,8 @@ class PrivacyEntrypoints(EntrypointsBase):
         can_access = partial(self.caller.can_access, self.unit_tree(session))
         keep_officer_name(session, vault, member)
         erase_member(session, vault, member, can_access)
-        return describe_member(member)
+        day = planned_erasure_day(session, member)
+        return ErasureResponse(**vars(describe_member(member)), erases_on=day)
 
     @http(
         "POST",
@@ -252,7 +256,7 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     @timer(interval=3600, eager=True)
     def erase_former_members(self) -> bool:
-        """Erase the former members whose retention period has passed."""
+        """Erase the former members whose retention period, or the wait of a request, has passed."""
         with self.database.read_only() as session:
             if not expiry.has_expired_members(session):
                 return False

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -10,6 +11,8 @@ from infra.core.errors import Conflict
 from infra.database.changes import note_changed
 from infra.database.queries import get_row
 from infra.events import outbox
+from infra.localisation import clock
+from infra.security import context
 from services.membership.importing.erasure import erase_files, erase_import_rows
 from services.membership.joining.applications.forms import erase_applications
 from services.membership.joining.petitions.signers import erase_signatures
@@ -32,15 +35,16 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import Member, erase_columns
 from services.membership.member_details.permissions import UnitAccessCheck
+from services.membership.member_details.schemas import MemberResponse
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
-from services.membership.register.addresses import detach_notices, erase_address_changes
+from services.membership.register.addresses import erase_address_changes
 from services.membership.register.duplicates import EXPELLED, erase_pairs, merged_ids_of
 from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.lapses.endings import erase_ended_lapse
-from services.membership.register.merges import erase_details
+from services.membership.register.merges import earliest_erasure_day, erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import erase_roles
 from services.membership.roles.holders import check_may_change
@@ -95,6 +99,12 @@ class EraseRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ErasureResponse(MemberResponse):
+    erases_on: date | None
+    """The day on which an officer's request erases the member. Null if the member is erased."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ErasedProspectResponse:
     id: UUID
 
@@ -104,7 +114,8 @@ def erase_member(
 ) -> tuple[Member, bool]:
     """Erase the personal data of a former member and of their merged duplicates.
 
-    Returns (member, changed). `changed` is False if everything was already erased.
+    Returns (member, changed). `changed` is False if everything was already erased, or if an
+    officer asks before `earliest_erasure_day`. The request is then stored for a job to carry out.
 
     Dates, units, source and reason for leaving are kept for statistics. Keyed hashes of details
     such as the personal number are kept, so that an old import cannot restore the person.
@@ -116,9 +127,21 @@ def erase_member(
             "not_former_member", "The membership has not ended. End it before you erase the member."
         )
     check_may_change(session, member)
+    may_wait = context.current().person is not None and member.status == "left"
+    if may_wait and clock.today() < earliest_erasure_day(session, member):
+        _store_request(session, member, can_access)
+        return member, False
     if changed := erase_records(session, vault, member, can_access):
         record(session, "member_erased", member.unit, [member.id])
     return member, changed
+
+
+def _store_request(session: Session, member: Member, can_access: UnitAccessCheck) -> None:
+    """Store the caller's request to erase, unless one from the same or a higher unit is waiting."""
+    earlier, unit = member.erasure_unit, context.current().unit
+    if earlier is None or (earlier != unit and can_access(earlier)):
+        member.erasure_unit = unit
+        record(session, "erasure_requested", member.unit, [member.id])
 
 
 def erase_records(
@@ -141,7 +164,6 @@ def erase_records(
     # be erased.
     not_erased = [each for each in members if each.personal or each.digest]
     keep_erased_indexes(session, member, not_erased)
-    is_pseudonymised = member.status == "member"
     for each in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
         if not is_automatic:
@@ -152,7 +174,6 @@ def erase_records(
             erase_files(session, each)
         erase_contact_addresses(session, each, can_access)
         erase_import_rows(session, each)
-        detach_notices(session, vault, each, keeps=not is_pseudonymised)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
     if not_erased:

@@ -1,9 +1,10 @@
 """Erases former members, and deletes old log entries, when their retention periods have passed."""
 
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from functools import partial
 
-from sqlalchemy import ColumnElement, Select, String, delete, exists, select
+from sqlalchemy import ColumnElement, Select, String, and_, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, upsert_all
@@ -13,6 +14,7 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
+from infra.security import context
 from services.membership.importing.erasure import is_in_running_import
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.audit_log import AuditEntry, record
@@ -21,7 +23,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_records
-from services.membership.register.merges import MergeDetails
+from services.membership.register.merges import ERASURE_WAIT_START, MergeDetails
 
 MEMBERS_PER_BATCH = 10
 """Batches are small, because every registration waits for the lock that an erasure holds."""
@@ -37,7 +39,7 @@ def has_expired_members(session: Session) -> bool:
 
 
 def erase_expired_members(session: Session, vault: Vault) -> bool:
-    """Erase a batch of former members whose retention period has passed.
+    """Erase a batch of former members whose retention period, or the wait of a request, has passed.
 
     Returns whether more may remain.
     """
@@ -47,10 +49,23 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     members = take_batch(session, batch.with_for_update(skip_locked=True), Member.id)
     for member in members:
         keep_officer_name(session, vault, member)
-        can_access = partial(_is_own_address_in, session, tree, member)
-        erase_records(session, vault, member, can_access, is_automatic=True)
+        if member.erasure_unit:
+            _erase_as_officer(session, tree, vault, member, member.erasure_unit)
+        else:
+            can_access = partial(_is_own_address_in, session, tree, member)
+            erase_records(session, vault, member, can_access, is_automatic=True)
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
+
+
+def _erase_as_officer(
+    session: Session, tree: Tree, vault: Vault, member: Member, unit: str
+) -> None:
+    """Erase a member, and the copies of their details that an officer of `unit` can reach."""
+    # The officer's unit may have been merged, or the member's moved, during the wait.
+    top = unit if tree.within(member.unit, unit) else member.unit
+    with context.use_context(replace(context.current(), unit=top)):
+        erase_records(session, vault, member, lambda other: tree.within(other, top))
 
 
 def _is_own_address_in(session: Session, tree: Tree, member: Member, unit: str) -> bool:
@@ -72,14 +87,17 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     A member waits while a mistake can still be undone, which is after their departure was recorded
     and after a duplicate was merged into them. They also wait while an import may concern them.
     After MAX_WAIT_FOR_IMPORTS they are erased anyway, and such an import skips only their row.
+    An officer's request has a shorter wait, which no import extends.
     """
     today = clock.today()
-    return select(Member).where(
-        Member.status == "left",
+    is_expired = and_(
         _is_due(today),
         ~exists().where(MergeDetails.into_id == Member.id),
         ~is_in_running_import(session, tree) | _is_due(today - MAX_WAIT_FOR_IMPORTS),
     )
+    has_waited = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
+    is_requested = Member.erasure_unit.is_not(None) & has_waited
+    return select(Member).where(Member.status == "left", is_expired | is_requested)
 
 
 def _is_due(day: date) -> ColumnElement[bool]:

@@ -92,7 +92,7 @@ class MembershipNotice(Base):
     __tablename__ = "membership_notice"
 
     id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
-    member_id: Mapped[UUID | None] = mapped_column(index=True)
+    member_id: Mapped[UUID] = mapped_column(index=True)
     at: Mapped[datetime] = mapped_column(UtcDateTime)
     change: Mapped[MembershipChange] = mapped_column(String(20))
     from_unit: Mapped[str] = mapped_column(String(64))
@@ -232,16 +232,6 @@ def _keep_address(
     return address
 
 
-def detach_notices(session: Session, vault: Vault, member: Member, *, keeps: bool) -> None:
-    """Remove a member who is being erased from their notices. If `keeps`, they are still mailed."""
-    notices = update(MembershipNotice).filter_by(member_id=member.id)
-    if keeps:
-        _keep_address(session, vault, member, vault.decrypt(member.personal))
-        session.execute(notices.values(member_id=None))
-    else:
-        session.execute(delete(MembershipNotice).filter_by(member_id=member.id))
-
-
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
     """Flag the officers who still use `former`, the e-mail address that this member gave up.
 
@@ -347,14 +337,15 @@ def export_address_requests(
 
 
 def erase_address_changes(session: Session, member_id: UUID) -> None:
-    """Erase the member's history of e-mail addresses.
+    """Erase the member's history of e-mail addresses, and the notices about their membership.
 
     If somebody else changed the address, the pending notice to the old address is kept, so that
-    erasing a member cannot hide that their account was hijacked.
+    pseudonymising a member cannot hide that their account was hijacked.
     """
     is_notice = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
     notices = update(AddressChange).where(is_notice).filter_by(member_id=member_id)
     session.execute(notices.values(member_id=None))
+    session.execute(delete(MembershipNotice).filter_by(member_id=member_id))
     session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
     session.execute(delete(AddressChange).where(AddressChange.member_id == member_id))
 

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Annotated, Any, Final, TypedDict, cast
 from uuid import UUID
 
-from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select
+from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, func, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, NotFound, invalid
@@ -159,6 +159,18 @@ class MergeDetails(Base):
     details: Mapped[bytes] = mapped_column(LargeBinary)
 
 
+ERASURE_WAIT_START = func.coalesce(
+    select(func.max(MergeDetails.merged_on))
+    .where(MergeDetails.into_id == Member.id, MergeDetails.merged_on > Member.departure_recorded_on)
+    .scalar_subquery(),
+    Member.departure_recorded_on,
+)
+"""SQL expression: the day on which a departure was recorded, or of a later merge into the member.
+
+It is not stored with the request, or a merge on the last day of the wait would destroy a member.
+"""
+
+
 @dataclass(frozen=True, kw_only=True)
 class MergeRequest(Revised):
     """`into` is the id of the member who remains after the merge.
@@ -308,6 +320,8 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
     target.once_paid_until = latest(target.once_paid_until, member.once_paid_until)
+    if target.status == "left":
+        target.erasure_unit = target.erasure_unit or member.erasure_unit
     note_details(session, vault, target.id, filed, details_of(target, personal))
     is_retired = own.get("member_number") != personal.get("member_number")
     note_merge(
@@ -360,6 +374,7 @@ def void_merge(
         _restore_details(session, vault, member, target, details)
     member.status, member.merged_into = "member" if member.left_on is None else "left", None
     member.revision = (member.revision or 0) + 1
+    target.erasure_unit = None
     session.delete(merge)
     void_noted_merge(session, member_id, into_id)
     session.flush()
@@ -535,6 +550,17 @@ def store_details(
 def has_voidable_merge(session: Session, into_id: UUID) -> bool:
     """Return whether a duplicate was merged into this member recently enough to be undone."""
     return bool(session.scalar(select(exists().where(MergeDetails.into_id == into_id))))
+
+
+def earliest_erasure_day(session: Session, member: Member) -> date:
+    """Return the first day on which an officer's erasure of this former member may take effect."""
+    start = session.scalars(select(ERASURE_WAIT_START).where(Member.id == member.id)).one()
+    return start + RETENTION.requested_erasures
+
+
+def planned_erasure_day(session: Session, member: Member) -> date | None:
+    """Return the day on which a waiting request erases the member, or None if none is waiting."""
+    return earliest_erasure_day(session, member) if member.erasure_unit else None
 
 
 def delete_old_details(session: Session) -> None:

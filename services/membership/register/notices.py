@@ -1,7 +1,7 @@
 """Tells members by mail that somebody else has ended, moved or restored their membership.
 
-A notice is stored with the change, so that undoing the change, replacing the e-mail address or
-erasing the member cannot prevent the mail. It holds no reason for leaving, except a lapse.
+A notice is stored with the change, so that neither undoing the change nor replacing the e-mail
+address can prevent the mail. It holds no reason for leaving, except a lapse.
 """
 
 from collections.abc import Iterator

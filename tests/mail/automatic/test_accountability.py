@@ -22,7 +22,6 @@ def test_expelled_member_is_told_whom_to_ask_but_not_why(mail: MailSystem) -> No
     assert mail.call("PUT", "membership", f"/units/{unit}/contact-address", contact).ok
     expulsion = {"left_on": "2021-03-01", "reason": "exclusion"}
     mail.post("membership", f"/members/{member.id}/leave", expulsion)
-    mail.post("membership", f"/members/{member.id}/erase")
     mail.run_jobs("membership.publish_notices")
 
     text = mail.wait_for_mail(member, "Ditt medlemskap").text

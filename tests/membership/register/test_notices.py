@@ -1,6 +1,7 @@
 """Which changes to a membership are mailed, and that an officer cannot prevent the mail."""
 
 from datetime import date
+from uuid import uuid4
 
 import pytest
 from sqlalchemy import select
@@ -51,10 +52,22 @@ def test_every_change_is_told_even_if_it_is_undone_at_once(do: Changes) -> None:
 @pytest.mark.parametrize("steps", ["edit leave", "leave edit", "edit leave erase", "leave erase"])
 def test_losing_the_address_prevents_no_mail(do: Changes, email: str | None, steps: str) -> None:
     member = do.join(email=OWN)
-    for step in steps.split():
-        getattr(do, step)(member, **({"email": email} if step == "edit" else {}))
+    with acting_as(uuid4(), "1280", "registrar"):
+        for step in steps.split():
+            getattr(do, step)(member, **({"email": email} if step == "edit" else {}))
 
     assert told(do) == ["ended"]
+
+
+def test_erasure_keeps_no_address_for_a_notice(do: Changes) -> None:
+    member = do.join(email=OWN)
+    do.leave(member)
+    do.edit(member, email=OTHER)
+
+    do.erase(member)
+
+    with do.database.read_only() as session:
+        assert session.scalar(select(MembershipNotice.id)) is None
 
 
 @pytest.mark.parametrize("undo", ["void_departure", "rejoin", "correct"])

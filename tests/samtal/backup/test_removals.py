@@ -42,6 +42,7 @@ from services.membership.register.memberships import DepartureRequest, end_membe
 from services.membership.register.merges import merge_members
 from services.membership.register.new_memberships import join
 from tests.membership.factories.members import apply_units, join_request
+from tests.membership.factories.officers import acting_as
 from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
 from tests.support.databases import copy_empty_file
 
@@ -112,6 +113,24 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         ] == [STAYS]
         revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))
         assert str(RESET) in session.scalars(revocations).one()
+
+
+@pytest.mark.parametrize("is_empty", [True, False])
+def test_restore_cancels_waiting_erasures(
+    samtal: Installation, tmp_path: Path, is_empty: bool
+) -> None:
+    with acting_as(uuid4(), "SE", "registrar"), transaction(samtal, "membership") as session:
+        member = session.get_one(Member, STAYS)
+        end_membership(session, member, DepartureRequest(left_on=clock.today(), reason="death"))
+        erase_member(session, VAULT, member, allow_all_units)
+        assert member.erasure_unit == "SE"
+    samtal.samtal("backup", tmp_path / "noon")
+    if is_empty:
+        samtal.destroy_folder()
+    assert "ask for it again" in samtal.samtal("restore", "--replace", tmp_path / "noon")
+    with transaction(samtal, "membership") as session:
+        member = session.get_one(Member, STAYS)
+        assert (member.status, member.erasure_unit) == ("left", None)
 
 
 @pytest.mark.parametrize("service", ["membership", "campaign"])

@@ -54,20 +54,23 @@ export function exportPerson({ kind, id }) {
 }
 
 /**
- * Warns, and erases a former member or a prospect. Returns whether they were erased.
+ * Warns, and erases a former member or a prospect. Returns null if nothing was done, and `day` if the erasure waits.
  * It reports a failure. After a success, the caller leaves the page and says what was done.
  * @param {Person & {name: string}} person
+ * @returns {Promise<{day: string | null} | null>}
  */
 export async function erasePerson({ kind, id, name }) {
   const title = t("rights.erase_title", { name });
-  if (!(await confirm({ title, consequence: t(`rights.erase_about.${kind}`), action: t("rights.erase") })))
-    return false;
+  if (!(await confirm({ title, consequence: t(`rights.erase_about.${kind}`), action: t("rights.erase") }))) return null;
   try {
-    if (kind === "member") await post("/membership/members/{member_id}/erase", { path: { member_id: id }, body: {} });
-    else await post("/membership/prospects/{prospect_id}/erase", { path: { prospect_id: id }, body: {} });
-    return true;
+    if (kind === "member") {
+      const member = await post("/membership/members/{member_id}/erase", { path: { member_id: id }, body: {} });
+      return { day: member.erases_on };
+    }
+    await post("/membership/prospects/{prospect_id}/erase", { path: { prospect_id: id }, body: {} });
+    return { day: null };
   } catch (error) {
     reportFailure(describeFailedChange(error));
-    return false;
+    return null;
   }
 }

@@ -350,7 +350,7 @@ export default {
   "rights.erase": "Erase for good",
   "rights.erase_title": "Erase {name}?",
   "rights.erase_about.member":
-    "Name, contact details, roles, calls, sign-ups and mailings are erased throughout Samtal. This cannot be undone. Dates, courses and logs stay without the name, so that the counts remain right. If the person wants an export, download it first.",
+    "Name, contact details, roles, calls, sign-ups and mailings are erased throughout Samtal, at the earliest 14 days after the departure was recorded or a duplicate was merged. After that, this cannot be undone. Dates, courses and logs stay without the name, so that the counts remain right. If the person wants an export, download it first.",
   "rights.erase_about.prospect":
     "Name, contact details, sign-ups and mailings are erased throughout Samtal. This cannot be undone. The counts do not change. If the person wants an export, download it first.",
 

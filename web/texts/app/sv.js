@@ -350,7 +350,7 @@ export default {
   "rights.erase": "Radera för alltid",
   "rights.erase_title": "Radera {name}?",
   "rights.erase_about.member":
-    "Namn, kontaktuppgifter, uppdrag, ringningar, anmälningar och utskick raderas i hela Samtal. Det går inte att ångra. Datum, kurser och loggar finns kvar utan namn, så att siffrorna stämmer. Vill personen ha ett registerutdrag måste du hämta det först.",
+    "Namn, kontaktuppgifter, uppdrag, ringningar, anmälningar och utskick raderas i hela Samtal, tidigast 14 dagar efter att utträdet registrerades eller en dubblett slogs ihop. En genomförd radering går inte att ångra. Datum, kurser och loggar finns kvar utan namn, så att siffrorna stämmer. Vill personen ha ett registerutdrag måste du hämta det först.",
   "rights.erase_about.prospect":
     "Namn, kontaktuppgifter, anmälningar och utskick raderas i hela Samtal. Det går inte att ångra. Siffrorna ändras inte. Vill personen ha ett registerutdrag måste du hämta det först.",
 

@@ -140,6 +140,7 @@ def upgrade() -> None:
         sa.Column("unlisted_on", sa.Date),
         sa.Column("once_paid_until", sa.Date),
         sa.Column("own_paid_until", sa.Date),
+        sa.Column("erasure_unit", sa.String(64)),
     )
     op.create_index("member_by_day", "member", ["joined_on", "id"])
     # With the last column, members are counted without reading their wide rows.
@@ -874,7 +875,7 @@ def upgrade() -> None:
     op.create_table(
         "membership_notice",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("member_id", sa.Uuid, index=True),
+        sa.Column("member_id", sa.Uuid, nullable=False, index=True),
         sa.Column("at", INSTANT, nullable=False),
         sa.Column("change", sa.String(20), nullable=False),
         sa.Column("from_unit", sa.String(64), nullable=False),

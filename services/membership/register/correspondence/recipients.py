@@ -266,15 +266,14 @@ def read_notice(
 ) -> NoticeLetter | None:
     """Return the mail about a changed membership, or None if it has expired or has no recipient."""
     query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
-    row = session.execute(query.outerjoin(Member, Member.id == MembershipNotice.member_id)).first()
+    row = session.execute(query.join(Member, Member.id == MembershipNotice.member_id)).first()
     if row is None:
         return None
     notice, current = row
-    personal = vault.decrypt(notice.address or current or b"")
+    personal = vault.decrypt(notice.address or current)
     if not (email := personal.get("email")):
         return None
-    members = [notice.member_id] if notice.member_id else []
-    log_access(session, who=who, members=members, purpose=NOTIFYING, what="mail")
+    log_access(session, who=who, members=[notice.member_id], purpose=NOTIFYING, what="mail")
     recipient = Recipient(
         person_id=notice.id,
         unit=notice.unit,

@@ -28,6 +28,7 @@ from services.membership.member_details.permissions import CONTACTS_SCOPE, UnitA
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
+from services.membership.register.merges import planned_erasure_day
 from services.membership.roles.events import Role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_lists import PersonToCall, describe_people
@@ -89,6 +90,7 @@ class MemberProfile:
 
     `mail_opt_out_on` also needs `membership:contacts`. It is the last day on which somebody
     else recorded an opt-out from mail, and says nothing about the member's own choices.
+    `erases_on` is the day on which an officer's waiting request erases the member.
     """
 
     id: UUID
@@ -103,6 +105,7 @@ class MemberProfile:
     source: Source
     moved_on: date | None
     left_on: date | None
+    erases_on: date | None
     interests: list[str]
     competences: list[str]
     held_roles: list[ProfileRole]
@@ -148,6 +151,7 @@ def describe_member_profile(
         member,
         revision=revision_of(member),
         joined_on=member.joined,
+        erases_on=planned_erasure_day(view.session, member),
         name=details.name,
         held_roles=held_roles,
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),

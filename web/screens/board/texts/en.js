@@ -54,6 +54,7 @@ export default {
   "log.kind.lapses_restored": "The lapsed memberships in {unit} were restored.",
   "log.kind.member_confirmed": "{name} was confirmed as a member in {unit}.",
   "log.kind.member_erased": "The data of {name} in {unit} was erased.",
+  "log.kind.erasure_requested": "Erasure of {name} in {unit} was requested. It waits for up to 14 days.",
   "log.kind.member_exported": "The data of {name} in {unit} was exported.",
   "log.kind.member_merged": "A record in {unit} was merged with another. It now belongs to {name}.",
   "log.kind.merge_voided": "A merge was undone for {name} in {unit}.",

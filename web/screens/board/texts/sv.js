@@ -54,6 +54,7 @@ export default {
   "log.kind.lapses_restored": "De förfallna medlemskapen i {unit} återställdes.",
   "log.kind.member_confirmed": "{name} bekräftades som medlem i {unit}.",
   "log.kind.member_erased": "Uppgifterna om {name} i {unit} raderades.",
+  "log.kind.erasure_requested": "Radering av {name} i {unit} begärdes. Den väntar i upp till 14 dagar.",
   "log.kind.member_exported": "Uppgifterna om {name} i {unit} exporterades.",
   "log.kind.member_merged": "En post i {unit} slogs ihop med en annan. Den tillhör nu {name}.",
   "log.kind.merge_voided": "En sammanslagning ångrades för {name} i {unit}.",

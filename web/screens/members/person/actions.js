@@ -10,6 +10,7 @@ import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { personQuery, pick } from "../../../parts/pickers.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { erasePerson, exportPerson } from "../../../subjects/members/rights.js";
+import { formatDay } from "../../../texts/formats.js";
 import { compareAndMerge } from "../duplicates/compare.js";
 import { t } from "../texts/index.js";
 import { nameOf, PURPOSES } from "./layout.js";
@@ -82,7 +83,10 @@ const action = (name, run) => ({
  */
 export function rightsActions(person, { scopes }, instead) {
   const erase = async () => {
-    if (await erasePerson(person)) await leaveFor(addressOf("/members"), t("person.erased"));
+    const erasure = await erasePerson(person);
+    if (!erasure) return;
+    const done = erasure.day ? t("person.erasure_waits", { day: formatDay(erasure.day) }) : t("person.erased");
+    await leaveFor(addressOf("/members"), done);
   };
   return [
     ...(scopes.includes("membership:personal") ? [action("export", () => exportPerson(person))] : []),

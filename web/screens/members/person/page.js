@@ -28,6 +28,7 @@ function banners(member, canWrite) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
   }
+  if (member.erases_on) all.push(banner("warning", t("person.erases_on", { day: formatDay(member.erases_on) })));
   return all;
 }
 

@@ -634,6 +634,8 @@ export default {
   "person.about.erase": "For good, in all parts of Samtal",
   "person.end_first": "A member cannot be erased. End the membership first, and then erase.",
   "person.erased": "The person has been erased.",
+  "person.erasure_waits": "The person will be erased on {day}.",
+  "person.erases_on": "Will be erased on {day}. To cancel that, take back the ending.",
   "person.declined": "Declined on {day}, and must not be contacted again.",
   "person.reopen": "Take back the refusal",
   "person.reopen_consequence":

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from samtal.backup.take import FILE_NAME
 from tests.containers.stack import GIT, Stack
 from tests.support.process import PROJECT
 
@@ -146,10 +147,9 @@ def test_unfinished_upgrade_continues_only_with_a_recent_backup(clone: Clone) ->
     clone.upgrade(ok=False, FAILING="compose pull")
     backup = clone.folder.with_name("samtal-19700101T000000Z.backup")
     backup.touch()
-    os.utime(backup, (0, 0))
     assert "none is less than a day old" in clone.upgrade(ok=False, FAILING="samtal backup")
     assert "samtal migrate" not in clone.commands
-    backup.touch()
+    backup.with_name(clone.run("date", "--utc", f"+{FILE_NAME}").strip()).touch()
     assert "no new backup was taken" in clone.upgrade(FAILING="samtal backup")
 
 

@@ -6,6 +6,7 @@ Lag is measured from the subscription's cursor, so it cannot clear while an even
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from functools import lru_cache
 from itertools import islice
 
 import orjson
@@ -122,5 +123,14 @@ def _first_with_gap(pages: Iterable[CheckedPage]) -> CheckedPage:
 
 
 def _seconds_since(entry: Entry) -> float:
-    time = datetime.fromisoformat(orjson.loads(entry.body)["time"])
+    event = orjson.loads(entry.body)
+    # An anonymous event's time is midnight, which would show as hours of lag.
+    is_anonymous = event.get("correlationid") is None
+    time = _first_seen(event["id"]) if is_anonymous else datetime.fromisoformat(event["time"])
     return round(max(0.0, (clock.now() - time).total_seconds()), 3)
+
+
+@lru_cache
+def _first_seen(_event_id: str) -> datetime:
+    """Return when this process first found the event waiting."""
+    return clock.now()

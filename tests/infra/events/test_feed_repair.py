@@ -1,6 +1,7 @@
 """Tests that a subscription finds and handles the events that its queue has not delivered."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 from unittest.mock import Mock
 
 import pytest
@@ -8,12 +9,13 @@ from sqlalchemy.exc import ProgrammingError
 from structlog.testing import capture_logs
 
 from infra.database import Database
-from infra.events import dead_letters, feed_repair, inbox
+from infra.events import dead_letters, feed_repair, inbox, outbox
 from infra.events.event import Event
 from infra.events.feed import LocalFeed
 from infra.events.feed_repair import SUSPECT_ATTEMPTS, FeedRepair
 from infra.events.lag_report import LagReport, SourceLag
 from infra.events.subscription import Handler
+from infra.localisation import clock
 from tests.infra.events.feeds import append, sequence
 from tests.infra.fake_subscriber import (
     TYPE,
@@ -23,6 +25,7 @@ from tests.infra.fake_subscriber import (
     publish_bodies,
     stored_dead_letters,
 )
+from tests.infra.samples import ThingUntold
 
 
 def start(fake_subscriber: FakeSubscriber) -> FeedRepair:
@@ -48,6 +51,21 @@ def repair(fake_subscriber: FakeSubscriber, monkeypatch: pytest.MonkeyPatch) -> 
     """The repair loop of a subscription, which repairs a gap the second time that it sees it."""
     monkeypatch.setattr(feed_repair, "GRACE_SECONDS", 0)
     return start(fake_subscriber)
+
+
+def test_lag_of_anonymous_event_is_not_measured_from_midnight(
+    fake_subscriber: FakeSubscriber, database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    fake_subscriber.subscription.add(Handler(ThingUntold.type(), ThingData, fake_subscriber.handle))
+    noon = clock.start_of(clock.today()) + timedelta(hours=12)
+    monkeypatch.setattr(clock, "now", lambda: noon)
+    with database.transaction() as session:
+        outbox.append(session, ThingUntold(1))
+    sequence(database)
+
+    assert lag_of(fake_subscriber).behind_seconds == 0
+    monkeypatch.setattr(clock, "now", lambda: noon + timedelta(seconds=30))
+    assert lag_of(fake_subscriber).behind_seconds == 30
 
 
 @pytest.mark.slow

@@ -1,7 +1,8 @@
 """Idempotent creation with client-chosen ids: a repeated request changes nothing."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
+from datetime import datetime
 from functools import lru_cache
 from hashlib import sha256
 from typing import Any, Generic, Protocol, TypeVar, cast
@@ -85,9 +86,27 @@ class CreateResult(Generic[Item]):
         return self.value, self.created
 
 
-def digest(request: object, names: Sequence[str]) -> bytes:
-    """Hash the named fields of a request, so that a repeat of the request can be recognised."""
-    return digest_of([getattr(request, name) for name in names])
+def compared_fields(request: Any, *, without: Sequence[str] = ()) -> list[str]:
+    """Return the fields of a request, or of its class, other than `id` and those in `without`."""
+    return [each.name for each in fields(request) if each.name not in ("id", *without)]
+
+
+def sent_values(request: Any) -> dict[str, Any]:
+    """Return the values that a retry must repeat, in a form that can be hashed.
+
+    Defaults and empty lists are left out, so that a new optional field changes no stored digest.
+    """
+    values = {}
+    for each in fields(request):
+        value = getattr(request, each.name)
+        if each.name != "id" and value not in (each.default, []):
+            values[each.name] = value.timestamp() if isinstance(value, datetime) else value
+    return values
+
+
+def digest(request: object, *more: object) -> bytes:
+    """Hash a request and any `more` values, to recognise a retry after the row has changed."""
+    return digest_of([sent_values(request), *more])
 
 
 def digest_of(values: object) -> bytes:
@@ -95,9 +114,23 @@ def digest_of(values: object) -> bytes:
     return sha256(orjson.dumps(values, option=orjson.OPT_SORT_KEYS)).digest()
 
 
-def matches_request(row: object, request: object) -> bool:
-    """Whether every field of the request equals the row's current value."""
-    return all(getattr(row, name) == value for name, value in vars(request).items())
+def matches_request(
+    row: object,
+    request: object,
+    *,
+    without: Sequence[str] = (),
+    if_sent: Sequence[str] = (),
+    **expected: object,
+) -> bool:
+    """Whether every field of the request equals the row's current value.
+
+    The fields in `without` are not compared, nor those in `if_sent` that are None in the request.
+    `expected` has further values that the row must have, which override the request's.
+    """
+    omitted = [name for name in if_sent if getattr(request, name, None) is None]
+    names = compared_fields(request, without=[*without, *omitted])
+    values = {name: getattr(request, name) for name in names} | expected
+    return all(getattr(row, name) == value for name, value in values.items())
 
 
 def create_one(

@@ -8,6 +8,7 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
 from tests.contract.api import WHY, Api, Operation
+from tests.contract.changed import with_each_field_changed
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.seeded_data import EXAMPLES, SeededData, example_of
@@ -18,6 +19,21 @@ FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
 
 CONFLICTS = {name: each.conflict for name, each in EXAMPLES.items() if each.conflict}
+
+NOT_COMPARED = {
+    # Otherwise a caller could find out the stored topics by guessing.
+    "campaign POST /areas/{area_id}/tallies": {"topics"},
+    # These are conditions for merging, and don't change what a merge does.
+    "membership POST /members/{member_id}/merge": {"revision", "into_revision", "rejoins"},
+    # This is ignored, because the example lacks the scope `events:read`.
+    "access POST /connections": {"events"},
+    # Another value asks for another thing, so the request succeeds.
+    "campaign POST /areas/{area_id}/rounds": {"round"},
+    "membership POST /members/{member_id}/transfer": {"unit"},
+    "membership POST /panel/waves/{wave_id}/invitations": {"seed"},
+    "membership POST /vocabulary": {"kind"},
+}
+"""The fields that may differ from the first request's without causing a refusal."""
 
 NOT_THERE = {
     *(f"{service} GET /dead-letters/{{letter_id}}" for service in SERVICES),
@@ -187,6 +203,10 @@ def test_request_can_be_replayed_only_with_same_body(
     other = api.send(op, path, {**body, **CONFLICTS[name]})
     assert other.status_code == 409, other.text
     assert other.headers["Content-Type"] == "application/problem+json"
+    for field, changed in with_each_field_changed(op, body):
+        if field not in NOT_COMPARED.get(name, ()):
+            answer = api.send(op, path, changed)
+            assert answer.status_code in (409, 422), f"{field}: {answer.status_code} {answer.text}"
     if "id" in body and op.scope != "me":
         another = api.system.token(subject="another")
         of_another = api.send(op, path, body, token=another)

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, field
-from operator import attrgetter
 from typing import Annotated, Any, NamedTuple
 from uuid import UUID
 
@@ -12,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
 from infra.core.ids import new_id
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
 from infra.localisation import clock
@@ -26,7 +25,6 @@ from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.known_members import has_left, is_erased, resolve_known_members
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
-request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
 public_id = func.coalesce(Signup.first_signup_id, Signup.id)
 """SQL for the id of a public sign-up. A sign-up for a series has this id on every date."""
 
@@ -107,7 +105,9 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
         session,
         signup,
         check=lambda: _check_signup(session, activity, signup),
-        is_replay=lambda stored: request_values(stored) == request_values(signup),
+        is_replay=lambda stored: matches_request(
+            stored, request, activity_id=activity.id, member_id=member_id, remote=signup.remote
+        ),
     )
     if is_new:
         announce_signup(session, activity, stored)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.database import insert_ignore
-from infra.database.idempotent_create import create_one, digest
+from infra.database.idempotent_create import compared_fields, create_one, digest
 from infra.domain.takedowns import check_not_removed, check_not_reserved
 from infra.events import outbox
 from infra.localisation import clock
@@ -33,27 +33,7 @@ from services.campaign.campaigns.campaigns import check_campaign
 from services.campaign.known_members import lock_merges
 
 MAX_DAYS = timedelta(days=14)
-REQUEST_FIELDS = (
-    "unit",
-    "kind",
-    "title",
-    "mode",
-    "place",
-    "link",
-    "open",
-    "closed_reason",
-    "capacity",
-    "entry_id",
-    "template_id",
-    "leader_id",
-    "partners",
-    "other_partners",
-    "areas",
-    "starts_at",
-    "ends_at",
-    "description",
-    "campaign_id",
-)
+REQUEST_FIELDS = compared_fields(ActivityRequest)
 PUBLISHED_FIELDS = {"mode", "open", "held_on"}
 MOVING_FIELDS = {"starts_at", "ends_at", "place", "link", "mode"}
 
@@ -75,7 +55,7 @@ def plan_activity(
     activity.board_only = activity.rules.board_only
     activity.held_on = clock.day_of(request.starts_at)
     activity.series_id, activity.series_every = series_id, series_every
-    activity.digest = digest(activity, (*REQUEST_FIELDS, "series_id"))
+    activity.digest = digest(request, series_id, series_every)
     stored, is_new = create_one(
         session,
         activity,

@@ -25,7 +25,13 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale
 from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
-from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
+from infra.database.idempotent_create import (
+    ID_IN_USE,
+    Replayable,
+    compared_fields,
+    create_one,
+    matches_request,
+)
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import bool_filter, equality_filters, is_related
 from infra.domain.date_checks import check_not_future
@@ -52,7 +58,6 @@ from services.campaign.fields import FIRST_DAY, ImpersonalText
 MAX_VERSIONS = 200
 MAX_MATERIAL_LENGTH = 20_000
 MAX_LINKS = 20
-_content = attrgetter("template_id", "title", "material", "links")
 
 
 class Template(Replayable):
@@ -263,6 +268,9 @@ class ReviewResponse(ReviewRequest):
     reviewed_at: datetime
 
 
+_content = attrgetter("template_id", *compared_fields(VersionRequest))
+
+
 def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tuple[Template, bool]:
     """Create a template with its first version."""
     first_version = _new_version(request.id, 1, request)
@@ -278,7 +286,7 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
 
     def is_replay(stored: Template) -> bool:
         stored_version = session.get_one(TemplateVersion, stored.id)
-        same_template = (stored.unit, stored.kind) == (request.unit, request.kind)
+        same_template = matches_request(stored, request, without=compared_fields(VersionRequest))
         return same_template and _content(stored_version) == _content(first_version)
 
     stored, is_new = create_one(session, template, check=check, is_replay=is_replay)

@@ -5,7 +5,6 @@ Callers must lock an existing plan's row before passing the plan to these functi
 
 from collections.abc import Sequence
 from datetime import date, timedelta
-from operator import attrgetter
 from uuid import UUID
 
 from sqlalchemy import exists, func, select
@@ -14,7 +13,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, invalid, retry_if_stale
 from infra.core.ids import new_id
 from infra.database import insert_ignore
-from infra.database.idempotent_create import create_one, digest, digest_of
+from infra.database.idempotent_create import create_one, digest, matches_request
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
@@ -33,9 +32,7 @@ from services.campaign.annual_plans.templates import Template, TemplateVersion, 
 ANNUAL_PLAN_LEVELS = ("party", "district")
 MAX_TERM_YEARS = 4
 MAX_YEARS_AHEAD = 10
-REQUEST_FIELDS = ("unit", "title", "starts_on", "ends_on", "phases", "conference_id", "previous_id")
 MAX_ENTRIES = 500
-entry_values = attrgetter("template_id", "title", "phase", "from_on", "to_on", "units", "unit_kind")
 
 
 def plan_annual_plan(
@@ -43,7 +40,7 @@ def plan_annual_plan(
 ) -> tuple[AnnualPlan, bool]:
     phases = _phases_as_json(request.phases)
     plan = AnnualPlan(**{**vars(request), "phases": phases}, created_at=clock.now())
-    plan.digest = digest(plan, REQUEST_FIELDS)
+    plan.digest = digest(request)
     return create_annual_plan(session, tree, plan)
 
 
@@ -138,11 +135,7 @@ def add_entry(
         session,
         entry,
         check=check,
-        is_replay=lambda stored: (
-            stored.plan_id == plan.id
-            and entry_values(stored) == entry_values(request)
-            and request.version in (None, stored.version)
-        ),
+        is_replay=lambda row: matches_request(row, request, if_sent=["version"], plan_id=plan.id),
     )
 
 
@@ -211,13 +204,6 @@ def copy_annual_plan(
 
     The copy is a draft without the withdrawn entries, and uses the latest template versions.
     """
-    # Do not hash the original plan's fields. They can change between a request and its retry.
-    source = {
-        "previous_id": plan.id,
-        "title": request.title,
-        "years": request.years,
-        "conference_id": request.conference_id,
-    }
     copy = AnnualPlan(
         id=request.id,
         unit=plan.unit,
@@ -228,7 +214,8 @@ def copy_annual_plan(
         conference_id=request.conference_id,
         previous_id=plan.id,
         created_at=clock.now(),
-        digest=digest_of(source),
+        # Do not hash the original plan's fields. They can change between a request and its retry.
+        digest=digest(request, plan.id),
     )
     stored, is_new = create_annual_plan(session, tree, copy)
     if is_new:

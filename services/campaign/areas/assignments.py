@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid, retry_if_stale
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.job_records import take_batch
 from infra.events import outbox
 from infra.localisation import clock
@@ -74,9 +74,7 @@ def _unless_over(session: Session, campaign_id: UUID | None, instant: datetime) 
 
 
 def is_replay(assignment: AreaAssignment, request: AreaAssignmentRequest) -> bool:
-    names = ["assignee", "until"]
-    names += [name for name in ("mode", "assigned_at") if getattr(request, name)]
-    return all(getattr(assignment, name) == getattr(request, name) for name in names)
+    return matches_request(assignment, request, if_sent=["mode", "assigned_at", "unit"])
 
 
 def check_assignment(tree: Tree, unit: str, assigned_at: datetime | None, until: datetime) -> None:

@@ -9,17 +9,6 @@ from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from services.campaign.known_members import lock_merges
 
-REQUEST_FIELDS = (
-    "unit",
-    "name",
-    "polygon",
-    "door_count",
-    "exclusive",
-    "campaign_id",
-    "entrances",
-    "mode",
-    "district",
-)
 MAX_ROUNDS = 100
 
 MAX_DURATION = timedelta(days=90)

@@ -20,7 +20,7 @@ from services.campaign.areas.doors import (
     entrances_of,
     has_counted_doors,
 )
-from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Door
+from services.campaign.areas.models import Area, AreaAssignment, Door
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.queries import assigned_conflict, current_assignment
 from services.campaign.areas.schemas import (
@@ -50,8 +50,8 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         district=request.district,
         round=1,
         created_at=clock.now(),
+        digest=digest(request),
     )
-    area.digest = digest(area, REQUEST_FIELDS)
 
     def check() -> None:
         tree.check_active_on(area.unit, clock.today())

@@ -26,7 +26,6 @@ from infra.validation.schema import UNSET, provided_fields
 from services.campaign.campaigns.topics import check_topics
 from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 
-REQUEST_FIELDS = ("unit", "method", "starts_on", "name", "ends_on", "topics", "text")
 MAX_TARGET = 1_000_000_000
 MAX_TEXT_LENGTH = 2000
 OwnTopics = Topics
@@ -178,8 +177,7 @@ def create_campaign(
     session: Session, tree: Tree, request: CampaignRequest
 ) -> tuple[Campaign, bool]:
     check_topics(session, request.topics)
-    request_digest = digest(request, REQUEST_FIELDS)
-    campaign = Campaign(**vars(request), share_texts=[], arguments=[], digest=request_digest)
+    campaign = Campaign(**vars(request), share_texts=[], arguments=[], digest=digest(request))
     return create_one(
         session,
         campaign,

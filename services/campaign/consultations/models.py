@@ -70,6 +70,7 @@ class Consultation(Replayable):
     closes_at: Mapped[datetime] = mapped_column(UtcDateTime)
     extended_from: Mapped[datetime | None] = mapped_column(UtcDateTime)
     edited_on: Mapped[date | None]
+    digest: Mapped[bytes | None]
     opened_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     results: Mapped[Results | None] = mapped_column(JSON(none_as_null=True), deferred=True)

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_member
 from infra.database import insert_ignore
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import load_tree
 from infra.domain.takedowns import REMOVED
 from infra.events import outbox
@@ -52,12 +52,13 @@ def plan_consultation(
         opens_at=now,
         closes_at=now,
         is_draft=True,
+        digest=digest(request),
     )
     _, is_new = create_one(
         session,
         draft,
         check=lambda: _check_request(tree, request),
-        is_replay=lambda stored: _is_replay(stored, request),
+        is_replay=lambda stored: stored.digest == draft.digest,
     )
     consultation = session.get_one(Consultation, request.id)
     if is_new:
@@ -77,20 +78,6 @@ def _check_request(tree: Tree, request: ConsultationRequest) -> None:
         for name in ("opens_at", "closes_at"):
             if getattr(request, name) is None:
                 raise invalid(name, "Is missing. Only a draft with statements has no times.")
-
-
-def _is_replay(stored: Consultation, request: ConsultationRequest) -> bool:
-    """Return whether `request` is a retry of the one that created the consultation `stored`."""
-    content = (request.unit, request.question, request.options or [])
-    if (stored.unit, stored.question, stored.options) != content:
-        return False
-    texts, requested = [each.text for each in stored.statements], request.statements or []
-    if request.opens_at is None or request.closes_at is None:
-        # The draft may have been given more statements since, and may have been opened.
-        return texts[: len(requested)] == requested
-    has_same_units = stored.units == (request.units or [request.unit])
-    has_same_times = _has_times(stored, request.opens_at, request.closes_at)
-    return texts == requested and has_same_units and has_same_times
 
 
 def _has_times(stored: Consultation, opens_at: datetime, closes_at: datetime) -> bool:

@@ -6,14 +6,12 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
-from infra.database.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable, matches_request
 from infra.localisation import clock
 
 VOID_REASONS = ("mistake", "duplicate", "withdrawn")
 UNNAMED = ""
 """The value that stands in for the volunteer when a conversation report has no `logged_by`."""
-
-REQUEST_FIELDS = ("unit", "arena", "held_on", "count", "campaign_id", "topics", "workplace")
 
 
 class Conversation(Replayable):
@@ -59,8 +57,7 @@ class Conversation(Replayable):
         """Return whether `report` is a replay of the request that created this row."""
         # Ignore `logged_by` if a merge or an erasure changed it, because the phone still sends the
         # old value.
-        names = REQUEST_FIELDS if self.logger_changed else (*REQUEST_FIELDS, "logged_by")
-        return all(getattr(self, name) == getattr(report, name) for name in names)
+        return matches_request(self, report, without=["logged_by"] if self.logger_changed else [])
 
     def void(self, reason: str | None) -> bool:
         """Void the report. Return False if it was already voided.

@@ -160,8 +160,7 @@ def hand_out_area_of_activity(
 
 
 def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
-    same_place = stored.activity_id == request.activity_id and request.unit in (None, stored.unit)
-    if not (was_created_by_caller(stored) and same_place and is_replay(stored, request)):
+    if not (was_created_by_caller(stored) and is_replay(stored, request)):
         raise Conflict("id_in_use", ID_IN_USE)
 
 

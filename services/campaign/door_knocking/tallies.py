@@ -1,7 +1,6 @@
 """Logs tallies: the number of doors with each outcome, for one area and day."""
 
 from datetime import date, datetime
-from operator import attrgetter
 from uuid import UUID
 
 from sqlalchemy import ForeignKey
@@ -9,7 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Invalid, invalid
 from infra.database import UtcDateTime
-from infra.database.idempotent_create import Replayable, create_one
+from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
 from infra.localisation import clock
@@ -29,8 +28,6 @@ from services.campaign.door_knocking.assignment_history import (
 )
 from services.campaign.door_knocking.events import VisitsLogged
 from services.campaign.door_knocking.schemas import TallyRequest
-
-request_values = attrgetter("area_id", "on", *OUTCOMES)
 
 
 class Tally(Replayable):
@@ -64,7 +61,10 @@ def log_tally(
         session,
         tally,
         check=lambda: _prepare(session, tree, area, tally),
-        is_replay=lambda stored: request_values(stored) == request_values(tally),
+        # The topics are not compared, so that nobody can find them out by sending guesses.
+        is_replay=lambda stored: matches_request(
+            stored, request, without=["topics"], if_sent=["assignment_id"], area_id=area.id
+        ),
     )
     if is_new:
         _report_conversations(session, tree, tally, request.topics)

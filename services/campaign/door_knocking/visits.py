@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Problem, invalid
 from infra.database import insert_ignore, upsert_all
-from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
+from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all, matches_request
 from infra.database.queries import rows_by_id
 from infra.events import outbox
 from infra.localisation import clock
@@ -179,11 +179,12 @@ def _is_replay(visit: Visit, request: VisitRequest) -> bool:
     The conversation topics are not compared. Otherwise an attacker could find out the stored topics
     by sending guesses.
     """
-    return (
-        visit.door_id == door_id(request.area_id, request.door)
-        and visit.visited_at == request.visited_at
-        and visit.outcome == request.outcome
-        and request.assignment_id in (None, visit.assignment_id)
+    return matches_request(
+        visit,
+        request,
+        without=["topics", "area_id", "door"],
+        if_sent=["assignment_id"],
+        door_id=door_id(request.area_id, request.door),
     )
 
 

@@ -111,7 +111,7 @@ def make_offer(
         session,
         HostOffer(**vars(request), member_id=member.id, unit=unit, expires_at=expires_at),
         check=lambda: _check_offer(session, tree, member, request),
-        is_replay=lambda stored: stored.member_id == member.id and matches_request(stored, request),
+        is_replay=lambda stored: matches_request(stored, request, member_id=member.id),
     )
 
 

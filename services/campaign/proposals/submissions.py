@@ -9,7 +9,7 @@ from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
-from infra.database.idempotent_create import ID_IN_USE, create_one
+from infra.database.idempotent_create import ID_IN_USE, compared_fields, create_one
 from infra.database.job_records import take_batch
 from infra.domain.takedowns import REMOVED
 from infra.events import outbox
@@ -40,7 +40,9 @@ MAX_PER_WEEK = 500
 
 DELETE_BATCH_SIZE = 500
 
-_request_values = attrgetter("source", "unit", "text", "meeting_on")
+_request_values = attrgetter(
+    "source", "meeting_on", *compared_fields(DoorProposalRequest, without=["retry_id", "topic"])
+)
 
 
 def receive_from_member(

@@ -14,7 +14,7 @@ from infra.contracts.recipients import (
 )
 from infra.contracts.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
 from infra.core.errors import Conflict
-from infra.database.idempotent_create import digest_of
+from infra.database.idempotent_create import digest
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.organisation.roles import boards_of_caller
@@ -96,7 +96,7 @@ class MailingEntrypoints(MailBase):
         with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
-            return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
+            return self._create(tree, Message(id=body.id, digest=digest(body)))
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
@@ -116,7 +116,7 @@ class MailingEntrypoints(MailBase):
         with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
-            return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
+            return self._create(tree, Message(id=body.id, digest=digest(body)))
         return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
 
     @http("GET", "/fee-reminders/preview", "membership:fees")

@@ -11,7 +11,7 @@ from infra.contracts.languages import DEFAULT_LANGUAGE
 from infra.contracts.recipients import AudienceRequest, DebtorPage
 from infra.core.ids import new_id
 from infra.database import Database
-from infra.database.idempotent_create import digest_of
+from infra.database.idempotent_create import digest
 from infra.localisation import clock
 from infra.validation.fields import MAX_LINE_LENGTH, NewId, Text, UnitCode
 from services.mail.choices.preferences import unsubscribed
@@ -105,7 +105,7 @@ def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage)
 
 def new_reminder(request: FeeReminderRequest, preview: FeeReminderPreview) -> Message:
     """Build the message. Its text is for letters, since each e-mail is rendered when it is sent."""
-    message = new_message(kind="fee_reminder", digest=digest_of(vars(request)), **vars(request))
+    message = new_message(kind="fee_reminder", digest=digest(request), **vars(request))
     message.subject, message.text = preview.subject[:MAX_LINE_LENGTH], preview.text
     message.audience = {"units": [request.unit], "member_list": "unpaid", "is_to_debtors": True}
     return message

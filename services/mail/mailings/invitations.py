@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from infra.core.errors import Conflict, NotFound, invalid
-from infra.database.idempotent_create import digest_of
+from infra.database.idempotent_create import digest
 from infra.domain.organisation.roles import boards_of_caller
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -64,7 +64,7 @@ def new_invitation(
         subject=" ".join(topic.title.split())[:MAX_LINE_LENGTH],
         text=request.text,
         is_summons=topic.is_formal and request.member_list != "prospects",
-        digest=digest_of(vars(request)),
+        digest=digest(request),
         **extra_columns(request, topic.deadline),
     )
 

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra.config import Config
 from infra.contracts.recipients import Recipient
 from infra.core.errors import Conflict, NotFound, Unavailable
-from infra.database.idempotent_create import create_one, digest_of
+from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter
 from infra.domain.organisation.roles import boards_of_caller
@@ -68,7 +68,7 @@ def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
         unit=request.unit,
         subject=request.subject,
         text=request.text,
-        digest=digest_of(vars(request)),
+        digest=digest(request),
         **extra_columns(request),
     )
 

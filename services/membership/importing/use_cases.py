@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, TooLarge, invalid
 from infra.database import insert_ignore
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import is_within
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
@@ -70,9 +70,8 @@ def create_import(
     )
 
     def is_replay(stored: Import) -> bool:
-        name = stored.read_details(vault)["name"]
-        stored_request = (stored.unit, stored.size, name, stored.is_fees_only)
-        return stored_request == (request.unit, request.size, request.name, request.is_fees_only)
+        has_same_name = stored.read_details(vault)["name"] == request.name
+        return has_same_name and matches_request(stored, request, without=["name"])
 
     return create_one(session, upload, is_replay=is_replay)
 

@@ -18,6 +18,7 @@ from infra.contracts.languages import DEFAULT_LANGUAGE, Language
 from infra.core.errors import Conflict, NotFound, TooManyRequests
 from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock
+from infra.database.idempotent_create import matches_request
 from infra.database.queries import get_row
 from infra.domain.mailed_codes import LIFETIME
 from infra.events import outbox
@@ -287,8 +288,11 @@ def _is_replay(session: Session, request: InterestRequest, person_index: bytes) 
     stored = session.get(InterestToken, digest(request.token))
     if stored is None:
         return session.get(Prospect, _prospect_id(request)) is not None
-    sent = (person_index, request.wish, request.activity_id, request.series)
-    if (stored.person_index, stored.wish, stored.activity_id, stored.series) != sent:
+    in_index = ["unit", "name", "phone", "email"]
+    not_stored = ["token", "consent", "language", "via", "proof"]
+    # Comparing `wants_mail` would reveal whether the address has declined mail.
+    without = [*in_index, *not_stored, "notice_version", "wants_mail"]
+    if not matches_request(stored, request, without=without, person_index=person_index):
         message = "The token belongs to another request. Send a new token."
         raise Conflict("token_in_use", message, {"token": [message]})
     return True

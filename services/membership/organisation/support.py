@@ -27,7 +27,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
 from infra.database import Base
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, sent_values
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -199,9 +199,10 @@ def create_support_agreement(
     If the caller has access to the unit's parent, the parent is credited with giving the support.
     This can fulfil one of the parent's commitments (duties that the party gives its units).
     """
-    values = {name: value for name, value in vars(request).items() if name != "id"}
     agreement = SupportAgreement(
-        **vars(request), voided=False, digest=vault.digest("support_agreement", values)
+        **vars(request),
+        voided=False,
+        digest=vault.digest("support_agreement", sent_values(request)),
     )
     agreement.text = (
         None if request.text is None else vault.encrypt(SupportAgreementText(text=request.text))

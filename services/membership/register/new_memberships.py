@@ -16,7 +16,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Problem, invalid
 from infra.core.ids import new_id
 from infra.database import insert_ignore
-from infra.database.idempotent_create import ID_IN_USE, CreateResult
+from infra.database.idempotent_create import ID_IN_USE, CreateResult, sent_values
 from infra.database.queries import is_among, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
@@ -292,8 +292,7 @@ def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
 def _digest(vault: Vault, request: MemberRequest) -> bytes:
     """Hash every field of the request except `id`."""
     values = vars(request) | personal_part(request)
-    del values["id"]
-    return vault.digest("join", values)
+    return vault.digest("join", {name: values[name] for name in sent_values(request)})
 
 
 def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Member:

@@ -28,7 +28,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.core.errors import Conflict, Forbidden, TooManyRequests, invalid
 from infra.core.ids import new_id
 from infra.database import Base
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, sent_values
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
@@ -152,7 +152,7 @@ def nominate(
         content=vault.encrypt(
             NominationContent(name=request.name, role=request.role, reason=request.reason)
         ),
-        digest=vault.digest("nomination", vars(request)),
+        digest=vault.digest("nomination", sent_values(request)),
         first_name_index=blind_index_of_prefix(vault, first),
         last_name_index=blind_index_of_prefix(vault, last),
     )

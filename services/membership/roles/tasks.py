@@ -116,8 +116,7 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalT
         check_words(session, request)
         check_open_unit(tree, request.unit)
 
-    compared = ("unit", "title", "description", "interests")
-    task = LocalTask(**vars(request), withdrawn=False, digest=digest(request, compared))
+    task = LocalTask(**vars(request), withdrawn=False, digest=digest(request))
     return create_one(
         session,
         task,

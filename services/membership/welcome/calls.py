@@ -158,7 +158,7 @@ def record_call(
     )
 
     def is_replay(stored: MemberCall) -> bool:
-        return stored.member_id == member.id and matches_request(stored, request)
+        return matches_request(stored, request, member_id=member.id)
 
     with publish_welcomes(session, member):
         stored, is_new = create_one(session, call, check=check, is_replay=is_replay)

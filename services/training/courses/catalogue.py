@@ -1,8 +1,7 @@
 """Courses and their prerequisites."""
 
 from collections.abc import Collection
-from dataclasses import dataclass, field
-from operator import attrgetter
+from dataclasses import dataclass, field, replace
 from typing import Annotated
 from uuid import UUID, uuid5
 
@@ -14,7 +13,7 @@ from infra.core.errors import invalid
 from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock, insert_ignore
 from infra.database.changes import note_changed
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_related
 from infra.localisation import clock
@@ -127,21 +126,10 @@ MAX_REQUIRED_IN_TOTAL = 500
 """The maximum number of direct and indirect prerequisites of a course."""
 
 
-values = attrgetter("kind", "title", "unit", "description", "partner_names", "always_open", "link")
-
-
 def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple[Course, bool]:
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
         _check_required(session, request.id, request.required)
-
-    def is_replay(stored: Course) -> bool:
-        if stored.version > 1:
-            # The course was edited and its original values are lost, so compare only the immutable
-            # fields.
-            return (stored.kind, stored.unit) == (request.kind, request.unit)
-        required = required_courses(session, [stored.id])[stored.id]
-        return values(stored) == values(course) and set(required) == set(request.required)
 
     course = Course(
         id=request.id,
@@ -153,12 +141,15 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         always_open=request.always_open,
         link=request.link,
         version=1,
+        digest=digest(replace(request, required=sorted(request.required))),
     )
-    course, new = create_one(session, course, check=check, is_replay=is_replay)
+    stored, new = create_one(
+        session, course, check=check, is_replay=lambda stored: stored.digest == course.digest
+    )
     if new:
         _insert_requirements(session, course.id, request.required)
         sync_self_paced_session(session, course)
-    return course, new
+    return stored, new
 
 
 def first_course_id(key: str) -> UUID:

@@ -49,6 +49,7 @@ class Course(Replayable):
     always_open: Mapped[bool] = mapped_column(server_default=false())
     link: Mapped[str | None] = mapped_column(String(500))
     version: Mapped[int] = mapped_column(server_default="1")
+    digest: Mapped[bytes | None]
 
 
 class Requirement(Base):
@@ -63,7 +64,6 @@ class Requirement(Base):
 STATUSES = ("planned", "cancelled")
 CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
 MAX_LENGTH = timedelta(days=400)
-FIXED_FIELDS = ("course_id", "unit", "mode")
 MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "place", "address", "link")
 CHANGEABLE_FIELDS = (*MOVING_FIELDS, "capacity", "open")
 
@@ -96,6 +96,7 @@ class CourseSession(Replayable):
     cancel_reason: Mapped[str | None] = mapped_column(String(20))
     version: Mapped[int] = mapped_column(server_default="1")
     seat_changes: Mapped[int] = mapped_column(server_default="0")
+    digest: Mapped[bytes | None]
 
     @property
     def always_open(self) -> bool:
@@ -141,15 +142,6 @@ class CourseSession(Replayable):
                 "course_session_cancelled",
                 "The session was cancelled. Choose or create another one.",
             )
-
-    def planned_as(self, other: "CourseSession") -> bool:
-        """Whether this course session was created with the same values as the given one.
-
-        If this session has been edited since its creation, only the immutable fields are compared.
-        """
-        if any(getattr(self, name) != getattr(other, name) for name in FIXED_FIELDS):
-            return False
-        return self.version > 1 or self.has_details_of(other)
 
     def has_details_of(self, other: "CourseSession") -> bool:
         return all(getattr(self, name) == getattr(other, name) for name in CHANGEABLE_FIELDS)

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.occasions import Mode
 from infra.core.errors import invalid
 from infra.core.ids import new_id
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_within
 from infra.events import outbox
@@ -222,6 +222,7 @@ def plan_session(
     session: Session, tree: Tree, request: SessionRequest
 ) -> tuple[CourseSession, bool]:
     planned = _new_session(request)
+    planned.digest = digest(request)
 
     def check() -> None:
         if planned.always_open:
@@ -231,7 +232,7 @@ def plan_session(
             raise invalid("course_id", "There is no such course.")
 
     return create_one(
-        session, planned, check=check, is_replay=lambda each: each.planned_as(planned)
+        session, planned, check=check, is_replay=lambda each: each.digest == planned.digest
     )
 
 

@@ -24,7 +24,7 @@ from infra.core.errors import (
 )
 from infra.core.ids import new_id
 from infra.database import insert_ignore
-from infra.database.idempotent_create import CreateResult, create_all
+from infra.database.idempotent_create import CreateResult, create_all, matches_request
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.localisation import clock
@@ -127,7 +127,7 @@ def record_offers(
 
     def is_replay(offer: Offer, request: OfferRequest) -> bool:
         owed = _obligations_of_offer(offer, obligations[request.member_id])
-        return offer.created_by(request) and any(can_access(each.unit) for each in owed)
+        return matches_request(offer, request) and any(can_access(each.unit) for each in owed)
 
     return create_all(
         [replace(each, member_id=current_ids[each.member_id]) for each in requests],

@@ -14,8 +14,6 @@ from infra.database.idempotent_create import Replayable
 from infra.database.queries import is_among
 from services.training.courses.models import Course
 
-REQUEST_FIELDS = ("member_id", "session_id", "offered_on", "via")
-
 
 class Offer(Replayable):
     """A record that a member was offered a course session.
@@ -35,10 +33,6 @@ class Offer(Replayable):
     via: Mapped[str | None] = mapped_column(String(64))
     recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
     withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
-
-    def created_by(self, request: object) -> bool:
-        """Whether `request` has the values that this offer of a course was created with."""
-        return all(getattr(self, name) == getattr(request, name) for name in REQUEST_FIELDS)
 
 
 class Completion(Replayable):

@@ -1,5 +1,6 @@
 """Tests for planning, answering and withdrawing consultations."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -12,13 +13,13 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from infra.domain.organisation import units
 from infra.events.event import Event
+from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import BallotBox, Respondent, rotate_sums
 from services.campaign.consultations.results import list_own_questions, show_results
 from services.campaign.consultations.schedule import close_early, open_or_close_one
-from services.campaign.consultations.use_cases import (
-    withdraw_consultation,
-)
+from services.campaign.consultations.schemas import ConsultationRequest
+from services.campaign.consultations.use_cases import plan_consultation, withdraw_consultation
 from services.campaign.known_members import (
     CurrentMember,
     store_confirmations,
@@ -285,3 +286,13 @@ def test_moving_a_unit_does_not_change_who_may_answer(session: Session) -> None:
     make_answer(session, asked.id, member_id=members[0].id)
     with pytest.raises(Forbidden, match="when it opened"):
         make_answer(session, asked.id, member_id=members[1].id)
+
+
+def test_draft_with_fewer_statements_or_other_units_is_not_a_retry(
+    session: Session, tree: Tree
+) -> None:
+    draft = ConsultationRequest(unit="SE", question="Vad tycker du?", statements=["Fler tåg."])
+    assert [plan_consultation(session, tree, draft)[1] for _ in range(2)] == [True, False]
+    for changed in (replace(draft, statements=None), replace(draft, units=["norr"])):
+        with pytest.raises(Conflict, match="id is taken"):
+            plan_consultation(session, tree, changed)

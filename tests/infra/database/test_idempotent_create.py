@@ -1,14 +1,15 @@
 """Tests that creating with a client-chosen id is idempotent."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from uuid import UUID
 
 import pytest
 
 from infra.core.errors import Conflict, Invalid, Problem
 from infra.database import Database
-from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all, create_one
+from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all, create_one, digest
 from infra.events.dead_letters import DeadLetter
 from infra.localisation import clock
 
@@ -142,3 +143,18 @@ def test_create_one_is_idempotent(database: Database) -> None:
     assert create("a", refuse) == (b"a", False)
     with pytest.raises(Conflict, match="taken"):
         create("b")
+
+
+def test_digest_ignores_time_zones_and_new_fields_until_they_are_sent() -> None:
+    @dataclass
+    class Before:
+        at: datetime
+
+    @dataclass
+    class After(Before):
+        is_open: bool = True
+        topics: list[str] = field(default_factory=list)
+
+    at = clock.now().astimezone(UTC)
+    assert digest(Before(at)) == digest(After(at.astimezone(clock.TIME_ZONE)))
+    assert digest(Before(at)) not in (digest(After(at, False)), digest(After(at, topics=["a"])))

@@ -91,6 +91,8 @@ def test_replacing_prerequisites_is_idempotent(session: Session, tree: Tree) -> 
         ]
         is False
     )
+    with pytest.raises(Conflict):
+        create_course(session, tree, request_of(CourseRequest, {**again, "title": "En annan"}))
 
 
 def test_course_list_includes_parent_and_child_units(session: Session, tree: Tree) -> None:

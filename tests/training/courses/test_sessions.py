@@ -117,6 +117,8 @@ def test_session_creation_is_idempotent_even_after_edit(
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
     assert change_session(session, tree, course_session, request_of(SessionChange, {"capacity": 7}))
+    with pytest.raises(Conflict):
+        plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
     assert plan_session(session, tree, request_of(SessionRequest, fields)) == (
         course_session,
         False,

@@ -235,6 +235,7 @@ def upgrade() -> None:
         sa.Column("answered_on", sa.Date),
         sa.Column("units_at_opening", sa.JSON),
         sa.Column("extended_from", INSTANT),
+        sa.Column("digest", sa.LargeBinary),
         sa.Column("edited_on", sa.Date),
     )
     op.create_index("consultation_by_time", "consultation", ["opens_at", "id"])

@@ -62,9 +62,7 @@ def contact_prospect(
             recorded_at=clock.now(),
             voided=False,
         ),
-        is_replay=lambda stored: (
-            stored.prospect_id == prospect.id and matches_request(stored, request)
-        ),
+        is_replay=lambda stored: matches_request(stored, request, prospect_id=prospect.id),
     )
     if new:
         prospect.ask(request.asked_on, request.answer)

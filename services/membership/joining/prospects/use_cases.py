@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.database import AdvisoryLock, advisory_lock
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, sent_values
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
 from infra.localisation import clock
@@ -110,7 +110,6 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
     personal = _personal_part(request)
     if language:
         personal["language"] = language
-    consent_at = clock.rfc3339(request.consent_at)
     return Prospect(
         id=request.id,
         **public,
@@ -120,7 +119,10 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
         consent_at=request.consent_at.astimezone(UTC),
         asks=0,
         personal=vault.encrypt(personal),
-        digest=vault.digest("prospect", {**public, "consent_at": consent_at, **personal}),
+        digest=vault.digest(
+            "prospect",
+            sent_values(request) | {name: value for name, value in personal.items() if value},
+        ),
         email_index=request.email and vault.index("email", request.email.casefold()),
         phone_index=request.phone and vault.index("phone", request.phone),
         mailbox_index=blind_index_of_mailbox(vault, request.email),

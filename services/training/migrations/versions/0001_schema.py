@@ -36,6 +36,7 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("description", sa.Text),
         sa.Column("partners", sa.JSON),
+        sa.Column("digest", sa.LargeBinary),
         sa.Column("always_open", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("link", sa.String(500)),
     )
@@ -70,6 +71,7 @@ def upgrade() -> None:
         sa.Column("open", sa.Boolean, nullable=False, server_default=sa.true()),
         sa.Column("seat_changes", sa.Integer, nullable=False, server_default="0"),
         sa.Column("address", sa.String(200)),
+        sa.Column("digest", sa.LargeBinary),
     )
     op.create_index("course_session_by_day", "course_session", ["starts_on", "id"])
     op.create_index("course_session_by_unit", "course_session", ["unit", "starts_on", "id"])

@@ -1,4 +1,4 @@
-"""`samtal verify`: compares the three core counters with the records that they count.
+"""`samtal verify`: compares the three core counters and the number of members with the records.
 
 It reads a snapshot of each database, and takes the snapshot of metrics first. The records are then
 ahead of the counters by exactly the events that are on their way, which are subtracted. The
@@ -34,7 +34,7 @@ from samtal.doctor.counters import REMEDY, read_verification
 from samtal.installation.migrate import open_database
 from services.campaign.conversations.recount import select_conversations
 from services.membership.member_details.unit_versions import UnitVersion
-from services.membership.register.recount import select_recruits
+from services.membership.register.recount import select_members, select_recruits
 from services.metrics.counting import verification
 from services.metrics.counting.counters import (
     Increment,
@@ -42,6 +42,7 @@ from services.metrics.counting.counters import (
     Verification,
     reversed_increments,
 )
+from services.metrics.counting.goal_rules import MEMBERS
 from services.metrics.counting.measures import Measure
 from services.metrics.counting.verification import STREAMED, Difference
 from services.training.enrolments.recount import select_completions
@@ -56,7 +57,7 @@ RECORDS = {
 """For each service, the prefix of its counter's measures, and the query that counts its records."""
 
 UNIT_EVENTS = ("membership.unit_registered.v1", "membership.unit_changed.v1")
-ROUTING_KEYS = [routing_key(each) for each in (*verification.CORE_EVENTS, *UNIT_EVENTS)]
+ROUTING_KEYS = [routing_key(each) for each in (*verification.COMPARED_EVENTS, *UNIT_EVENTS)]
 MAX_EVENTS = 30_000
 WAIT_SECONDS = 120
 POLL_SECONDS = 1.0
@@ -73,7 +74,7 @@ RECHECK_AFTER = timedelta(hours=1)
     help="Seconds to wait for metrics to count the events that were sent before the command.",
 )
 def command(wait: int) -> None:
-    """Compare the counters of recruits, conversations and completed courses with the records.
+    """Compare the counters of members, recruits, conversations and courses with the records.
 
     The services keep running. The exit status is 1 if a number differs or could not be compared.
     """
@@ -83,7 +84,7 @@ def command(wait: int) -> None:
         click.echo(f"{measure} in {unit}, {period}: counted {counted}, recorded {recorded}")
     if count:
         raise click.ClickException(f"Differences from the records: {count}. {REMEDY}")
-    click.echo("The counters of recruits, conversations and courses agree with the records.")
+    click.echo("The counts of members, recruits, conversations and courses agree with the records.")
 
 
 def verify_if_due(settings: Config) -> None:
@@ -125,6 +126,9 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
         subtracted = reversed_increments(each for each in ahead if each.measure.startswith(prefix))
         expected = heapq.merge(records, subtracted, key=by_day)
         yield from verification.find_differences(sessions["metrics"], history, prefix, expected)
+    members = [(unit, n) for unit, n in sessions["membership"].execute(select_members())]
+    members += [(each.unit, -each.amount) for each in ahead if each.measure == MEMBERS]
+    yield from verification.find_member_differences(sessions["metrics"], history, members)
 
 
 @contextmanager

@@ -1,10 +1,15 @@
-"""Counts recruited members from the register, for `samtal verify`."""
+"""Counts current and recruited members from the register, for `samtal verify`."""
 
 from datetime import date
 
 from sqlalchemy import Date, Select, extract, func, or_, select, union_all
 
 from services.membership.member_details.member import Member, PastMembership
+
+
+def select_members() -> Select[str, int]:
+    """Select the number of current members by unit."""
+    return select(Member.unit, func.count()).where(Member.is_current()).group_by(Member.unit)
 
 
 def select_recruits() -> Select[date, str, str, int]:

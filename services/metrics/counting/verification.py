@@ -3,11 +3,12 @@
 import heapq
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from datetime import date
 from itertools import groupby
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
@@ -20,8 +21,10 @@ STREAMED = {"yield_per": 5000}
 Sums = Counter[tuple[str, str, str]]
 """Numbers by unit, measure and period."""
 
-CORE_EVENTS: dict[str, type] = {
+COMPARED_EVENTS: dict[str, type] = {
     "membership.member_joined.v1": schemas.JoinedData,
+    "membership.member_left.v1": schemas.LeftData,
+    "membership.member_transferred.v1": schemas.TransferredData,
     "membership.member_merged.v1": schemas.MergedData,
     "membership.membership_voided.v1": schemas.VoidedMembershipData,
     "campaign.conversation_logged.v1": schemas.ConversationData,
@@ -29,7 +32,7 @@ CORE_EVENTS: dict[str, type] = {
     "training.course_completed.v1": schemas.CourseData,
     "training.course_completion_voided.v1": schemas.CourseData,
 }
-"""The events that change the three core counters, with the classes of their data."""
+"""The events that change the compared counters, with the classes of their data."""
 
 
 class Difference(NamedTuple):
@@ -41,10 +44,10 @@ class Difference(NamedTuple):
 
 
 def increments_of(event: Event[Any]) -> Iterable[Increment]:
-    """Validate an event in CORE_EVENTS and return all its increments. Other events have none."""
-    if event.type not in CORE_EVENTS:
+    """Validate an event in COMPARED_EVENTS and return its increments. Other events have none."""
+    if event.type not in COMPARED_EVENTS:
         return []
-    data = loader_of(CORE_EVENTS[event.type])(event.data)
+    data = loader_of(COMPARED_EVENTS[event.type])(event.data)
     if isinstance(data, schemas.MergedData):
         return goal_rules.member_merged(data)
     return goal_rules.RULES[event.type](data)
@@ -82,6 +85,29 @@ def find_differences(
     )
     counted = Counter({(row.unit, row.measure, str(row.year)): row.value for row in years})
     yield from _compare(counted, recorded_years)
+
+
+def find_member_differences(
+    session: Session, history: UnitHistory, members: Iterable[tuple[str, int]]
+) -> list[Difference]:
+    """Compare each unit's number of members with `members`, which are numbers by home unit.
+
+    The counters are summed over all days, so the result depends on no date and no clock.
+    """
+    measure, own = goal_rules.MEMBERS, "now, without the units below"
+    totals = {"now, by the days": DayCounter.value, "now, by the years": YearCounter.value}
+    counted: Sums = Counter()
+    for label, column in (totals | {own: DayCounter.own}).items():
+        table = column.class_
+        query = select(table.unit, func.sum(column)).where(table.measure == measure)
+        sums = session.execute(query.group_by(table.unit))
+        counted.update({(unit, measure, label): int(n) for unit, n in sums})
+    recorded: Sums = Counter()
+    for unit, count in members:
+        recorded[unit, measure, own] += count
+        for code in history.path(unit, date.max):
+            recorded.update({(code, measure, label): count for label in totals})
+    return _compare(counted, recorded)
 
 
 def _compare(counted: Sums, recorded: Sums) -> list[Difference]:

@@ -63,6 +63,7 @@ def change_members(party: ServiceProcess, unit: str) -> str:
     join(("correct", {"unit": "0180", "joined_on": "2022", "source": "recruiter"}))
     join(leave("2023-03-03"), rejoin("2024-04-04"), ("merge", {"into": join()}))
     join(("merge", {"into": join()}), ("merge/void", {}))
+    join(("transfer", {"unit": "0180", "on": "2024-01-01"}), ("merge", {"into": join()}))
     join(joined_on=None, source="import")
     join(source="import", left_on="2023-06-06", reason="unpaid")
     join(rejoin("2024-04-04"), source="import", left_on="2023-06-06", reason="unpaid")
@@ -70,7 +71,7 @@ def change_members(party: ServiceProcess, unit: str) -> str:
 
 
 def work(party: ServiceProcess, unit: str) -> None:
-    """Change all three counters in every way, and then move the unit and merge it."""
+    """Change all compared counters in every way, and then move the unit and merge it."""
     member_id, today = change_members(party, unit), str(clock.today())
     for day in ("2025-03-03", today, today):
         report_id = post(
@@ -124,6 +125,9 @@ def test_events_on_their_way_are_no_difference(party: ServiceProcess, settings: 
         ("day_counter", "own", "1282", "recruited.digital"),
         ("day_counter", "value", "SE", "courses.study_circle"),
         ("year_counter", "value", "skane", "conversations.door"),
+        ("day_counter", "own", "1380", "members"),
+        ("day_counter", "value", "halland", "members"),
+        ("year_counter", "value", "SE", "members"),
     ],
 )
 def test_one_changed_number_is_named(

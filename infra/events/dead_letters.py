@@ -9,11 +9,11 @@ embedded mode, the local bus calls it at each poll.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID, uuid5
 
 from sqlalchemy import ColumnElement, LargeBinary, String, Text, delete, func, select, update
@@ -39,6 +39,33 @@ BATCH_SIZE = 100
 
 TYPE = re.compile(r"^[a-z0-9_]+\.[a-z0-9_]+\.v[0-9]+\Z")
 MAX_TYPE_LENGTH = 120
+
+REMOVAL_EVENTS = {
+    "access.connection_tokens_revoked.v1",
+    "access.tokens_revoked.v1",
+    "mail.call_choice_changed.v1",
+    "mail.consent_withdrawn.v1",
+    "mail.mailing_choice_changed.v1",
+    "membership.address_changed.v1",
+    "membership.member_erased.v1",
+    "membership.member_left.v1",
+    "membership.member_merged.v1",
+    "membership.member_transferred.v1",
+    "membership.merge_voided.v1",
+    "membership.opt_out_recorded.v1",
+    "membership.prospect_erased.v1",
+    "membership.prospect_signup_withdrawn.v1",
+    "membership.prospect_withdrawn.v1",
+    "membership.role_ended.v1",
+    "membership.role_started.v1",
+    "membership.role_voided.v1",
+    "membership.unit_changed.v1",
+    "membership.unit_merged.v1",
+}
+"""The event types that can remove a right or a consent, or erase a person.
+
+They cannot be discarded, because no later event would repeat the removal.
+"""
 
 _NAMESPACE = UUID("6f1f0f5e-8f0b-4c3e-9d7e-3a51d3a0c0de")
 
@@ -90,6 +117,12 @@ class Selection:
 
     ids: Sequence[UUID] | None = None
     type: str | None = None
+
+
+class DiscardOutcome(NamedTuple):
+    discarded: int
+    kept: int
+    correlation_ids: list[str | None]
 
 
 def store(
@@ -178,14 +211,22 @@ def schedule_retry(session: Session, subscription: str, selection: Selection) ->
 
 
 def discard(
-    session: Session, subscription: str, selection: Selection
-) -> tuple[int, list[str | None]]:
-    """Delete the selected dead letters, and return their number and their correlation ids.
+    session: Session, subscription: str, selection: Selection, read: Callable[[bytes, str], object]
+) -> DiscardOutcome:
+    """Delete the selected dead letters, except the REMOVAL_EVENTS that `read` turns into an Event.
 
     Their events are marked as processed, so they are not redelivered or counted as lag.
     """
     query = select(DeadLetter.id).where(*_conditions(subscription, selection))
     ids = session.scalars(query.order_by(DeadLetter.id).with_for_update()).all()
+    removals = query.add_columns(DeadLetter.body, DeadLetter.type)
+    # The stored error does not say whether the event is readable now, such as after an upgrade.
+    kept = {
+        row.id
+        for row in session.execute(removals.where(DeadLetter.type.in_(REMOVAL_EVENTS)))
+        if isinstance(read(row.body, row.type), Event)
+    }
+    ids = [each for each in ids if each not in kept]
     events: list[Event[Any]] = []
     for start in range(0, len(ids), BATCH_SIZE):
         batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
@@ -199,7 +240,7 @@ def discard(
         ]
     # Mark all events in one call, so locks are taken in the same order as in event handling.
     inbox.mark_processed(session, subscription, events)
-    return len(ids), [event.correlation_id for event in events]
+    return DiscardOutcome(len(ids), len(kept), [event.correlation_id for event in events])
 
 
 def get(session: Session, subscription: str, letter_id: UUID) -> DeadLetter:

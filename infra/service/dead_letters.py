@@ -96,6 +96,8 @@ class Retried:
 @dataclass(frozen=True, kw_only=True)
 class Discarded:
     discarded: int
+    kept: int
+    """How many were not discarded, because they can remove a right or erase a person."""
 
 
 class DeadLetters:
@@ -131,13 +133,14 @@ class DeadLetters:
     @http("POST", "/dead-letters/discard", "ops", response=Discarded)
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard dead letters permanently. This service will never handle their events."""
+        selection, read = _selection(body), self.subscription.subscription.read
         with self.database.transaction() as session:
-            total, correlation_ids = dead_letters.discard(session, self.name, _selection(body))
+            total, kept, correlation_ids = dead_letters.discard(session, self.name, selection, read)
         for count, ids in split_into_lines(correlation_ids, total):
             log.info(
                 "dead_letters_discarded", count=count, subscription=self.name, correlation_ids=ids
             )
-        return {"discarded": total}
+        return {"discarded": total, "kept": kept}
 
 
 def _selection(body: SelectionRequest) -> Selection:

@@ -13,9 +13,12 @@ from pika.exceptions import ChannelClosedByBroker, NackError, UnroutableError
 
 from infra import config
 from infra.config import SERVICES, Config
+from infra.core.errors import DecodeError
+from infra.events.dead_letters import REMOVAL_EVENTS
+from infra.events.event import decode
 from infra.transport.rabbitmq.topology import dead_letter_queue_of, queue_of
 from samtal.broker.amqp import ACCESS_REFUSED, connect, queue_counts
-from samtal.dead_letters.confirmation import YES, confirm_discard
+from samtal.dead_letters.confirmation import YES, confirm_discard, refuse_discard
 from samtal.dead_letters.sanitize import sanitize
 
 IDLE_TIMEOUT_SECONDS = 2.0
@@ -27,6 +30,13 @@ class Message(NamedTuple):
     delivery_tag: int
     properties: Any
     body: bytes
+
+    @property
+    def is_removal(self) -> bool:
+        try:
+            return decode(self.body).type in REMOVAL_EVENTS
+        except DecodeError:
+            return False
 
 
 @click.group("broker")
@@ -76,7 +86,7 @@ def retry(service: str) -> None:
 @SERVICE
 @YES
 def discard(service: str, yes: bool) -> None:
-    """Discard the broker's copies of the messages.
+    """Discard the broker's copies, except of events that can remove a right or erase a person.
 
     The service fetches their events from the feeds by itself. An event that still crashes it
     becomes an ordinary dead letter, which `samtal dead-letters discard` removes for good.
@@ -85,11 +95,16 @@ def discard(service: str, yes: bool) -> None:
         if not yes:
             ready, _ = queue_counts(connection, dead_letter_queue_of(service)) or (0, 0)
             confirm_discard(_count(ready))
-        channel, count = connection.channel(), 0
+        channel, count, kept = connection.channel(), 0, 0
         for message in _consume(channel, service):
-            channel.basic_ack(message.delivery_tag)
-            count += 1
+            if message.is_removal:
+                kept += 1
+            else:
+                channel.basic_ack(message.delivery_tag)
+                count += 1
     click.echo(f"{_count(count)} discarded.")
+    if kept:
+        raise refuse_discard(_count(kept), f"samtal dead-letters broker retry {service}")
 
 
 def count_messages(settings: Config, services: Sequence[str]) -> dict[str, int]:

@@ -3,6 +3,7 @@
 import json
 import sys
 from base64 import b64decode
+from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import asdict
 from datetime import datetime
@@ -15,7 +16,7 @@ from infra import config
 from infra.config import SERVICES
 from samtal.client import Client, Refused, Unreachable
 from samtal.dead_letters import broker_queue
-from samtal.dead_letters.confirmation import YES, confirm_discard
+from samtal.dead_letters.confirmation import YES, confirm_discard, refuse_discard
 from samtal.dead_letters.listing import Letter, format_count, group_letters, print_letters
 from samtal.dead_letters.sanitize import sanitize
 
@@ -123,7 +124,8 @@ def retry(
     An event that fails again stays a dead letter, with the new error.
     """
     selections = _selections(ids, subscription, event_type, every)
-    count = _send(Client(config.load(), ["ops"]), _services(subscription), "retry", selections)
+    client = Client(config.load(), ["ops"])
+    count = _send(client, _services(subscription), "retry", selections)["retried"]
     click.echo(f"{format_count(count)} retried. To see what failed again: samtal dead-letters list")
     _check_found(count, ids)
 
@@ -136,8 +138,7 @@ def discard(
 ) -> None:
     """Discard dead letters permanently. Their events will have no effect.
 
-    Never discard a true event about a role, a departure or an erasure: the service would keep the
-    permissions or the data for good. Correct the cause, and retry it instead.
+    A readable event that can remove a right or erase a person is kept, and must be retried.
 
     The command asks first. Without a terminal it needs --yes, except for up to ten IDs.
     """
@@ -150,9 +151,11 @@ def discard(
             for service in services:
                 selected += len(list(client.pages(service, "/dead-letters", type=event_type)))
         confirm_discard(format_count(selected))
-    count = _send(client, services, "discard", selections)
-    click.echo(f"{format_count(count)} discarded.")
-    _check_found(count, ids)
+    counts = _send(client, services, "discard", selections)
+    click.echo(f"{format_count(counts['discarded'])} discarded.")
+    if counts["kept"]:
+        raise refuse_discard(format_count(counts["kept"]), "samtal dead-letters retry --all")
+    _check_found(counts["discarded"], ids)
 
 
 def _services(subscription: str | None) -> Sequence[str]:
@@ -178,14 +181,13 @@ def _selections(
 
 def _send(
     client: Client, services: Sequence[str], action: str, selections: Sequence[dict[str, Any]]
-) -> int:
-    """Send the action to each service and return how many dead letters matched."""
-    count = 0
+) -> Counter[str]:
+    """Send the action to each service, and add up the numbers in their responses."""
+    counts: Counter[str] = Counter()
     for service in services:
         for selection in selections:
-            response = client.post(service, f"/dead-letters/{action}", selection)
-            count += sum(response.values())
-    return count
+            counts.update(client.post(service, f"/dead-letters/{action}", selection))
+    return counts
 
 
 def _check_found(count: int, ids: Sequence[UUID]) -> None:

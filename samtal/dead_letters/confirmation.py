@@ -1,4 +1,4 @@
-"""Asks before dead letters are discarded."""
+"""Asks before dead letters are discarded, and explains why some are kept."""
 
 import sys
 
@@ -13,5 +13,11 @@ def confirm_discard(what: str) -> None:
         raise click.ClickException(
             f"Nothing was discarded: there is no terminal to ask on. To discard {what}, add --yes."
         )
-    click.echo("If an event ends a role or erases a member, retry it instead of discarding it.")
     click.confirm(f"Discard {what} for good?", abort=True)
+
+
+def refuse_discard(what: str, retry_command: str) -> click.ClickException:
+    return click.ClickException(
+        f"Kept {what}, because an event that can remove a right or erase a person must take "
+        f"effect. Remove the cause of the failure, and then run: {retry_command}"
+    )

@@ -64,8 +64,9 @@ def due(database: Database, selection: Selection, subscription: str = "sub") -> 
 
 
 def discarded(database: Database, selection: Selection, subscription: str = "sub") -> int:
+    read = FakeSubscriber(database).subscription.read
     with database.transaction() as session:
-        return dead_letters.discard(session, subscription, selection)[0]
+        return dead_letters.discard(session, subscription, selection, read).discarded
 
 
 def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLetter]:
@@ -269,6 +270,27 @@ def test_dead_letters_are_isolated_per_subscription(
         )
         with pytest.raises(NotFound):
             dead_letters.get(session, "other", letter.id)
+
+
+def test_readable_removal_is_kept_however_it_is_selected(
+    database: Database, fake_subscriber: FakeSubscriber, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(dead_letters, "REMOVAL_EVENTS", {TYPE})
+    [body] = create_dead_letters(database, fake_subscriber, 1)
+    [letter] = stored_dead_letters(database)
+    wrong_data = orjson.dumps(orjson.loads(body) | {"data": {}, "position": 2})
+    handle_messages(fake_subscriber.subscription, [wrong_data, UNREADABLE])
+    selections = [Selection(ids=[letter.id]), Selection(type=TYPE), Selection()]
+    with database.transaction() as session:
+        outcomes = [
+            dead_letters.discard(session, "sub", each, fake_subscriber.subscription.read)
+            for each in selections
+        ]
+    assert [(each.discarded, each.kept) for each in outcomes] == [(0, 1), (1, 1), (1, 1)]
+    fake_subscriber.poison.clear()
+    schedule_retry(database)
+    fake_subscriber.subscription.retry()
+    assert fake_subscriber.handled == [1]
 
 
 def test_discarded_dead_letter_is_not_retried(

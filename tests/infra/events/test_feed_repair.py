@@ -125,7 +125,8 @@ def test_discarded_dead_letter_is_not_revived(
     fake_subscriber.poison.add(2)
     handle_messages(fake_subscriber.subscription, publish_bodies(database, 1, 2, 3)[1:2])
     with database.transaction() as session:
-        dead_letters.discard(session, "sub", dead_letters.Selection())
+        read = fake_subscriber.subscription.read
+        dead_letters.discard(session, "sub", dead_letters.Selection(), read)
     fake_subscriber.poison.clear()
     find_and_repair(repair)
     assert (fake_subscriber.handled, stored_dead_letters(database)) == ([1, 3], [])

@@ -42,8 +42,9 @@ def receive(fake_subscriber: FakeSubscriber, body: bytes, sent_as: str) -> None:
 
 
 def discard_all(database: Database) -> None:
+    read = FakeSubscriber(database).subscription.read
     with database.transaction() as session:
-        dead_letters.discard(session, "sub", Selection())
+        dead_letters.discard(session, "sub", Selection(), read)
 
 
 def make_all_due(database: Database) -> None:

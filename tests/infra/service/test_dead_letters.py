@@ -150,7 +150,7 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
     )
     for expected in (1, 0):
         response = poisoned.call("POST", "/discard", {"ids": [letter["id"]]})
-        assert response.json() == {"discarded": expected}
+        assert response.json() == {"discarded": expected, "kept": 0}
     assert poisoned.letters() == []
 
 
@@ -198,7 +198,7 @@ def test_each_service_sees_only_its_own_dead_letters(
     assert [letter["subscription"] for letter in result] == ["metrics"] * (service == "metrics")
     if service != "metrics":
         response = poisoned.call("POST", "/discard", {"all": True}, service)
-        assert response.json() == {"discarded": 0}
+        assert response.json() == {"discarded": 0, "kept": 0}
 
 
 @pytest.mark.parametrize("poisoned", [pytest.param("shared", id="real")], indirect=True)
@@ -212,7 +212,7 @@ def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: Rabbit
     assert b64decode(shown["body"]) == body
     assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
     assert poisoned.only_dead_letter()["attempts"] == 2
-    assert poisoned.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
+    assert poisoned.call("POST", "/discard", {"all": True}).json()["discarded"] == 1
     # The membership service received the same message. Discard that dead letter too, or later tests
     # would see the service as lagging.
     discard = partial(poisoned.call, "POST", "/discard", {"all": True}, "membership")

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
+import orjson
 import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
@@ -13,6 +14,7 @@ from infra.transport.rabbitmq.declarations import declare_subscription
 from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import RabbitServer, free_ports
+from tests.support import poison
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.slow
@@ -103,6 +105,14 @@ def test_discard_deletes_message(site: Site) -> None:
     assert "add --yes" in site.dead("broker", "discard", "training", ok=False)
     assert "1 message discarded" in site.dead("broker", "discard", "training", "--yes")
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
+
+
+def test_discard_keeps_an_erasure(site: Site) -> None:
+    erasure = {"source": "/membership", "type": "membership.member_erased.v1"}
+    site.dead_letter(orjson.dumps(poison.event() | erasure | {"position": 1, "epoch": "a"}), POISON)
+    refusal = site.dead("broker", "discard", "training", "--yes", ok=False)
+    assert "samtal dead-letters broker retry training" in refusal
+    eventually(lambda: site.waiting(DEAD) == 1, "the erasure is back")
 
 
 def test_list_command_includes_number_of_dead_letters_in_broker(site: Site) -> None:

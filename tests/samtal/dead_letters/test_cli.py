@@ -1,8 +1,10 @@
 """End-to-end tests of the `samtal dead-letters` command."""
 
 import json
+import re
 import subprocess
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -11,8 +13,13 @@ from uuid import uuid4
 import pytest
 from click.testing import CliRunner
 
+from infra.database import Database
+from infra.events import dead_letters
+from infra.events.dead_letters import store_suspect
 from samtal.dead_letters.cli import command
 from samtal.dead_letters.sanitize import sanitize
+from samtal.feeds.subscriptions import subscriptions
+from services.access.dependencies import ROLE_AND_DEPARTURE_EVENTS
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import poison
@@ -149,6 +156,30 @@ def test_discard_removes_only_given_ids(running: ServiceProcess) -> None:
     first, second, third = poisoned(running, 3)
     assert "2 dead letters discarded" in samtal(running, "discard", first, third).stdout
     assert [letter["id"] for letter in letters(running)] == [second]
+
+
+def test_discard_keeps_a_revocation_and_says_to_retry_it(running: ServiceProcess) -> None:
+    poisoned(running)
+    data = {"name": "atlas", "revoked_at": "2026-03-03T10:00:00Z"}
+    event_type = "access.connection_tokens_revoked.v1"
+    envelope = {"source": "/access", "type": event_type, "position": 2**40, "epoch": "none"}
+    body = json.dumps(poison.event(**data) | envelope).encode()
+    database = Database(f"sqlite:///{running.env['SAMTAL_HOME']}/membership.db", "membership")
+    with closing(database), database.transaction() as session:
+        letter_id = store_suspect(session, "membership", body, event_type)
+    for selection, count in (([str(letter_id)], "0 dead letters"), (["--all"], "1 dead letter")):
+        result = samtal(running, "discard", *selection, "--yes", ok=False)
+        assert f"{count} discarded" in result.stdout
+        assert "Kept 1 dead letter" in result.stderr
+        assert "samtal dead-letters retry" in result.stderr
+    samtal(running, "retry", str(letter_id))
+    assert samtal(running, "list").stdout == "There are no dead letters.\n"
+
+
+def test_every_handled_erasure_and_revocation_is_a_removal() -> None:
+    handled = {each.event_type for each in subscriptions()}
+    named = {each for each in handled if re.search("erased|revoked|withdrawn", each)}
+    assert named | set(ROLE_AND_DEPARTURE_EVENTS) <= dead_letters.REMOVAL_EVENTS <= handled
 
 
 def test_discard_asks_for_confirmation_on_terminal(running: ServiceProcess) -> None:

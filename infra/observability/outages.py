@@ -4,6 +4,7 @@ import math
 import re
 import time
 from collections.abc import Hashable, Sequence
+from dataclasses import dataclass
 from functools import cache
 from threading import Lock
 
@@ -35,6 +36,16 @@ A request may never be repeated, and some jobs run only once a day.
 UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which looks for the cause of `error`."
 
 
+@dataclass(frozen=True)
+class Outage:
+    """An outage of what `down` names, with its latest error and how long it has lasted."""
+
+    down: str
+    error: str
+    remedy: str
+    seconds: int
+
+
 class Dependency:
     """Tracks and logs the outages of something that a service needs, such as its database.
 
@@ -61,7 +72,7 @@ class Dependency:
         """The reporters whose failure any other work's success clears, and from what time."""
         self._diagnosis: dict[str, str] = {}
         self._logged_remedies: set[str] = set()
-        self._started_at = self._remind_at = 0.0
+        self._started_at = self._failed_at = self._remind_at = 0.0
         self._back_at: float | None = None
 
     @property
@@ -82,7 +93,7 @@ class Dependency:
         if self._is_explained():
             return
         with self._lock:
-            now = time.monotonic()
+            now = self._failed_at = time.monotonic()
             remedy = self._remedy_for(error)
             self._diagnosis, self._back_at = {"remedy": remedy, "error": _describe(error)}, None
             if seconds := self._seconds_to_await(error, reporter):
@@ -124,6 +135,16 @@ class Dependency:
         """Record a success only if `reporter` had failed, as it might not use this dependency."""
         if reporter in self._awaited:
             self.succeeded(reporter)
+
+    def describe_for(self, service: str) -> Outage | None:
+        """Describe the outage if it is this service's, and work has failed recently.
+
+        An outage that no work has met since may be over, although no success has shown that.
+        """
+        now = time.monotonic()
+        if self._fields["service"] != service or now - self._failed_at >= EXPIRY_SECONDS:
+            return None
+        return Outage(self._fields["down"], seconds=int(now - self._started_at), **self._diagnosis)
 
     def remind(self) -> None:
         with self._lock:
@@ -215,6 +236,10 @@ def bounce_mailbox() -> Dependency:
 
 def is_any_down() -> bool:
     return bool(_down)
+
+
+def list_current(service: str) -> list[Outage]:
+    return [outage for each in list(_down) if (outage := each.describe_for(service))]
 
 
 def log_reminders() -> None:

@@ -9,7 +9,7 @@ SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
 """Maps the Docker Compose containers of the database and the broker to their product names."""
 
 STOPPED = re.compile(
-    "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|No route"
+    "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|ECONNREFUSED|No route"
     "|shutting down|starting up|stopped or unknown|failed to resolve|Nothing answers at"
 )
 """Matches the connection errors that indicate that a server is not running."""

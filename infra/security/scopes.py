@@ -90,11 +90,18 @@ CONNECTION_SCOPES = {
     "membership:appoint": "register and change units, and change the records of officers",
     "membership:erase": "erase former members",
     "events:read": "read the event types that --events names from the feeds",
+    "broker:subscriber": "have a broker user; set by samtal subscriber add",
     "broker:trusted": "declare queues and use RPC; set by samtal subscriber add --trusted",
 }
 """The scopes that another system can get, and what each lets it do."""
 
-OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read", "broker:trusted")
+OPERATOR_SCOPES = (
+    "membership:appoint",
+    "membership:erase",
+    "events:read",
+    "broker:subscriber",
+    "broker:trusted",
+)
 """The scopes that only the server's operator can grant to an external system.
 
 They would let a system take over an officer's account, erase people, or read sensitive events (such

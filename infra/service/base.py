@@ -23,6 +23,7 @@ from infra.database.queries import is_within
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
+from infra.observability import outages
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
@@ -40,7 +41,7 @@ from infra.service.dependencies import (
 )
 from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.jobs import timer
-from infra.service.schemas import FeedPage, Liveness, Readiness
+from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
 from infra.service.unit_access import UnitAccess
 from infra.transport.http import RawResponse, Route, not_found, openapi
 from infra.transport.http.entrypoint import http
@@ -201,6 +202,11 @@ class Service(DeadLetters, UnitAccess):
     def list_jobs(self) -> JobsReport:
         """List the service's background jobs, and whether each fails, skips records or hangs."""
         return self.job_monitor.report()
+
+    @http("GET", "/outages", "ops", quiet=True)
+    def list_outages(self) -> OutagesReport:
+        """List what this process cannot use now, with the errors. This needs no database."""
+        return OutagesReport(outages=outages.list_current(self.name))
 
     @internal_rpc(LIST_CHANGES["membership"], "person:export")
     def internal_list_changes(self, body: ChangesRequest) -> Changes:

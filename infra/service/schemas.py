@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any, Literal
 from uuid import UUID
 
+from infra.observability.outages import Outage
 from infra.validation.schema import UNSET
 
 
@@ -20,6 +21,11 @@ class Readiness:
     demo: bool
     programme: str
     """A hash of the programme (the organisation's configuration) that the service started with."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OutagesReport:
+    outages: list[Outage]
 
 
 @dataclass(frozen=True, kw_only=True)

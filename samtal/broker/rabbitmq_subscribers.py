@@ -18,6 +18,9 @@ from samtal.broker import users
 from samtal.broker.amqp import queue_counts
 from samtal.broker.management_api import ManagementApi
 
+SUBSCRIBER_SCOPE = "broker:subscriber"
+"""Marks a subscriber's connection, so that the subscriber is missed if the broker loses it."""
+
 TRUSTED_SCOPE = "broker:trusted"
 EVENT_EXCHANGES = tuple(map(topology.exchange_of, SERVICES))
 
@@ -212,19 +215,22 @@ def _clear(management: ManagementApi, name: str) -> None:
 
 
 def load_queues(management: ManagementApi, connection: Any) -> list[SubscriberQueue]:
-    """Return the subscribers' queues that receive events.
+    """Return the subscribers' queues that receive events, or are bound to nothing.
 
     Queue counts are read over AMQP, because RabbitMQ is removing them from the management API.
     """
     queues = []
     for subscriber, limit in sorted(load_limits(management).items()):
         for name in _list_owned(management, "queues", subscriber):
+            bindings = management.get("queues", management.vhost, name, "bindings") or []
             events = sorted(
                 f"{binding['source'].removesuffix('.events')}.{binding['routing_key']}"
-                for binding in management.get("queues", management.vhost, name, "bindings") or []
+                for binding in bindings
                 if binding["source"].endswith(".events")
             )
-            if events and (counts := queue_counts(connection, name)):
+            # Every queue is bound to the default exchange, whose name is empty.
+            is_unbound = not any(binding["source"] for binding in bindings)
+            if (events or is_unbound) and (counts := queue_counts(connection, name)):
                 queues.append(SubscriberQueue(subscriber, name, events, *counts, limit))
     return queues
 

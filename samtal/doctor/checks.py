@@ -64,6 +64,8 @@ class DoctorRun:
         if self._allows(storage):
             findings += self._check_services()
         self.is_running = all(finding.ok for finding in findings)
+        # An outage must not skip the detailed checks, which may find its cause.
+        findings += services.outage_findings(self.client, self.running)
         if self._allows(storage) and "membership" in self.running:
             findings.append(last_backup.finding(settings))
             if is_compose():

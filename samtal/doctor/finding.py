@@ -26,6 +26,16 @@ CAUSES = {
     OPERATOR_MAIL: {"server"},
     "backup": {NIGHTLY_BACKUP},
     "certificate": {RENEWAL},
+    "database outage": {"database", "database access", "database disk"},
+    "broker outage": {"broker"},
+    "publishing outage": {"broker", "broker disk", "broker memory", "broker queues"},
+    "mail server outage": {"server"},
+    "bounce mailbox outage": {"bounces"},
+    **{
+        kind: {"services", "restarts", "database", "broker"}
+        for service in SERVICES
+        for kind in (f"{service} outage", f"{service} feed outage")
+    },
 }
 """Maps each kind of check to the other checks whose failure would make it fail too."""
 

@@ -1,6 +1,7 @@
 """Checks through RabbitMQ's management API: disk, memory, bindings and subscribers."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from urllib.parse import urlsplit
 
 import click
@@ -10,8 +11,13 @@ from infra.transport.rabbitmq.topology import dead_letter_queue_of, exchange_of,
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi
-from samtal.broker.rabbitmq_subscribers import Grant
-from samtal.client import Client
+from samtal.broker.rabbitmq_subscribers import (
+    SUBSCRIBER_SCOPE,
+    TRUSTED_SCOPE,
+    Grant,
+    SubscriberQueue,
+)
+from samtal.client import Client, Json
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
 from samtal.feeds.catalogue import all_event_classes
@@ -81,14 +87,20 @@ def check_users(management: ManagementApi, client: Client) -> str:
 
 
 def subscriber_findings(settings: Config) -> Iterator[Finding]:
-    """Yield notes on outdated secrets, and a finding per queue, which fails at half full."""
+    """Name subscribers that are cut off, have outdated secrets, or have a half full queue."""
     try:
+        management = ManagementApi(settings)
         with connect(settings) as connection:
-            subscribers = rabbitmq_subscribers.load_queues(ManagementApi(settings), connection)
-        outdated = [user["name"] for user in find_outdated(settings, ManagementApi(settings))]
+            subscribers = rabbitmq_subscribers.load_queues(management, connection)
+        outdated = [user["name"] for user in find_outdated(settings, management)]
+        users = rabbitmq_subscribers.load_grants(management)
     except click.ClickException as error:
         yield Finding(False, "subscribers", error.message)
         return
+    # The checks of access say why it does not answer.
+    with suppress(click.ClickException):
+        connections = Client(settings, ["access:settings"]).get_once("access", "/connections")
+        yield from find_cut_off(connections["items"], users, subscribers)
     for name in outdated:
         text = (
             "its secrets come from an earlier key, so that key's holder can guess them until a "
@@ -104,6 +116,27 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
         elif not ok:
             text += ". Check that the subscriber is running"
         yield Finding(ok, f"subscriber {each.name}", text, summary=summary)
+
+
+def find_cut_off(
+    connections: Sequence[Json], users: Collection[str], queues: Sequence[SubscriberQueue]
+) -> Iterator[Finding]:
+    """Yield a failure for each subscriber that has lost its broker user or its bindings."""
+    for each in connections:
+        if SUBSCRIBER_SCOPE not in each["scopes"] or each["suspended_at"]:
+            continue
+        name, is_trusted = each["name"], TRUSTED_SCOPE in each["scopes"]
+        bound = [queue.events for queue in queues if queue.subscriber == name]
+        granted = {event.removesuffix(".v1") for event in each["events"]}
+        # A trusted subscriber chooses which of its events to bind, and may need no queue.
+        if name not in users or (not all(bound) if is_trusted else granted.difference(*bound)):
+            lost = "bindings" if name in users else "broker user"
+            text = (
+                f"it has lost its {lost}, and misses events. Run: samtal subscriber add {name}"
+                f"{' --trusted' if is_trusted else ''}. Then restart the system with the printed "
+                "settings, and have it read what it missed from the feeds"
+            )
+            yield Finding(False, f"subscriber {name}", text, summary=f"has lost its {lost}")
 
 
 def _check_bindings(management: ManagementApi, service: str) -> str:

@@ -1,6 +1,6 @@
-"""Checks that each service does its work: its lag, dead letters, jobs and restarts."""
+"""Checks that each service does its work: its lag, dead letters, jobs, outages and restarts."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta
 
@@ -38,6 +38,19 @@ def findings(client: Client, service: str) -> Iterator[Finding]:
             yield from function(client, service)
         except click.ClickException as error:
             yield Finding(False, f"{service} {name}", error.message, summary=f"{name} unknown")
+
+
+def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]:
+    """Yield a failure for each outage that the running services report."""
+    for service in running:
+        # The other checks name a service that does not answer.
+        with suppress(click.ClickException):
+            for each in client.get_once(service, "/outages")["outages"]:
+                # Most remedies only lead back to the doctor.
+                remedy = "Remove the cause." if "doctor" in each["remedy"] else each["remedy"]
+                text = f"began {each['seconds']} s ago: {each['error'].rstrip('.')}. {remedy}"
+                kind = f"{each['down']} outage"
+                yield Finding(False, f"{service} {kind}", text, summary=kind)
 
 
 def restart_findings(settings: Config, service: str) -> list[Finding]:

@@ -16,7 +16,7 @@ from infra.transport.rabbitmq import topology
 from samtal.broker import rabbitmq_subscribers, users
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi
-from samtal.broker.rabbitmq_subscribers import TRUSTED_SCOPE, Grant
+from samtal.broker.rabbitmq_subscribers import SUBSCRIBER_SCOPE, TRUSTED_SCOPE, Grant
 from samtal.integrations import connection, event_types
 from samtal.terminal import stdout_console
 
@@ -101,12 +101,13 @@ def add(
     settings, management = _connect()
     user = rabbitmq_subscribers.find_user(management, name)
     limits, stored = rabbitmq_subscribers.load_limits(management), connection.find(settings, name)
-    if stored and name not in limits:
+    if stored and name not in limits and SUBSCRIBER_SCOPE not in stored["scopes"]:
         raise click.ClickException(
             f"{name} is a connection without a broker user. Use another name, or first run: "
             f"samtal connection revoke {name}"
         )
     current_salt = None if new_password else _find_salt(settings, user, stored)
+    replaces_secrets = (user or stored) and not current_salt
     salt = current_salt or os.urandom(users.SALT_BYTES)
     password, secret = _derive_credentials(settings, name, salt)
     stored = stored or {"scopes": [], "events": [], "unit": ROOT}
@@ -117,7 +118,7 @@ def add(
     if is_clearing and not yes and sys.stdin.isatty():
         click.confirm(f"This change deletes the queues of {name}. Continue?", abort=True, err=True)
     scopes = [each for each in scopes or stored["scopes"] if each != TRUSTED_SCOPE]
-    scopes += ["events:read", TRUSTED_SCOPE] if trusted else ["events:read"]
+    scopes += ["events:read", SUBSCRIBER_SCOPE, *([TRUSTED_SCOPE] if trusted else [])]
     connection.save(settings, name, scopes, sorted(grant.events), unit or stored["unit"], secret)
     max_events = max_events or limits.get(name, MAX_EVENTS)
     rabbitmq_subscribers.save(management, name, users.hashed(password, salt), grant, max_events)
@@ -125,7 +126,7 @@ def add(
         click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
     if trusted:
         click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
-    if user and not current_salt:
+    if replaces_secrets:
         management.delete("connections", "username", name)
         click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
     _print_settings(settings, name, _amqp_uri(settings, name, password, broker), secret, grant)
@@ -178,7 +179,7 @@ def list_subscribers() -> None:
             waiting = f"{each.waiting} of {each.max_events}"
             if each.is_full:
                 waiting += ": full, drops the oldest"
-            table.add_row(label, waiting, str(each.consumers), "\n".join(each.events))
+            table.add_row(label, waiting, str(each.consumers), "\n".join(each.events) or "none")
         if not own_queues:
             table.add_row(label, "no queue", "", "\n".join(sorted(grant.events)))
     stdout_console().print(table)

@@ -67,6 +67,7 @@ FROM_THE_ROOT = {
     "POST /panel/waves/{wave_id}/close",
     "GET /dead-letters",
     "GET /jobs",
+    "GET /outages",
     "GET /dead-letters/{letter_id}",
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",

@@ -25,11 +25,13 @@ def test_database_outage_neither_floods_log_nor_fails_scrape(
         statuses = {
             campaign.call("GET", "campaign", "/conversations").status_code for _ in range(REQUESTS)
         }
+        listed = campaign.call("GET", "campaign", "/outages").json()["outages"]
         scrape = requests.get(
             f"{platform.running['metrics'].url('metrics')}/prometheus", timeout=30
         )
     finally:
         platform.database.start()
+    assert "database" in [each["down"] for each in listed]
     assert scrape.ok
     assert 'samtal_database_up{service="metrics"} 0.0' in scrape.text
     assert 'samtal_outbox_events{service="metrics"} NaN' in scrape.text

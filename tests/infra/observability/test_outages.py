@@ -139,6 +139,28 @@ def test_only_a_stopped_server_is_to_be_started(
     assert [line["remedy"].split()[0] for line in lines] == [remedy] * 5
 
 
+def test_refusal_under_eventlet_says_to_start_the_service(lines: Lines) -> None:
+    error = OSError(
+        "NewConnectionError: Failed to establish a connection: [Errno 111] ECONNREFUSED"
+    )
+    outages.feed("mail", "campaign").failed(error)
+    assert lines[0]["remedy"].startswith("Start campaign")
+
+
+def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
+    full = OperationalError("INSERT", {}, Exception("No space left on device"))
+    outages.database("campaign").failed(full, "request")
+    outages.calls("access", "mail").failed(REFUSED)
+    clock.return_value += outages.EXPIRY_SECONDS - 1
+    outages.database("campaign").failed(full, "request")
+    assert [each.down for each in outages.list_current("access")] == ["mail"]
+    clock.return_value += 1
+    assert outages.list_current("access") == []
+    [outage] = outages.list_current("campaign")
+    assert (outage.down, outage.error) == ("database", "No space left on device")
+    assert outage.seconds == outages.EXPIRY_SECONDS
+
+
 def test_each_new_cause_is_named_once(lines: Lines) -> None:
     read_only = OperationalError("INSERT", {}, ReadOnlySqlTransaction())
     for error in [LOCKED, TimeoutError(), read_only] * 2:

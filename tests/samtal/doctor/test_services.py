@@ -39,6 +39,33 @@ def test_job_with_a_fault_is_named(state: str) -> None:
     assert row.text.endswith(f"jobs 0 of 1 well, delete_expired is {state}")
 
 
+@pytest.mark.parametrize(
+    ("down", "check"),
+    [
+        ("database", "database"),
+        ("broker", "broker"),
+        ("publishing", "broker memory"),
+        ("campaign feed", "services"),
+        ("membership", "services"),
+        ("mail server", "mail server"),
+        ("bounce mailbox", "mail bounces"),
+    ],
+)
+def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> None:
+    outage = {
+        "down": down,
+        "error": "No space left",
+        "remedy": "Run `samtal doctor`.",
+        "seconds": 3,
+    }
+    client: Any = SimpleNamespace(get_once=lambda *_: {"outages": [outage]})
+    findings = list(services.outage_findings(client, ["mail"]))
+    [cause] = list_causes(findings)
+    assert "No space left" in cause.text
+    assert "samtal doctor" not in cause.text
+    assert [each.name for each in list_causes([*findings, Finding(False, check, "")])] == [check]
+
+
 def test_restarting_service_is_named_while_it_is_down(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

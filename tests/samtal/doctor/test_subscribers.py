@@ -7,8 +7,14 @@ import click
 import pytest
 
 from samtal.broker import users
-from samtal.broker.rabbitmq_subscribers import Grant, read_grants
-from samtal.doctor.management import check_overflow, check_users
+from samtal.broker.rabbitmq_subscribers import (
+    SUBSCRIBER_SCOPE,
+    TRUSTED_SCOPE,
+    Grant,
+    SubscriberQueue,
+    read_grants,
+)
+from samtal.doctor.management import check_overflow, check_users, find_cut_off
 
 
 def management_with(answers: dict[str, list[dict[str, Any]]]) -> Mock:
@@ -43,6 +49,26 @@ def test_trusted_user_that_lost_its_topic_permissions_exceeds_its_grant() -> Non
     definitions = users.definitions("/", [user], {}) | {"policies": [{"name": "subscriber-atlas"}]}
     assert read_grants(definitions) == {"atlas": grant}
     assert read_grants(definitions | {"topic_permissions": []})["atlas"].exceeds(grant)
+
+
+def test_subscriber_without_its_bindings_or_its_user_is_named() -> None:
+    events = ["campaign.area_assigned.v1", "membership.member_joined.v2"]
+    default, trusted = [SUBSCRIBER_SCOPE], [SUBSCRIBER_SCOPE, TRUSTED_SCOPE]
+    scopes = dict.fromkeys(("atlas", "half", "unbound", "queueless", "wiped"), default)
+    scopes |= {"caller": trusted, "deaf": trusted, "reader": ["events:read"]}
+    connections = [
+        {"name": name, "scopes": scopes[name], "events": events, "suspended_at": None}
+        for name in scopes
+    ]
+    keys = ["campaign.area_assigned", "membership.member_joined.v2"]
+    bound = {"atlas": keys, "half": keys[:1], "unbound": [], "deaf": []}
+    queues = [SubscriberQueue(name, name, bound[name], 0, 0, 9) for name in bound]
+    found = find_cut_off(connections, scopes.keys() - {"wiped", "reader"}, queues)
+    texts = {each.name.removeprefix("subscriber "): each.text for each in found if not each.ok}
+    assert set(texts) == {"half", "unbound", "queueless", "wiped", "deaf"}
+    assert "broker user" in texts["wiped"]
+    assert "samtal subscriber add half." in texts["half"]
+    assert "samtal subscriber add deaf --trusted." in texts["deaf"]
 
 
 def test_foreign_queue_that_refuses_events_is_named() -> None:

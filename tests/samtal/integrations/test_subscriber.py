@@ -131,7 +131,7 @@ def test_subscriber_reads_its_queue_and_the_feed(operator: Operator) -> None:
     operator.publish("conversation_logged", 2)
     assert receive(settings["AMQP_URI"], settings["AMQP_QUEUE"], 2) == [b"0", b"1"]
     token = request_token(settings).json()
-    assert token["scope"] == "events:read"
+    assert token["scope"] == "broker:subscriber events:read"
     headers = {"Authorization": f"Bearer {token['access_token']}"}
     assert requests.get(f"{settings['CAMPAIGN_URL']}/events", headers=headers, timeout=60).ok
 
@@ -456,7 +456,7 @@ def test_repeated_add_prints_the_same_working_settings(operator: Operator) -> No
     operator.publish("conversation_logged", 1)
     assert operator.add("beacon", events=f"{LOGGED},{PLANNED}") == settings
     assert read_settings(operator.says("add", "beacon").stdout) == settings
-    assert request_token(settings).json()["scope"] == "events:read metrics:read"
+    assert request_token(settings).json()["scope"] == "broker:subscriber events:read metrics:read"
     assert re.search("beacon.*1 of 9", operator.says("list").stdout)
     operator.publish("activity_planned", 1)
     assert receive(settings["AMQP_URI"], "beacon", 2) == [b"0", b"0"]
@@ -483,6 +483,27 @@ def test_repeated_add_never_restores_an_ended_secret(
     assert "no longer work" in result.stderr
     check_refused(first)
     assert request_token(read_settings(result.stdout)).ok
+
+
+def test_add_reconnects_a_subscriber_that_the_doctor_finds_cut_off(operator: Operator) -> None:
+    operator.add("wren")
+    with patch.dict("os.environ", operator._env):
+        settings = config.load()
+
+    def faults() -> str:
+        found = subscriber_findings(settings)
+        return " ".join(e.text for e in found if e.name == "subscriber wren" and not e.ok)
+
+    with connect({"AMQP_URI": operator.uri}) as connection:
+        connection.channel().queue_unbind("wren", "campaign.events", "conversation_logged")
+    assert "samtal subscriber add wren" in faults()
+    assert not re.search("wren.*no queue", operator.says("list").stdout)
+    operator.says("add", "wren")
+    assert not faults()
+    rabbitmq_subscribers.remove(ManagementApi(settings), "wren")
+    assert "broker user" in faults()
+    assert "no longer work" in operator.says("add", "wren").stderr
+    assert not faults()
 
 
 def test_add_does_not_take_over_another_connection(operator: Operator) -> None:

@@ -11,6 +11,7 @@ import requests
 
 from infra import config
 from infra.config import Config
+from samtal.client import Client
 from samtal.doctor.finding import COPY, UPDATES, Finding
 from samtal.monitoring import watch
 from samtal.monitoring.watch import Notifier, Watcher
@@ -134,6 +135,29 @@ def test_stopped_backups_reach_operator_page_monitor_and_doctor(
         "Samtal is well again",
         "Samtal needs attention: services",
     ]
+
+
+@pytest.mark.slow
+def test_outage_and_stopped_webhook_are_mailed(
+    samtal: Installation, settings: Config, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    feed = {"source": "campaign", "error": "answered 410", "failures": 1, "is_stopped": True}
+    outage = {"down": "database", "error": "No space left on device", "remedy": "", "seconds": 3}
+    answers = {
+        ("access", "/webhooks"): {
+            "items": [{"name": "atlas", "suspended_at": None, "feeds": [feed]}]
+        },
+        ("campaign", "/outages"): {"outages": [outage]},
+    }
+    get_once = Client.get_once
+    monkeypatch.setattr(
+        Client, "get_once", lambda self, *call: get_once(self, *call) | answers.get(call, {})
+    )
+    watcher = Watcher(settings, None)
+    with samtal.running():
+        run_until(watcher, lambda: subjects(smtp), "the operator is told")
+    assert "samtal webhook replay atlas" in smtp.received()[0].text
+    assert "No space left on device" in smtp.received()[0].text
 
 
 def test_operator_is_told_only_if_start_takes_long(

@@ -152,6 +152,7 @@ export default {
   "connections.scope.metrics:read": "Read goals and targets",
   "connections.scope.metrics:targets": "Set targets",
   "connections.scope.events:read": "Follow the events that the operator has chosen, without names",
+  "connections.scope.broker:subscriber": "Connect to the broker",
   "connections.scope.broker:trusted": "Create its own queues for events, and make calls through the broker",
   "connections.unit": "Applies to",
   "connections.choose_unit": "Choose a unit",

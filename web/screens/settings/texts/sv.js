@@ -156,6 +156,7 @@ export default {
   "connections.scope.metrics:read": "Läsa mål och måltal",
   "connections.scope.metrics:targets": "Sätta måltal",
   "connections.scope.events:read": "Följa de händelser som driften har valt, utan namn",
+  "connections.scope.broker:subscriber": "Ansluta till meddelandekön",
   "connections.scope.broker:trusted": "Skapa egna köer för händelser och göra anrop via meddelandekön",
   "connections.unit": "Gäller för",
   "connections.choose_unit": "Välj enhet",

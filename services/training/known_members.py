@@ -4,8 +4,8 @@ An event with a higher revision supersedes the member's data from earlier revisi
 Lock members before locking course sessions or obligations.
 """
 
-from collections import defaultdict
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -79,11 +79,91 @@ class Transfer(Base):
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
-def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]:
-    query = select(KnownMember.member_id, KnownMember.revision)
-    return dict(
-        session.execute(query.where(is_among(session, KnownMember.member_id, members))).all()
-    )
+@dataclass(kw_only=True)
+class Member:
+    """What membership's events have said about one member. The defaults describe an unknown id.
+
+    Departures and transfers that were later corrected are left out. Transfers are oldest first.
+    """
+
+    revision: int = 0
+    erased: bool = False
+    merged: bool = False
+    starts: list[MembershipStart] = field(default_factory=list)
+    departure_days: set[date] = field(default_factory=set)
+    transfers: list[Transfer] = field(default_factory=list)
+
+    @property
+    def unit(self) -> str | None:
+        """The unit of the latest membership, even if it has ended. An erased member has none."""
+        if self.erased or not self.starts:
+            return None
+        start = max(
+            self.starts,
+            key=lambda each: (each.revision, self._end_of(each), each.joined_on, each.event_id),
+        )
+        end = self._end_of(start)
+        moves = [each for each in self.transfers if start.joined_on <= each.moved_on <= end]
+        return moves[-1].to_unit if moves else start.unit
+
+    @property
+    def last_end(self) -> date:
+        """The day the member last left: `date.max` if still a member, `date.min` if never one."""
+        valid = [each for each in self.starts if each.revision >= self.revision and not self.merged]
+        return max(map(self._end_of, valid), default=date.min)
+
+    def membership_end(self, joined_on: date, previous_left_on: date | None) -> date:
+        """Return the day a membership ended, or `date.max` if it has not ended.
+
+        `previous_left_on` is the day the member's previous membership ended. It is needed because a
+        member can leave and rejoin on the same day.
+        """
+        ends = [
+            day
+            for day in self.departure_days
+            if day >= joined_on and (previous_left_on is None or day > previous_left_on)
+        ]
+        return min(ends, default=date.max)
+
+    def _end_of(self, start: MembershipStart) -> date:
+        return self.membership_end(start.joined_on, start.previous_left_on)
+
+
+def _is_current(model: type[MembershipEnd | Transfer]) -> ColumnElement[bool]:
+    return (model.member_id == KnownMember.member_id) & (model.revision >= KnownMember.revision)
+
+
+# A member has only a few rows in each table, so one join is cheaper than a query for each.
+MEMBERS = (
+    select(KnownMember, MergedMember, MembershipStart, MembershipEnd.left_on, Transfer)
+    .select_from(KnownMember)
+    .outerjoin(MergedMember, MergedMember.member_id == KnownMember.member_id)
+    .outerjoin(MembershipStart, MembershipStart.member_id == KnownMember.member_id)
+    .outerjoin(MembershipEnd, _is_current(MembershipEnd))
+    .outerjoin(Transfer, _is_current(Transfer))
+    .order_by(Transfer.moved_on, Transfer.event_id)
+    .execution_options(populate_existing=True)
+)
+
+
+def load_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
+    members = {member_id: Member() for member_id in ids}
+    query = MEMBERS.where(is_among(session, KnownMember.member_id, ids))
+    for known, merge, start, left_on, transfer in session.execute(query):
+        member = members[known.member_id]
+        member.revision, member.erased = known.revision, known.is_erased
+        member.merged = merge is not None and merge.into_id != known.member_id
+        if start and start not in member.starts:
+            member.starts.append(start)
+        if left_on:
+            member.departure_days.add(left_on)
+        if transfer and transfer not in member.transfers:
+            member.transfers.append(transfer)
+    return members
+
+
+def unit_of(session: Session, member_id: UUID) -> str | None:
+    return load_members(session, [member_id])[member_id].unit
 
 
 def is_void(model: Any) -> ColumnElement[bool]:
@@ -108,41 +188,6 @@ def erased_members(session: Session, members: Collection[UUID]) -> set[UUID]:
 
 def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
     return departed(session, MemberDeparture, members) | erased_members(session, members)
-
-
-def departure_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:
-    days: defaultdict[UUID, list[date]] = defaultdict(list)
-    query = select(MembershipEnd).where(
-        is_among(session, MembershipEnd.member_id, members), ~is_void(MembershipEnd)
-    )
-    for end in session.scalars(query):
-        days[end.member_id].append(end.left_on)
-    return days
-
-
-def transfers_of(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[Transfer]]:
-    """The transfers of each member, oldest first."""
-    query = (
-        select(Transfer)
-        .where(is_among(session, Transfer.member_id, members), ~is_void(Transfer))
-        .order_by(Transfer.moved_on, Transfer.event_id)
-    )
-    transfers: defaultdict[UUID, list[Transfer]] = defaultdict(list)
-    for transfer in session.scalars(query):
-        transfers[transfer.member_id].append(transfer)
-    return transfers
-
-
-def merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID | None]:
-    """Map each merged member to the member they were merged into.
-
-    Members who are not merged are left out.
-    """
-    is_merged = MergedMember.into_id.is_distinct_from(MergedMember.member_id)
-    query = select(MergedMember).where(
-        is_among(session, MergedMember.member_id, members), is_merged
-    )
-    return {merged.member_id: merged.into_id for merged in session.scalars(query)}
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
@@ -170,7 +215,8 @@ def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeD
     Data from lower revisions is then ignored. The members must already be locked.
     """
     if revised := [event.data for event in events if event.data.revision]:
-        highest = revisions_of(session, {each.member_id for each in revised})
+        members = load_members(session, {each.member_id for each in revised})
+        highest = {member_id: member.revision for member_id, member in members.items()}
         for each in revised:
             highest[each.member_id] = max(each.revision, highest[each.member_id])
         rows = [{"member_id": key, "revision": revision} for key, revision in highest.items()]
@@ -182,19 +228,19 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
 
     Members unknown to the training service are not locked.
     """
-    current_ids = resolve_merged_ids(session, members)
-    query = (
-        select(KnownMember.member_id)
-        .where(is_among(session, KnownMember.member_id, {*current_ids, *current_ids.values()}))
-        .order_by(KnownMember.member_id)
-    )
     # The savepoint is the connection's, so everything pending must be written before it.
     session.flush()
-    with session.connection().begin_nested() as savepoint:
-        session.execute(query.with_for_update())
-        if resolve_merged_ids(session, members) == current_ids:
-            return current_ids
-        # A merge was committed during the wait, and its surviving member must be locked too.
-        # The locks are released first, because taking one out of order could deadlock.
-        savepoint.rollback()
-    return lock_known_members(session, members)
+    locked = set(members)
+    while True:
+        query = select(KnownMember.member_id).where(
+            is_among(session, KnownMember.member_id, locked)
+        )
+        with session.connection().begin_nested() as savepoint:
+            session.execute(query.order_by(KnownMember.member_id).with_for_update())
+            current_ids = resolve_merged_ids(session, members)
+            if locked.issuperset(current_ids.values()):
+                return current_ids
+            # The surviving member of a merge must be locked too. The locks are released first,
+            # because taking one out of order could deadlock.
+            savepoint.rollback()
+        locked.update(current_ids.values())

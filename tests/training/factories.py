@@ -28,7 +28,7 @@ from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
 from services.training.known_members import lock_known_members
 from services.training.members.changes import ErasedData, TransferredData
-from services.training.obligations.models import Obligation
+from services.training.obligations.models import Obligation, member_states
 from services.training.obligations.offers import OfferRequest, record_offer
 from services.training.obligations.records import Completion
 from services.training.obligations.schemas import JoinedSourceData
@@ -287,10 +287,16 @@ def plan_day(
     return plan(session, tree, course, starts_on=day, starts_at=None, ends_at=None, **changes)
 
 
+def create_enrolments(
+    session: Session, course_session: CourseSession, members: Sequence[UUID]
+) -> list[Enrolment]:
+    return enrol_members(session, course_session, members, member_states(session, members))
+
+
 def enrol(session: Session, course_session: CourseSession, *members: UUID) -> list[str]:
     """Enrol the members in a course session, and return their enrolment states."""
     current_ids = lock_known_members(session, members)
-    enrolments = enrol_members(session, course_session, [current_ids[each] for each in members])
+    enrolments = create_enrolments(session, course_session, [current_ids[each] for each in members])
     return [each.state for each in enrolments]
 
 

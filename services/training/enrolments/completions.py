@@ -35,14 +35,16 @@ from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
+from services.training.courses.catalogue import required_courses
 from services.training.courses.models import Course, CourseKind, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolments_of_members
-from services.training.enrolments.use_cases import Eligibility
+from services.training.enrolments.use_cases import find_obstacle
 from services.training.events import TrainingEvent
-from services.training.known_members import KnownMember, lock_known_members
+from services.training.known_members import KnownMember, lock_known_members, unit_of
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.queries import UnitAccessCheck, units_of_members
+from services.training.obligations.models import member_states
+from services.training.obligations.queries import UnitAccessCheck
 from services.training.obligations.records import Completion, valid_completions
 from services.training.obligations.use_cases import (
     lock_obligations,
@@ -188,10 +190,10 @@ def complete_courses(
             return complete_courses(session, can_access, requests)
         savepoint.commit()
         outbox.append(session, *map(rules.event_of, new))
-        owed = lock_obligations(session, {each.member_id for each in new})
+        members = dict.fromkeys(each.member_id for each in new)
+        owed = [each for member_id in members for each in rules.obligations[member_id]]
         kinds = {course.kind for course in rules.courses.values()}
-        affected = [each for group in owed.values() for each in group if each.kind in kinds]
-        recompute_obligations(session, affected)
+        recompute_obligations(session, [each for each in owed if each.kind in kinds], rules.states)
     return outcomes
 
 
@@ -214,14 +216,11 @@ class _CompletionRules:
         locked = session.scalars(locking.execution_options(populate_existing=True)).all()
         self.course_sessions = {each.id: each for each in locked}
         self.courses = rows_by_id(session, Course, {each.course_id for each in locked})
-        self.units = units_of_members(session, members)
-        self.eligibility = Eligibility(session, self.courses, members)
+        self.required = required_courses(session, self.courses)
+        self.obligations = lock_obligations(session, members)
+        self.states = member_states(session, members)
         enrolments = enrolments_of_members(session, locked, members)
         self.seats = {(each.session_id, each.member_id): each.state for each in enrolments}
-        self.by_year = {
-            (each.member_id, each.course_id, each.completed_on.year): each
-            for each in valid_completions(session, members)
-        }
         self.used_ids = {
             *rows_by_id(session, Completion, {each.id for each in requests if each.id})
         }
@@ -232,13 +231,13 @@ class _CompletionRules:
         if course_session is None:
             raise invalid("session_id", "There is no such session.")
         member_id, course_id = self.current_ids[request.member_id], course_session.course_id
-        is_own = member_id in self.units and self.can_access(self.units[member_id])
+        member, kind = self.states[member_id], self.courses[course_id].kind
+        is_own = member.unit is not None and self.can_access(member.unit)
         if course_session.always_open and not (is_own or self.can_access(course_session.unit)):
             raise unknown_member("member_id")
         _check_reach(self.can_access, course_session, is_own)
         check_not_future("completed_on", request.completed_on)
-        key = member_id, course_id, request.completed_on.year
-        earlier = self.by_year.get(key)
+        earlier = member.completion_in(course_id, request.completed_on.year)
         # Always check a member of another unit. Otherwise the errors below would reveal which
         # courses they have completed.
         if earlier is None or not is_own:
@@ -248,7 +247,7 @@ class _CompletionRules:
             return CreateResult(earlier.id, earlier)
         if request.id in self.used_ids:
             raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
-        completion = self.by_year[key] = Completion(
+        completion = Completion(
             id=request.id or new_id(),
             member_id=member_id,
             course_id=course_id,
@@ -258,10 +257,10 @@ class _CompletionRules:
             voided_at=None,
         )
         # The self-paced introductory course has no organiser, so the member's unit is credited.
-        if course_session.always_open and self.courses[course_id].kind == INTRODUCTION:
-            completion.unit = self.units.get(member_id, course_session.unit)
+        if course_session.always_open and kind == INTRODUCTION:
+            completion.unit = member.unit or course_session.unit
         self.used_ids.add(completion.id)
-        self.eligibility.completed[member_id].add(course_id)
+        member.completions[completion] = kind
         return CreateResult(completion.id, completion, created=True)
 
     def event_of(self, completion: Completion) -> CourseCompleted:
@@ -284,7 +283,8 @@ class _CompletionRules:
             raise Conflict("course_session_not_begun", text)
         seat = self.seats.get((course_session.id, member_id))
         if is_own and (seat is None or course_session.always_open):
-            if problem := self.eligibility.obstacle(course_session, member_id):
+            required = self.required[course_session.course_id]
+            if problem := find_obstacle(course_session, required, self.states[member_id]):
                 raise retry_if_stale(invalid("member_id", problem.detail))
         elif seat != "enrolled":
             if not is_own:
@@ -352,7 +352,7 @@ def _check_replay(
 
 def _is_within_reach(session: Session, can_access: UnitAccessCheck, member_id: UUID) -> bool:
     """Whether the caller may act in the member's unit."""
-    unit = units_of_members(session, [member_id]).get(member_id)
+    unit = unit_of(session, member_id)
     return unit is not None and can_access(unit)
 
 

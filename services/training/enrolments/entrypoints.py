@@ -55,8 +55,8 @@ from services.training.enrolments.invitations import UpcomingSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import check_member_within, list_member_courses
 from services.training.known_members import lock_known_members
+from services.training.obligations.models import member_states
 from services.training.obligations.offers import withdraw_offer
-from services.training.obligations.queries import units_of_members
 from services.training.obligations.records import Completion
 
 
@@ -91,11 +91,12 @@ class EnrolmentEntrypoints(Service):
         course_session = get_row(session, CourseSession, session_id, lock=True)
         members = [current_ids[member_id] for member_id in body.member_ids]
         self._check_enroller(tree, course_session)
-        units = units_of_members(session, members)
+        states = member_states(session, members)
         for index, member_id in enumerate(members):
-            if member_id not in units or not self.caller.can_access(tree, units[member_id]):
+            unit = states[member_id].unit
+            if unit is None or not self.caller.can_access(tree, unit):
                 raise unknown_member(f"member_ids.{index}")
-        enrolments = use_cases.enrol_members(session, course_session, members)
+        enrolments = use_cases.enrol_members(session, course_session, members, states)
         return schemas.EnrolledResponse(
             items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
         )

@@ -24,10 +24,10 @@ from services.training.enrolments.completions import (
     complete_course,
     void_completion,
 )
-from services.training.known_members import former_members, lock_known_members
+from services.training.known_members import former_members, lock_known_members, unit_of
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.queries import units_of_members
-from services.training.obligations.records import Completion, completion_days
+from services.training.obligations.models import member_state
+from services.training.obligations.records import Completion
 
 
 class IntroductionText(Base):
@@ -129,7 +129,7 @@ def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
     return OwnIntroduction(
         **vars(read_texts(session)),
         completed_on=min(
-            completion_days(session, [member_id])[member_id][INTRODUCTION], default=None
+            member_state(session, member_id).completion_days(INTRODUCTION), default=None
         ),
         is_open=course is None or course.always_open,
     )
@@ -145,7 +145,7 @@ def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnI
         for completion_id in session.scalars(query).all():
             void_completion(session, _reaches_all, completion_id)
     elif own.completed_on is None:
-        if not units_of_members(session, [member_id]):
+        if unit_of(session, member_id) is None:
             raise unknown_member()
         request = CompletionRequest(member_id=member_id, completed_on=clock.today())
         course_session = session.get_one(CourseSession, INTRODUCTION_ID)

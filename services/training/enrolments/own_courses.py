@@ -24,11 +24,16 @@ from services.training.enrolments.invitations import (
 )
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.enrolments.queries import enrolment_of
-from services.training.enrolments.use_cases import Eligibility, enrol_members, withdraw_enrolment
-from services.training.known_members import former_members, lock_known_members
+from services.training.enrolments.use_cases import (
+    enrol_members,
+    find_obstacle,
+    prerequisites_of,
+    withdraw_enrolment,
+)
+from services.training.known_members import former_members, lock_known_members, unit_of
 from services.training.obligations.deadlines import EDUCATION, INTRODUCTION
-from services.training.obligations.queries import units_of_members
-from services.training.obligations.records import Completion, completed_courses, completion_days
+from services.training.obligations.models import member_state
+from services.training.obligations.records import Completion
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -78,22 +83,23 @@ class OwnEnrolmentResponse:
 def list_own_courses(
     session: Session, tree: Tree, member_id: UUID, unit: str
 ) -> OwnCoursesResponse:
-    sessions = _own_sessions(session, tree, member_id, unit)
-    is_educated = bool(completion_days(session, [member_id])[member_id][EDUCATION])
+    member = member_state(session, member_id)
+    sessions = _own_sessions(session, tree, member_id, unit, member.completed_courses)
     return OwnCoursesResponse(
         sessions=sessions,
         completed=_completions(session, member_id),
-        next_session_id=None if is_educated else _next_education(sessions),
+        next_session_id=None if member.completion_days(EDUCATION) else _next_education(sessions),
     )
 
 
-def _own_sessions(session: Session, tree: Tree, member_id: UUID, unit: str) -> list[OwnSession]:
+def _own_sessions(
+    session: Session, tree: Tree, member_id: UUID, unit: str, completed: set[UUID]
+) -> list[OwnSession]:
     """Return the member's upcoming sessions, and available sessions of courses not yet taken."""
     enrolments = select(Enrolment.session_id, Enrolment.state).where(
         Enrolment.member_id == member_id, Enrolment.state != "withdrawn"
     )
     states = dict(session.execute(enrolments).all())
-    completed = completed_courses(session, [member_id])[member_id]
     is_offered = is_open_near_unit(tree, unit) | CourseSession.unit.in_(tree.path(unit))
     is_dated = CourseSession.id != Course.id
     query = select_upcoming().where(
@@ -146,33 +152,37 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
 
 def unit_of_member(session: Session, member_id: UUID) -> str | None:
     """Return a member's unit, or None if not yet known. Raises Forbidden if they have left."""
+    _check_not_left(session, member_id)
+    return unit_of(session, member_id)
+
+
+def _check_not_left(session: Session, member_id: UUID) -> None:
     if former_members(session, [member_id]):
         raise retry_if_stale(
             Forbidden(
                 "The membership has ended. Join again to take courses.", code="membership_ended"
             )
         )
-    return units_of_members(session, [member_id]).get(member_id)
 
 
 def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) -> Enrolment:
     """Give the member a seat, or a place on the waiting list."""
     member_id, course_session = _lock(session, member_id, session_id)
-    unit = unit_of_member(session, member_id)
-    if unit is None:
+    _check_not_left(session, member_id)
+    member = member_state(session, member_id)
+    if member.unit is None:
         raise unknown_member()
-    if not (course_session.open or tree.within(unit, course_session.unit)):
+    if not (course_session.open or tree.within(member.unit, course_session.unit)):
         raise NotFound("There is no such session.")
     _check_not_over(course_session)
-    eligibility = Eligibility(session, [course_session.course_id], [member_id])
-    if problem := eligibility.obstacle(course_session, member_id):
+    if problem := find_obstacle(course_session, prerequisites_of(session, course_session), member):
         raise problem
-    return enrol_members(session, course_session, [member_id])[0]
+    return enrol_members(session, course_session, [member_id], {member_id: member})[0]
 
 
 def withdraw_self(session: Session, member_id: UUID, session_id: UUID) -> Enrolment:
     member_id, course_session = _lock(session, member_id, session_id)
-    unit_of_member(session, member_id)  # Raises Forbidden if the member has left.
+    _check_not_left(session, member_id)
     if enrolment_of(session, course_session, member_id) is None:
         raise NotFound("You are not enrolled in the session.")
     _check_not_over(course_session)

@@ -13,8 +13,7 @@ from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import EnrolmentsQuery, ListedEnrolment, MemberCourse
-from services.training.known_members import resolve_merged_ids
-from services.training.obligations.queries import units_of_members
+from services.training.known_members import resolve_merged_ids, unit_of
 from services.training.obligations.records import Completion
 
 
@@ -80,7 +79,7 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
     Raises the same NotFound for an unknown member as for a member of another unit.
     """
     current_id = resolve_merged_ids(session, [member_id])[member_id]
-    member_unit = units_of_members(session, [current_id]).get(current_id)
+    member_unit = unit_of(session, current_id)
     if member_unit is None or (unit != ROOT and not tree.within(member_unit, unit)):
         raise retry_if_stale(NotFound(NO_SUCH_MEMBER))
 

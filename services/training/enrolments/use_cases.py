@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import date
 from uuid import UUID
 
 from sqlalchemy import func, select, update
@@ -21,9 +20,9 @@ from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
 from services.training.events import TrainingEvent
 from services.training.known_members import resolve_merged_ids
+from services.training.obligations.models import MemberState, MemberStates
 from services.training.obligations.offers import offer_seats
-from services.training.obligations.queries import last_membership_ends
-from services.training.obligations.records import completed_courses, has_completions
+from services.training.obligations.records import has_completions
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,7 +67,7 @@ ENROLMENTS_PER_PART = 200
 
 
 def enrol_members(
-    session: Session, course_session: CourseSession, members: Sequence[UUID]
+    session: Session, course_session: CourseSession, members: Sequence[UUID], states: MemberStates
 ) -> list[Enrolment]:
     """Enrol members atomically, and return their enrolments in the order given.
 
@@ -85,9 +84,9 @@ def enrol_members(
         for member_id in dict.fromkeys(members)
         if member_id not in enrolments or enrolments[member_id].state == "withdrawn"
     ]
-    eligibility = Eligibility(session, [course_session.course_id], new)
+    required = prerequisites_of(session, course_session)
     for member_id in new:
-        if problem := eligibility.obstacle(course_session, member_id):
+        if problem := find_obstacle(course_session, required, states[member_id]):
             raise retry_if_stale(invalid(f"member_ids.{members.index(member_id)}", problem.detail))
     free = _free_places(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
@@ -139,28 +138,24 @@ def publish_release(
     outbox.append(session, event)
 
 
-class Eligibility:
-    """Tells which of these members may attend sessions of these courses."""
+def prerequisites_of(session: Session, course_session: CourseSession) -> list[UUID]:
+    return required_courses(session, [course_session.course_id])[course_session.course_id]
 
-    def __init__(
-        self, session: Session, course_ids: Collection[UUID], members: Collection[UUID]
-    ) -> None:
-        self.ends = last_membership_ends(session, members)
-        self.required = required_courses(session, course_ids)
-        self.completed = completed_courses(session, members)
 
-    def obstacle(self, course_session: CourseSession, member_id: UUID) -> Conflict | None:
-        """Return an error if the person is not a current member, or lacks a prerequisite course."""
-        # A former member can be enrolled only in a past session, to record that they attended.
-        day = course_session.starts_on if course_session.is_over else clock.today()
-        if self.ends.get(member_id, date.min) <= day:
-            text = "The id belongs to no member on the day of the session."
-            return retry_if_stale(Conflict("not_current_member", text))
-        for course_id in self.required[course_session.course_id]:
-            if course_id not in self.completed[member_id]:
-                text = f"The member must complete the course {course_id} first."
-                return retry_if_stale(Conflict("prerequisite_missing", text))
-        return None
+def find_obstacle(
+    course_session: CourseSession, required: Sequence[UUID], member: MemberState
+) -> Conflict | None:
+    """Return an error if the person is not a current member, or lacks a `required` course."""
+    # A former member can be enrolled only in a past session, to record that they attended.
+    day = course_session.starts_on if course_session.is_over else clock.today()
+    if member.last_end <= day:
+        text = "The id belongs to no member on the day of the session."
+        return retry_if_stale(Conflict("not_current_member", text))
+    for course_id in required:
+        if course_id not in member.completed_courses:
+            text = f"The member must complete the course {course_id} first."
+            return retry_if_stale(Conflict("prerequisite_missing", text))
+    return None
 
 
 def withdraw_enrolment(

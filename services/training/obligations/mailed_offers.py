@@ -52,7 +52,8 @@ def store_mailed_offers(
         remember_owners(session, {old: merged[old] for old in merged.keys() - erased}, Offer)
         for old, new in merged.items():
             session.execute(update(Offer).where(Offer.member_id == old).values(member_id=new))
-    erase_offer_details(session, erased)
+    if erased:
+        erase_offer_details(session, erased)
     recompute_members(session, {current_ids[event.data.member_id]: event for event in events})
 
 

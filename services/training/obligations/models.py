@@ -1,23 +1,18 @@
 """The party's obligation to offer a member training, and the member data that determines it."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import Computed, String
+from sqlalchemy import Computed, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
+from infra.database.queries import is_among
 from infra.validation.schema import from_attributes
-from services.training.known_members import (
-    Transfer,
-    departure_days,
-    erased_members,
-    merged_ids,
-    revisions_of,
-    transfers_of,
-)
+from services.training.courses.models import Course
+from services.training.known_members import Member, load_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.elected_offices import OfficeSummary, elected_offices
 from services.training.obligations.events import (
@@ -28,48 +23,64 @@ from services.training.obligations.events import (
     ObligationOverdue,
     ObligationReopened,
 )
-from services.training.obligations.records import completion_days, offer_days
+from services.training.obligations.records import Completion, Offer
 
 
-@dataclass(frozen=True, slots=True)
-class MemberState:
-    """The data needed to recompute which training the party must offer one member.
+@dataclass(kw_only=True)
+class MemberState(Member):
+    """Everything that training's rules need to know about one member.
 
-    `offer_days`, `mailed_days` and `completion_days` give, by kind of training, the days on which a
-    course was offered (in the order recorded), offered by mail, and completed (sorted by date).
+    A write loads it once, after locking the member's obligations, and adds what it records.
+    `offers` are in the order recorded, and `completions` gives each completion's kind of course.
+    Withdrawn offers and voided completions are left out.
     """
 
-    merged: bool
-    erased: bool
-    revision: int
-    departure_days: Sequence[date]
-    transfers: Sequence[Transfer]
     office: OfficeSummary | None
-    offer_days: Mapping[str, Sequence[date]]
-    mailed_days: Mapping[str, Sequence[date]]
-    completion_days: Mapping[str, Sequence[date]]
+    offers: list[Offer] = field(default_factory=list)
+    completions: dict[Completion, str] = field(default_factory=dict)
+
+    @property
+    def completed_courses(self) -> set[UUID]:
+        return {each.course_id for each in self.completions}
+
+    def completion_days(self, kind: str) -> list[date]:
+        return sorted(each.completed_on for each, its in self.completions.items() if its == kind)
+
+    def completion_in(self, course_id: UUID, year: int) -> Completion | None:
+        of_course = (each for each in self.completions if each.course_id == course_id)
+        return next((each for each in of_course if each.completed_on.year == year), None)
 
 
-def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, MemberState]:
-    merged, left = merged_ids(session, members), departure_days(session, members)
-    revisions, erased = revisions_of(session, members), erased_members(session, members)
-    transfers, offices = transfers_of(session, members), elected_offices(session, members)
-    offered, completed = offer_days(session, members), completion_days(session, members)
-    mailed = offer_days(session, members, mailed=True)
-    return {
-        member_id: MemberState(
-            merged=member_id in merged,
-            erased=member_id in erased,
-            revision=revisions.get(member_id, 0),
-            departure_days=left[member_id],
-            transfers=transfers[member_id],
-            office=offices.get(member_id),
-            offer_days=offered[member_id],
-            mailed_days=mailed[member_id],
-            completion_days=completed[member_id],
-        )
-        for member_id in members
+MemberStates = Mapping[UUID, MemberState]
+
+
+def member_states(session: Session, members: Collection[UUID]) -> MemberStates:
+    if not members:
+        return {}
+    offices = elected_offices(session, members)
+    states = {
+        member_id: MemberState(**vars(member), office=offices.get(member_id))
+        for member_id, member in load_members(session, members).items()
     }
+    offers = (
+        select(Offer.member_id, Offer)
+        .where(is_among(session, Offer.member_id, members), Offer.withdrawn_at.is_(None))
+        .order_by(Offer.recorded_at, Offer.id)
+    )
+    for member_id, offer in session.execute(offers):
+        states[member_id].offers.append(offer)
+    completions = (
+        select(Completion.member_id, Completion, Course.kind)
+        .join(Course, Course.id == Completion.course_id)
+        .where(is_among(session, Completion.member_id, members), Completion.voided_at.is_(None))
+    )
+    for member_id, completion, kind in session.execute(completions):
+        states[member_id].completions[completion] = kind
+    return states
+
+
+def member_state(session: Session, member_id: UUID) -> MemberState:
+    return member_states(session, [member_id])[member_id]
 
 
 OPEN_STATUSES = ("open", "overdue")
@@ -136,7 +147,7 @@ class Obligation(Base):
         place_before = (self.unit, self.counted_in, self.opened_on)
         self._update_place(member)
         self.offered_on = self._first_offer(member)
-        self.completed_on = min(self._days(member, member.completion_days), default=None)
+        self.completed_on = min(self._days(member, member.completion_days(self.kind)), default=None)
         status = self._status_for(member)
         if status != self.status:
             return self._change_status(status)
@@ -181,16 +192,18 @@ class Obligation(Base):
         mailed invitation is used only if it is earlier, so that a mass mailing cannot make an offer
         look late.
         """
-        recorded = self._days(member, member.offer_days)
-        recorded += self._days(member, member.completion_days)
-        return min(recorded[:1] + self._days(member, member.mailed_days), default=None)
+        offers = [each for each in member.offers if each.kind == self.kind]
+        mailed = self._days(member, (each.offered_on for each in offers if not each.obligation_id))
+        recorded = self._days(member, (each.offered_on for each in offers if each.obligation_id))
+        recorded += self._days(member, member.completion_days(self.kind))
+        return min(recorded[:1] + mailed, default=None)
 
-    def _days(self, member: MemberState, by_kind: Mapping[str, Sequence[date]]) -> list[date]:
-        """Return the dates in `by_kind` for this kind of training that fall in the membership."""
+    def _days(self, member: MemberState, days: Iterable[date]) -> list[date]:
+        """Return the days that fall in the membership."""
         if self._is_void(member):
             return []
         end = self._membership_end(member)
-        return [day for day in by_kind.get(self.kind, ()) if self.opened_on <= day <= end]
+        return [day for day in days if self.opened_on <= day <= end]
 
     def _is_void(self, member: MemberState) -> bool:
         """Return whether the membership was voided as a mistake or merged as a duplicate."""
@@ -199,7 +212,7 @@ class Obligation(Base):
     def _membership_end(self, member: MemberState) -> date:
         if self.kind == LEADERS:
             return date.max
-        return membership_end(self.opened_on, self.previous_left_on, member.departure_days)
+        return member.membership_end(self.opened_on, self.previous_left_on)
 
     def _update_place(self, member: MemberState) -> None:
         if self.kind == LEADERS:
@@ -213,22 +226,6 @@ class Obligation(Base):
                 if self.due_on and self.due_on.year < transfer.moved_on.year:
                     self.counted_in = self.counted_in or self.unit
                 self.unit = transfer.to_unit
-
-
-def membership_end(
-    joined_on: date, previous_left_on: date | None, departure_days: Iterable[date]
-) -> date:
-    """Return the day a membership ended, or `date.max` if it has not ended.
-
-    `previous_left_on` is the day the member's previous membership ended. It is needed because a
-    member can leave and rejoin on the same day.
-    """
-    ends = [
-        day
-        for day in departure_days
-        if day >= joined_on and (previous_left_on is None or day > previous_left_on)
-    ]
-    return min(ends, default=date.max)
 
 
 LOCK_ORDER = (Obligation.due_order, Obligation.id)

@@ -36,6 +36,7 @@ from services.training.obligations.models import (
     LOCK_ORDER,
     OPEN_STATUSES,
     MemberState,
+    MemberStates,
     Obligation,
     member_states,
 )
@@ -123,7 +124,7 @@ def record_offers(
 
     def insert(requests: list[OfferRequest]) -> dict[UUID, Offer]:
         offers = [_new_offer(chosen[request.id], request) for request in requests]
-        return _insert(session, offers, chosen.values())
+        return _insert(session, offers, chosen.values(), states)
 
     def is_replay(offer: Offer, request: OfferRequest) -> bool:
         owed = _obligations_of_offer(offer, obligations[request.member_id])
@@ -155,8 +156,9 @@ def offer_seats(
     )
     stored: list[Offer] = []
     for part in in_chunks(obligations, OFFERS_PER_PART):
+        states = member_states(session, {each.member_id for each in part})
         offers = [_new_offer(each, seat(member_id=each.member_id)) for each in part]
-        stored += _insert(session, offers, part).values()
+        stored += _insert(session, offers, part, states).values()
     return stored
 
 
@@ -177,7 +179,7 @@ def withdraw_offer(
         return offer, False
     offer.withdrawn_at = clock.now()
     session.flush()
-    recompute_obligations(session, obligations)
+    recompute_obligations(session, obligations, member_states(session, [member_id]))
     return offer, True
 
 
@@ -200,7 +202,7 @@ def withdraw_offers(
         if latest in _obligations_of_offer(offer, owed):
             offer.withdrawn_at = clock.now()
     session.flush()
-    recompute_obligations(session, owed)
+    recompute_obligations(session, owed, member_states(session, [member_id]))
     return latest
 
 
@@ -294,7 +296,10 @@ def _new_offer(obligation: Obligation, request: OfferRequest) -> Offer:
 
 
 def _insert(
-    session: Session, offers: Sequence[Offer], obligations: Collection[Obligation]
+    session: Session,
+    offers: Sequence[Offer],
+    obligations: Collection[Obligation],
+    states: MemberStates,
 ) -> dict[UUID, Offer]:
     """Insert and return the offers whose ids are new, and recompute the obligations."""
     now = clock.now()
@@ -303,5 +308,8 @@ def _insert(
         # first is the one that fulfils the obligation.
         offer.recorded_at = now + index * timedelta.resolution
     new = insert_ignore(session, Offer, offers)
-    recompute_obligations(session, obligations)
-    return {offer.id: offer for offer in offers if offer.id in new}
+    stored = {offer.id: offer for offer in offers if offer.id in new}
+    for offer in stored.values():
+        states[offer.member_id].offers.append(offer)
+    recompute_obligations(session, obligations, states)
+    return stored

@@ -1,30 +1,22 @@
-from collections.abc import Callable, Collection, Iterable, Sequence
-from datetime import date
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import Row, and_, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, retry_if_stale
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_among, is_within
+from infra.database.queries import equality_filters, is_within
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (
     KnownMember,
     MemberDeparture,
-    MembershipStart,
-    departure_days,
-    erased_members,
-    is_void,
-    merged_ids,
-    transfers_of,
 )
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.events import STATUSES
-from services.training.obligations.models import OPEN_STATUSES, Obligation, membership_end
+from services.training.obligations.models import OPEN_STATUSES, Obligation
 from services.training.obligations.records import Completion
 from services.training.obligations.schemas import (
     ObligationResponse,
@@ -134,50 +126,6 @@ def describe_obligations(
         )
         for each in obligations
     ]
-
-
-def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, str]:
-    """Return the unit of each member's latest membership.
-
-    Former members are included. Erased members and members without a MembershipStart are not.
-    """
-    left, transfers = departure_days(session, members), transfers_of(session, members)
-
-    def end(start: MembershipStart) -> date:
-        return membership_end(start.joined_on, start.previous_left_on, left[start.member_id])
-
-    known = set(members) - erased_members(session, members)
-    starts = session.scalars(
-        select(MembershipStart)
-        .where(is_among(session, MembershipStart.member_id, known))
-        .order_by(MembershipStart.event_id)
-    )
-    units: dict[UUID, str] = {}
-    for start in sorted(starts, key=lambda start: (start.revision, end(start), start.joined_on)):
-        moves = [
-            each
-            for each in transfers[start.member_id]
-            if start.joined_on <= each.moved_on <= end(start)
-        ]
-        units[start.member_id] = moves[-1].to_unit if moves else start.unit
-    return units
-
-
-def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UUID, date]:
-    """Return the day each member last left, or `date.max` for current members.
-
-    Merged duplicates are left out, as are members whose `member_joined` event has not arrived.
-    """
-    left = departure_days(session, members)
-    unmerged = set(members) - set(merged_ids(session, members))
-    starts = select(
-        MembershipStart.member_id, MembershipStart.joined_on, MembershipStart.previous_left_on
-    ).where(is_among(session, MembershipStart.member_id, unmerged), ~is_void(MembershipStart))
-    ends: dict[UUID, date] = {}
-    for member_id, joined_on, previous_left_on in session.execute(starts):
-        end = membership_end(joined_on, previous_left_on, left[member_id])
-        ends[member_id] = max(end, ends.get(member_id, end))
-    return ends
 
 
 def summarise(session: Session, tree: Tree, query: SummaryQuery) -> SummaryResponse:

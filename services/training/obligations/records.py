@@ -1,18 +1,16 @@
 """Members' training records: training offers received and courses completed."""
 
-from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, select
+from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.idempotent_create import Replayable
 from infra.database.queries import is_among
-from services.training.courses.models import Course
 
 
 class Offer(Replayable):
@@ -62,53 +60,12 @@ class MovedRecord(Base):
     member_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
 
 
-def offer_days(
-    session: Session, members: Collection[UUID], *, mailed: bool = False
-) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """Return the dates on which each member was offered training, by kind, in recording order.
-
-    `mailed` selects either the offers made by mail or all others. Withdrawn offers are left out.
-    """
-    query = (
-        select(Offer.member_id, Offer.kind, Offer.offered_on)
-        .where(is_among(session, Offer.member_id, members), Offer.withdrawn_at.is_(None))
-        .where(Offer.obligation_id.is_(None) if mailed else Offer.obligation_id.is_not(None))
-        .order_by(Offer.recorded_at, Offer.id)
-    )
-    days: defaultdict[UUID, defaultdict[str, list[date]]] = defaultdict(lambda: defaultdict(list))
-    for member_id, kind, day in session.execute(query):
-        days[member_id][kind].append(day)
-    return days
-
-
 def valid_completions(session: Session, members: Collection[UUID]) -> Sequence[Completion]:
     """Return the members' completions that are not voided, oldest first."""
-    query = select(Completion).where(*_count_for(session, members))
-    return session.scalars(query.order_by(Completion.completed_on, Completion.id)).all()
-
-
-def completed_courses(session: Session, members: Collection[UUID]) -> defaultdict[UUID, set[UUID]]:
-    """Return the ids of the courses that each member completed."""
-    courses: defaultdict[UUID, set[UUID]] = defaultdict(set)
-    for completion in valid_completions(session, members):
-        courses[completion.member_id].add(completion.course_id)
-    return courses
-
-
-def completion_days(
-    session: Session, members: Collection[UUID]
-) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """Return each member's course completion dates by kind of course, oldest first."""
-    query = (
-        select(Completion.member_id, Course.kind, Completion.completed_on)
-        .join(Course, Course.id == Completion.course_id)
-        .where(*_count_for(session, members))
-        .order_by(Completion.completed_on)
+    query = select(Completion).where(
+        is_among(session, Completion.member_id, members), Completion.voided_at.is_(None)
     )
-    days: defaultdict[UUID, defaultdict[str, list[date]]] = defaultdict(lambda: defaultdict(list))
-    for member_id, kind, day in session.execute(query):
-        days[member_id][kind].append(day)
-    return days
+    return session.scalars(query.order_by(Completion.completed_on, Completion.id)).all()
 
 
 def has_completions(session: Session, session_id: UUID, member_id: UUID | None = None) -> bool:
@@ -122,10 +79,6 @@ def has_completions(session: Session, session_id: UUID, member_id: UUID | None =
     if member_id is not None:
         query = query.where(Completion.member_id == member_id)
     return session.scalars(query.limit(1)).first() is not None
-
-
-def _count_for(session: Session, members: Collection[UUID]) -> tuple[ColumnElement[bool], ...]:
-    return is_among(session, Completion.member_id, members), Completion.voided_at.is_(None)
 
 
 def remember_owners(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:

@@ -39,7 +39,7 @@ from services.training.obligations.deadlines import (
 )
 from services.training.obligations.elected_offices import elected_offices
 from services.training.obligations.events import ObligationOpened
-from services.training.obligations.models import LOCK_ORDER, Obligation, member_states
+from services.training.obligations.models import LOCK_ORDER, MemberStates, Obligation, member_states
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
 
 
@@ -57,17 +57,18 @@ Causes = Mapping[UUID, Event[object] | None]
 def recompute_members(session: Session, causes: Causes) -> None:
     """Recompute the obligations to offer these members training, and publish what changed."""
     # Lock before reading the members' state, so that changes committed during the wait are seen.
-    obligations = lock_obligations(session, causes)
-    recompute_obligations(
-        session, [each for group in obligations.values() for each in group], causes
-    )
+    owed = lock_obligations(session, causes)
+    obligations = [each for group in owed.values() for each in group]
+    recompute_obligations(session, obligations, member_states(session, owed), causes)
 
 
 def recompute_obligations(
-    session: Session, obligations: Collection[Obligation], causes: Causes = MappingProxyType({})
+    session: Session,
+    obligations: Collection[Obligation],
+    states: MemberStates,
+    causes: Causes = MappingProxyType({}),
 ) -> None:
     """Recompute these obligations and publish the changes. They must already be locked."""
-    states = member_states(session, {each.member_id for each in obligations})
     events, changed = [], []
     for obligation in obligations:
         event_cls = obligation.recompute(states[obligation.member_id])

@@ -1,5 +1,6 @@
 """Tests for recording course completions, and for the obligations they meet."""
 
+import re
 from datetime import date, timedelta
 from uuid import UUID, uuid4
 
@@ -8,6 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound
+from infra.database import Database
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.models import Course, CourseSession
@@ -16,6 +18,7 @@ from services.training.enrolments.completions import get_completion, list_comple
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import DUE_ORDER, describe_obligations
+from tests.metrics.factories import recorded_statements
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
@@ -227,3 +230,13 @@ def test_completion_of_erased_member_cannot_be_read(
     assert not list_completions(session, tree, query).items
     with pytest.raises(NotFound):
         get_completion(session, lambda _: True, completion.id)
+
+
+def test_completion_reads_each_table_about_the_member_once(
+    database: Database, session: Session, booked_session: CourseSession
+) -> None:
+    with recorded_statements(database) as statements:
+        record_completion(session, booked_session, MEMBER, ENDS)
+
+    for table in ("membership_start", "membership_end", "training_transfer", "offer", "completion"):
+        assert sum(bool(re.search(f"(FROM|JOIN) {table} ", each)) for each in statements) == 1

@@ -25,13 +25,14 @@ from services.training.enrolments.introduction import (
     set_completed,
 )
 from services.training.enrolments.invitations import details_of, digital_introduction
-from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
+from services.training.enrolments.use_cases import withdraw_enrolment
+from services.training.known_members import load_members
 from services.training.obligations import deadlines
-from services.training.obligations.queries import last_membership_ends, units_of_members
 from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
     course,
+    create_enrolments,
     deliver,
     get_obligation,
     joined,
@@ -69,7 +70,7 @@ def test_withdrawn_enrolment_does_not_block_completion(session: Session) -> None
     deliver(session, [joined(TODAY)])
     create_introduction(session)
     always_open = session.get_one(CourseSession, INTRODUCTION_ID)
-    enrol_members(session, always_open, [MEMBER])
+    create_enrolments(session, always_open, [MEMBER])
     withdraw_enrolment(session, always_open, MEMBER)
     assert set_completed(session, MEMBER, True).completed_on == TODAY
 
@@ -122,8 +123,8 @@ def test_member_is_known_where_nothing_is_owed(
     deliver(session, [transferred(TODAY, "1281"), joined(TODAY)])
 
     assert published(session) == []
-    assert units_of_members(session, [MEMBER]) == {MEMBER: "1281"}
-    assert last_membership_ends(session, [MEMBER]) == {MEMBER: date.max}
+    member = load_members(session, [MEMBER])[MEMBER]
+    assert (member.unit, member.last_end) == ("1281", date.max)
 
 
 def test_next_start_adds_new_courses_and_keeps_changed_ones(session: Session) -> None:

@@ -10,7 +10,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
+from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.obligations.offers import withdraw_offer
 from tests.support.switches import count_switches
 from tests.training.factories import (
@@ -19,6 +19,7 @@ from tests.training.factories import (
     NOW,
     OTHER,
     course,
+    create_enrolments,
     deliver,
     enrol,
     get_obligation,
@@ -59,7 +60,7 @@ def test_waitlisted_member_gets_training_offer_only_when_enrolled(
 def test_obligation_is_reopened_when_offer_from_enrolment_is_withdrawn(
     session: Session, one_seat_session: CourseSession
 ) -> None:
-    (enrolment,) = enrol_members(session, one_seat_session, [MEMBER])
+    (enrolment,) = create_enrolments(session, one_seat_session, [MEMBER])
     assert enrolment.offer_id is not None
     withdraw_offer(session, lambda _: True, enrolment.offer_id)
     assert obligation_statuses(session)[EDUCATION] == "open"
@@ -69,7 +70,7 @@ def test_enrolling_in_past_session_creates_no_training_offer(
     session: Session, tree: Tree, one_seat_session: CourseSession
 ) -> None:
     past = plan_day(session, tree, course(session, tree), TODAY - timedelta(days=5))
-    (enrolment,) = enrol_members(session, past, [MEMBER])
+    (enrolment,) = create_enrolments(session, past, [MEMBER])
     assert enrolment.offer_id is None
     assert obligation_statuses(session)[EDUCATION] == "open"
 

@@ -17,12 +17,13 @@ from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
 from services.training.enrolments.own_courses import enrol_self
-from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
+from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.known_members import KnownMember, lock_known_members
 from tests.support.concurrency import run_overlapping
 from tests.training.factories import (
     NOW,
     course,
+    create_enrolments,
     deliver,
     elected,
     enrol,
@@ -69,7 +70,7 @@ def enrolling(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
     def work(session: Session) -> str:
         current_ids = lock_known_members(session, [member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
-        return enrol_members(session, course_session, list(current_ids.values()))[0].state
+        return create_enrolments(session, course_session, list(current_ids.values()))[0].state
 
     return work
 

@@ -15,7 +15,6 @@ from services.training.enrolments.queries import list_enrolments
 from services.training.enrolments.schemas import EnrolmentsQuery
 from services.training.enrolments.use_cases import (
     cancel_session,
-    enrol_members,
     fit_capacity,
     withdraw_enrolment,
 )
@@ -24,6 +23,7 @@ from tests.support.typed_requests import request_of
 from tests.training.factories import (
     completions,
     course,
+    create_enrolments,
     deliver,
     enrol,
     enrolment_states,
@@ -62,16 +62,16 @@ def test_members_beyond_capacity_join_waiting_list(
 def test_enrolments_are_numbered_from_one_across_requests(
     session: Session, two_seat_session: CourseSession
 ) -> None:
-    first = enrol_members(session, two_seat_session, [BO, ANNA])
-    second = enrol_members(session, two_seat_session, [CIA])
+    first = create_enrolments(session, two_seat_session, [BO, ANNA])
+    second = create_enrolments(session, two_seat_session, [CIA])
     assert [each.number for each in first + second] == [1, 2, 3]
 
 
 def test_repeated_enrolment_is_idempotent(
     session: Session, two_seat_session: CourseSession
 ) -> None:
-    first = enrol_members(session, two_seat_session, [ANNA])
-    assert enrol_members(session, two_seat_session, [ANNA]) == first
+    first = create_enrolments(session, two_seat_session, [ANNA])
+    assert create_enrolments(session, two_seat_session, [ANNA]) == first
     assert enrolment_states(session, two_seat_session) == {ANNA: "enrolled"}
 
 

@@ -262,12 +262,16 @@ def count_free_seats(session: Session, activity: Activity) -> int | None:
     """Return the number of free seats, or None if there is no limit. Public sign-ups take none."""
     if activity.capacity is None:
         return None
+    return max(0, activity.capacity - count_taken_seats(session, activity))
+
+
+def count_taken_seats(session: Session, activity: Activity) -> int:
     signed_up = select(func.count()).where(
         Signup.activity_id == activity.id, Signup.status == "signed_up", ~Signup.public
     )
     if activity.mode == "hybrid":
         signed_up = signed_up.where(~Signup.remote)
-    return max(0, activity.capacity - (session.scalar(signed_up) or 0))
+    return session.scalar(signed_up) or 0
 
 
 def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
@@ -293,15 +297,15 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
 def fill_free_seats(
     session: Session, activity: Activity, restored: Collection[Signup] = ()
 ) -> None:
-    """Fill free seats from the waiting list, in sign-up order.
+    """Fill free seats from the waiting list, in sign-up order, unless the activity is over.
 
     `restored` are sign-ups whose cancellation was just undone, and each gets a SignupRecorded
     event. The caller must have locked the activity.
     """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    seated = session.scalars(waiting.limit(count_free_seats(session, activity))).all()
-    for signup in seated:
+    free = count_free_seats(session, activity) if activity.ends_at > clock.now() else 0
+    for signup in session.scalars(waiting.limit(free)).all():
         signup.status = "signed_up"
         if signup not in restored:
             announce(session, activity, SeatAssigned(**_count_change(activity, signup)))

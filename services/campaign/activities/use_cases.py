@@ -27,7 +27,11 @@ from services.campaign.activities.kinds import check_kind
 from services.campaign.activities.leaders import announce_request, check_leader
 from services.campaign.activities.models import Activity, ConferenceYear
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
-from services.campaign.activities.signups import store_participants, update_signups
+from services.campaign.activities.signups import (
+    count_taken_seats,
+    store_participants,
+    update_signups,
+)
 from services.campaign.areas.models import Area
 from services.campaign.campaigns.campaigns import check_campaign
 from services.campaign.known_members import lock_merges
@@ -73,7 +77,7 @@ def change_activity(
 ) -> None:
     """Update a planned activity. The caller must hold the activity's row lock.
 
-    Participants who have already signed up keep their seats.
+    Participants keep their seats, so a capacity below their number raises Conflict.
     """
     changed = Activity(**{name: getattr(activity, name) for name in REQUEST_FIELDS})
     for name, value in _columns(request).items():
@@ -91,6 +95,8 @@ def change_activity(
     _check_change(session, tree, changed, changes.keys())
     for name, value in changes.items():
         setattr(activity, name, value)
+    if changes.get("capacity") and changes["capacity"] < count_taken_seats(session, activity):
+        raise Conflict("too_many_enrolled", "More people have a seat. Cancel some sign-ups first.")
     if "leader_id" in changes:
         activity.reset_leader_answer()
         announce_request(session, activity)

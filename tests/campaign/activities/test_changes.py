@@ -18,6 +18,7 @@ from tests.campaign.factories.activities import (
     activity_request,
     apply_change,
     make_activity,
+    past_times,
     sign_up,
 )
 from tests.campaign.factories.areas import area_request
@@ -148,10 +149,18 @@ def test_raising_signup_limit_admits_people_from_waiting_list(
 
     apply_change(session, activity, capacity=2)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
-    apply_change(session, activity, capacity=1)
+    with pytest.raises(Conflict, match="seat"), session.begin_nested():
+        apply_change(session, activity, capacity=1)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
     apply_change(session, activity, capacity=None)
     assert now() == ["signed_up"] * 4
+
+
+def test_nobody_gets_a_seat_after_the_activity(session: Session) -> None:
+    activity = make_activity(session, capacity=1)
+    _, waiting = (sign_up(session, activity) for _ in range(2))
+    apply_change(session, activity, **past_times(capacity=2))
+    assert session.get_one(Signup, waiting.id).status == "waiting"
 
 
 def test_switching_to_remote_mode_makes_existing_signups_remote(session: Session) -> None:

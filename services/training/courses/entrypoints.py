@@ -20,10 +20,11 @@ from infra.transport.http import Created, RawResponse
 from infra.validation.schema import from_attributes
 from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.programme_changes import find_faults, hand_over_courses
+from services.training.courses.programme_changes import find_faults
 from services.training.courses.sessions import calendar_entry
 from services.training.enrolments.queries import count_participants
-from services.training.enrolments.use_cases import cancel_session, fit_capacity
+from services.training.enrolments.unit_merges import hand_over_courses
+from services.training.enrolments.use_cases import cancel_session, update_participants
 
 
 def check_visible(caller: Caller, tree: Tree, course_session: CourseSession) -> None:
@@ -98,7 +99,7 @@ class CourseEntrypoints(Service):
         course_session, new = sessions.plan_session(session, tree, body)
         return Created(_session_responses(session, [course_session])[0], new)
 
-    @http("PATCH", "/sessions/<uuid:session_id>", "training:write", everyday=True)
+    @http("PATCH", "/sessions/<uuid:session_id>", "training:write", public=True, everyday=True)
     def change_session(
         self,
         session: Session,
@@ -108,7 +109,7 @@ class CourseEntrypoints(Service):
     ) -> sessions.SessionResponse:
         """Change a course session. Any added seats go to members on the waiting list."""
         if sessions.change_session(session, tree, course_session, body):
-            fit_capacity(session, course_session)
+            update_participants(session, course_session)
         return _session_responses(session, [course_session])[0]
 
     @http("GET", "/sessions", "training:read", public=True)
@@ -139,11 +140,13 @@ class CourseEntrypoints(Service):
         text = render(str(course_session.id), course.title, clock.today(), (occasion,))
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @http("POST", "/sessions/<uuid:session_id>/cancel", "training:write", everyday=True)
+    @http(
+        "POST", "/sessions/<uuid:session_id>/cancel", "training:write", public=True, everyday=True
+    )
     def cancel_session(
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest
     ) -> sessions.SessionResponse:
-        """Cancel a course session and all its enrolments."""
+        """Cancel a course session, and withdraw its enrolments and the offers of it."""
         cancel_session(session, course_session, body.reason)
         return _session_responses(session, [course_session])[0]
 

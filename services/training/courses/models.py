@@ -64,7 +64,7 @@ class Requirement(Base):
 STATUSES = ("planned", "cancelled")
 CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
 MAX_LENGTH = timedelta(days=400)
-MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "place", "address", "link")
+MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "mode", "place", "address", "link")
 CHANGEABLE_FIELDS = (*MOVING_FIELDS, "capacity", "open")
 
 
@@ -128,6 +128,22 @@ class CourseSession(Replayable):
         if self.ends_at is None:
             return self.starts_on < clock.today()
         return self.ends_at <= clock.now()
+
+    @property
+    def is_upcoming(self) -> bool:
+        """Whether the session has a date, and is neither over nor cancelled."""
+        return self.status == "planned" and not (self.always_open or self.is_over)
+
+    @property
+    def last_day(self) -> date:
+        return clock.day_of(self.ends_at) if self.ends_at else self.starts_on
+
+    @property
+    def last_offer_day(self) -> date:
+        """The last day on which an offer of this session counts. None counts if it is cancelled."""
+        if self.always_open:
+            return date.max
+        return self.last_day if self.status == "planned" else date.min
 
     def check_has_day(self) -> None:
         if self.always_open:

@@ -94,8 +94,11 @@ class SessionRequest:
 class SessionChange:
     """The fields to change. Omitted fields keep their values."""
 
+    starts_on: date = UNSET
+    """The new day of a session without times. Otherwise the day follows `starts_at`."""
     starts_at: SessionTime = UNSET
     ends_at: SessionTime = UNSET
+    mode: Mode = UNSET
     place: Municipality = UNSET
     address: Annotated[str | None, Text(max_length=200)] = UNSET
     link: Link | None = UNSET
@@ -149,7 +152,7 @@ class SessionEvent(TrainingEvent):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionMoved(SessionEvent, subject="session/{session_id}"):
-    """A course session got another day, time, place or link."""
+    """A course session got another day, time, mode, place or link."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -244,7 +247,7 @@ def change_session(
     The caller must hold the row lock on the course session.
     """
     request = replace(from_attributes(SessionRequest, course_session), **provided_fields(change))
-    if request.starts_at is not None:
+    if request.starts_at is not None and change.starts_on is UNSET:
         # Clear the date, so that it is derived from the start time.
         request = replace(request, starts_on=None)
     changed = _new_session(request)

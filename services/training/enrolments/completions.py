@@ -38,8 +38,8 @@ from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import required_courses
 from services.training.courses.models import Course, CourseKind, CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.queries import enrolments_of_members
-from services.training.enrolments.use_cases import find_obstacle
+from services.training.enrolments.queries import enrolments_of_members, lock_sessions_of
+from services.training.enrolments.use_cases import find_obstacle, refresh_seats
 from services.training.events import TrainingEvent
 from services.training.known_members import KnownMember, lock_known_members, unit_of
 from services.training.obligations.deadlines import INTRODUCTION
@@ -270,10 +270,10 @@ class _CompletionRules:
     def _check_participant(
         self, course_session: CourseSession, member_id: UUID, day: date, is_own: bool
     ) -> None:
-        """Check that the course session has begun and the member is enrolled in it.
+        """Check that the course session has begun, and that the member can have taken part.
 
-        A caller with access to the member's unit (`is_own`) may also record a member who never
-        enrolled, provided that the member would have been allowed to.
+        A member without a seat must have been allowed to enrol. If they are from another unit (not
+        `is_own`), they must also have enrolled, even if they are waiting or have withdrawn.
         """
         if not course_session.always_open:
             check_not_before("completed_on", day, course_session.starts_on, "the session starts")
@@ -282,23 +282,20 @@ class _CompletionRules:
             text = "The session has not begun. Record completions when it has."
             raise Conflict("course_session_not_begun", text)
         seat = self.seats.get((course_session.id, member_id))
-        if is_own and (seat is None or course_session.always_open):
-            required = self.required[course_session.course_id]
-            if problem := find_obstacle(course_session, required, self.states[member_id]):
-                raise retry_if_stale(invalid("member_id", problem.detail))
-        elif seat != "enrolled":
-            if not is_own:
-                raise unknown_member("member_id")
-            text = (
-                "The member has withdrawn or is waiting. Enrol them again, or free a seat, first."
-            )
-            raise invalid("member_id", text)
+        if seat == "enrolled" and not (is_own and course_session.always_open):
+            return
+        required = self.required[course_session.course_id]
+        problem = find_obstacle(course_session, required, self.states[member_id])
+        if not is_own and (problem or seat is None or course_session.always_open):
+            raise unknown_member("member_id")
+        if problem:
+            raise retry_if_stale(invalid("member_id", problem.detail))
 
 
 def void_completion(
     session: Session, can_access: UnitAccessCheck, completion_id: UUID
 ) -> Completion:
-    """Void a mistaken course completion. The member may then be owed that training again.
+    """Void a mistaken course completion. The member may then need an offer or a seat again.
 
     The call is idempotent.
     """
@@ -317,7 +314,10 @@ def void_completion(
             CourseCompletionVoided, completion, completion_id=completion.id, kind=course.kind
         )
         outbox.append(session, event)
+        booked = lock_sessions_of(session, [member_id])
         recompute_members(session, {member_id: None})
+        for each in booked:
+            refresh_seats(session, each)
     return completion
 
 

@@ -141,7 +141,7 @@ class EnrolmentEntrypoints(Service):
     ) -> Enrolment:
         """Withdraw a member from a course session.
 
-        The seat goes to the first member on the waiting list.
+        Unless the session is over, the seat goes to the first waiting member who can use it.
         """
         lock_known_members(session, [member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
@@ -167,7 +167,7 @@ class EnrolmentEntrypoints(Service):
     ) -> Created[Completion]:
         """Record that a member completed a course in this course session.
 
-        The member must have a seat, unless the caller has access to the member's unit. A member can
+        The member needs no seat, but a member of another unit must have enrolled. A member can
         complete a course at most once per year.
         """
         course_session = get_row(session, CourseSession, session_id)

@@ -73,6 +73,18 @@ def enrolments_of_members(
     return session.scalars(query.order_by(Enrolment.session_id, Enrolment.number)).all()
 
 
+def lock_sessions_of(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:
+    """Lock the course sessions in which these members were ever enrolled, in id order."""
+    enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
+    query = (
+        select(CourseSession)
+        .where(CourseSession.id.in_(enrolled))
+        .order_by(CourseSession.id)
+        .execution_options(populate_existing=True)
+    )
+    return session.scalars(query.with_for_update()).all()
+
+
 def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str) -> None:
     """Check that the member belongs to `unit` or one of its descendants.
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import func, select, update
@@ -19,10 +20,10 @@ from services.training.courses.sessions import SessionCancelled
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
 from services.training.events import TrainingEvent
-from services.training.known_members import resolve_merged_ids
-from services.training.obligations.models import MemberState, MemberStates
-from services.training.obligations.offers import offer_seats
-from services.training.obligations.records import has_completions
+from services.training.known_members import former_members, resolve_merged_ids
+from services.training.obligations.models import MemberState, MemberStates, member_states
+from services.training.obligations.offers import offer_seats, withdraw_void_offers
+from services.training.obligations.records import Completion, has_completions
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,8 +61,6 @@ class SeatReleased(EnrolmentEvent, subject="session/{session_id}"):
 
     seat_changes: int
 
-
-COMPLETED = "A member has completed the course in this session."
 
 ENROLMENTS_PER_PART = 200
 
@@ -109,7 +108,7 @@ def enrol_members(
 def _publish_recorded(
     session: Session, course_session: CourseSession, enrolments: Collection[Enrolment]
 ) -> None:
-    if course_session.is_over or course_session.always_open:
+    if not course_session.is_upcoming:
         return
     course_session.seat_changes += len(enrolments)
     events = (
@@ -126,7 +125,7 @@ def publish_release(
     session: Session, course_session: CourseSession, enrolment: Enrolment, member_id: UUID
 ) -> None:
     """Publish SeatReleased if the course session is upcoming. The session must be locked."""
-    if course_session.is_over or course_session.always_open or course_session.status != "planned":
+    if not course_session.is_upcoming:
         return
     course_session.seat_changes += 1
     event = SeatReleased(
@@ -172,7 +171,7 @@ def withdraw_enrolment(
     if enrolment.state != "withdrawn":
         if has_completions(session, course_session.id, member_id):
             raise Conflict(
-                "course_completed", "The member has completed the course in this session."
+                "course_completed", "The member completed the course here. Void that first."
             )
         if enrolment.state == "enrolled":
             publish_release(session, course_session, enrolment, member_id)
@@ -184,19 +183,13 @@ def withdraw_enrolment(
 def fill_free_seats(
     session: Session, course_session: CourseSession, restored: Collection[Enrolment] = ()
 ) -> None:
-    """Fill free seats from the waiting list, in order of enrolment.
+    """Fill free seats from the waiting list, in order of enrolment, unless the session is over.
 
     `restored` are enrolments whose withdrawal was just undone, and each gets an EnrolmentRecorded
     event. The course session must already be locked.
     """
     session.flush()
-    waiting = (
-        select(Enrolment)
-        .where(Enrolment.session_id == course_session.id, Enrolment.state == "waiting")
-        .order_by(Enrolment.number)
-        .limit(_free_places(session, course_session))
-    )
-    enrolments = session.scalars(waiting).all()
+    enrolments = _next_in_line(session, course_session)
     for enrolment in enrolments:
         enrolment.state = "enrolled"
     _offer_places(session, course_session, enrolments)
@@ -214,26 +207,68 @@ def fill_free_seats(
     _publish_recorded(session, course_session, restored)
 
 
-def fit_capacity(session: Session, course_session: CourseSession) -> None:
-    """Validate an edited course session, and fill free seats from the waiting list.
+def _next_in_line(session: Session, course_session: CourseSession) -> list[Enrolment]:
+    """Return the waiting enrolments that get the free seats.
 
-    Raises Conflict if more members are enrolled than the new capacity allows. Also raises Conflict
-    if the session now starts in the future although a member has completed it.
-
-    The caller must hold the row lock on the course session.
+    A member is passed over if they lack a required course, or have already completed this course in
+    the year that the session ends.
     """
-    if not course_session.has_begun and has_completions(session, course_session.id):
-        raise Conflict("course_session_completed", COMPLETED)
+    free = _free_places(session, course_session)
+    if free == 0 or course_session.is_over:
+        return []
+    query = select(Enrolment).filter_by(session_id=course_session.id, state="waiting")
+    waiting = session.scalars(query.order_by(Enrolment.number)).all()
+    states = member_states(session, [not_none(each.member_id) for each in waiting])
+    required = prerequisites_of(session, course_session)
+
+    def can_use_seat(member: MemberState) -> bool:
+        is_done = member.completion_in(course_session.course_id, course_session.last_day.year)
+        return not is_done and member.completed_courses.issuperset(required)
+
+    return [each for each in waiting if can_use_seat(states[not_none(each.member_id)])][:free]
+
+
+def update_participants(session: Session, course_session: CourseSession) -> None:
+    """Carry a change of a course session through to its offers and seats. It must be locked.
+
+    Raises Conflict if the session now starts after one of its completions, or has fewer seats than
+    members are enrolled.
+    """
+    completions = select(Completion).filter_by(session_id=course_session.id, voided_at=None)
+    completed = session.scalars(completions).all()
+    first_day = course_session.starts_on if course_session.has_begun else date.max
+    if any(each.completed_on < first_day for each in completed):
+        text = "A member completed the course before the new start. Void the completion first."
+        raise Conflict("course_session_completed", text)
+    of_session = select(Enrolment).filter_by(session_id=course_session.id)
+    enrolments = session.scalars(of_session.where(Enrolment.state != "withdrawn")).all()
+    void_ids = set(withdraw_void_offers(session, course_session))
+    # A member who left or was erased after the session kept their seat, but now it may be upcoming.
+    members = [each.member_id for each in enrolments if each.member_id]
+    gone = {None, *former_members(session, members)} - {each.member_id for each in completed}
+    for enrolment in enrolments:
+        if enrolment.offer_id in void_ids:
+            enrolment.offer_id = None
+        if course_session.is_upcoming and enrolment.member_id in gone:
+            enrolment.state = "withdrawn"
     capacity = course_session.capacity
     if capacity is not None and capacity < _count_enrolled(session, course_session):
         raise Conflict(
             "too_many_enrolled", "More members are enrolled. Withdraw some of them first."
         )
-    fill_free_seats(session, course_session)
+    refresh_seats(session, course_session)
+
+
+def refresh_seats(session: Session, course_session: CourseSession) -> None:
+    """Record the offers that an upcoming session's seats lack, and fill its free seats."""
+    if course_session.is_upcoming:
+        query = select(Enrolment).filter_by(session_id=course_session.id, offer_id=None)
+        _offer_places(session, course_session, session.scalars(query).all())
+        fill_free_seats(session, course_session)
 
 
 def cancel_session(session: Session, course_session: CourseSession, reason: str) -> None:
-    """Cancel a course session and withdraw all its enrolments.
+    """Cancel a course session and withdraw its enrolments and the offers of it.
 
     Raises Conflict if a member has completed the session, or if the session was already cancelled
     for a different reason. The caller must hold the row lock on the course session.
@@ -241,9 +276,11 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
     if not course_session.cancel(reason):
         return
     if has_completions(session, course_session.id):
-        raise Conflict("course_session_completed", COMPLETED)
+        text = "A member has completed the course in this session. Void the completion first."
+        raise Conflict("course_session_completed", text)
     enrolments = update(Enrolment).where(Enrolment.session_id == course_session.id)
     session.execute(enrolments.values(state="withdrawn", state_at_cancellation=Enrolment.state))
+    withdraw_void_offers(session, course_session)
     outbox.append(
         session, SessionCancelled(session_id=course_session.id, version=course_session.version)
     )

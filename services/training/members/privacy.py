@@ -125,5 +125,5 @@ def find_seats(session: Session, request: SeatsRequest) -> Seats:
 
 
 def _is_recent(held: CourseSession, enrolment: Enrolment) -> bool:
-    last = enrolment.enrolled_at if held.always_open else held.ends_at
-    return clock.today() - (clock.day_of(last) if last else held.starts_on) <= NAMES_VISIBLE_PERIOD
+    last_day = clock.day_of(enrolment.enrolled_at) if held.always_open else held.last_day
+    return clock.today() - last_day <= NAMES_VISIBLE_PERIOD

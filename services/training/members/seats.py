@@ -1,10 +1,10 @@
 """Updates enrolments when members leave, are merged or are erased."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import update
 from sqlalchemy.orm import Session
 
 from services.training.courses.models import CourseSession
@@ -20,12 +20,12 @@ def release_seats(session: Session, members: Collection[UUID]) -> None:
 
     The members must already be locked.
     """
-    _withdraw(session, _lock_sessions(session, members), members)
+    _withdraw(session, queries.lock_sessions_of(session, members), members)
 
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from unfinished course sessions, and anonymise their enrolments."""
-    _withdraw(session, _lock_sessions(session, members), members, is_erased=True)
+    _withdraw(session, queries.lock_sessions_of(session, members), members, is_erased=True)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
 
@@ -38,7 +38,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
     "withdrawn". If the states are equal, the earlier enrolment is kept.
     """
     members = {*current_ids, *current_ids.values()}
-    course_sessions = _lock_sessions(session, members)
+    course_sessions = queries.lock_sessions_of(session, members)
     by_person: defaultdict[tuple[UUID, UUID], list[Enrolment]] = defaultdict(list)
     for enrolment in queries.enrolments_of_members(session, course_sessions, members):
         if enrolment.member_id is not None:
@@ -55,11 +55,11 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
     session.flush()
     for (_, current_id), enrolments in by_person.items():
         enrolments[0].member_id = current_id
-    for course_session in course_sessions:
-        if course_session.id in freed and course_session.status == "planned":
-            use_cases.fill_free_seats(session, course_session)
     reassign_completions(session, current_ids)
     _withdraw(session, course_sessions, former_members(session, set(current_ids.values())))
+    for course_session in course_sessions:
+        if course_session.id in freed:
+            use_cases.fill_free_seats(session, course_session)
 
 
 def _withdraw(
@@ -87,15 +87,3 @@ def _withdraw(
             freed.add(enrolment.session_id)
     for session_id in sorted(freed):
         use_cases.fill_free_seats(session, open_sessions[session_id])
-
-
-def _lock_sessions(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:
-    """Lock the course sessions in which these members were ever enrolled, in id order."""
-    enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
-    query = (
-        select(CourseSession)
-        .where(CourseSession.id.in_(enrolled))
-        .order_by(CourseSession.id)
-        .execution_options(populate_existing=True)
-    )
-    return session.scalars(query.with_for_update()).all()

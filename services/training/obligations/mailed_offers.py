@@ -1,19 +1,23 @@
 """Records each mailed course invitation as an offer of training, which the party owes members."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import update
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.localisation import clock
-from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
+from services.training.courses.models import OBLIGATION_KINDS
 from services.training.known_members import erased_members, lock_members, resolve_merged_ids
-from services.training.obligations.offers import erase_offer_details
+from services.training.obligations.offers import (
+    OfferedSessions,
+    erase_offer_details,
+    lock_offered_sessions,
+)
 from services.training.obligations.records import Offer, remember_owners
 from services.training.obligations.use_cases import recompute_members
 
@@ -34,15 +38,13 @@ def store_mailed_offers(
     The party must offer new members certain courses. An offer is stored even if the member is not
     yet known to be owed one, because the `member_joined` event may arrive later.
     """
-    kinds = _owed_kinds(session, {event.data.session_id for event in events})
-    events = [event for event in events if event.data.session_id in kinds]
-    if not events:
-        return
     members = {event.data.member_id for event in events}
     lock_members(session, members)
     current_ids = resolve_merged_ids(session, members)
     lock_members(session, set(current_ids.values()) - members)
-    insert_ignore(session, Offer, [_offer(event.data, kinds) for event in events])
+    offered = lock_offered_sessions(session, {event.data.session_id for event in events})
+    offers = [_offer(each.data, offered) for each in events if each.data.session_id in offered]
+    insert_ignore(session, Offer, [each for each in offers if each.kind in OBLIGATION_KINDS])
     if bounced:
         ids = {event.data.offer_id for event in events}
         standing = update(Offer).where(Offer.id.in_(ids), Offer.withdrawn_at.is_(None))
@@ -57,23 +59,16 @@ def store_mailed_offers(
     recompute_members(session, {current_ids[event.data.member_id]: event for event in events})
 
 
-def _owed_kinds(session: Session, session_ids: Collection[UUID]) -> dict[UUID, str]:
-    """Map session ids to course kinds, for the kinds that the party must offer its members."""
-    query = (
-        select(CourseSession.id, Course.kind)
-        .join(Course, Course.id == CourseSession.course_id)
-        .where(CourseSession.id.in_(session_ids), Course.kind.in_(OBLIGATION_KINDS))
-    )
-    return dict(session.execute(query).all())
-
-
-def _offer(data: MailedOfferData, kinds: dict[UUID, str]) -> Offer:
+def _offer(data: MailedOfferData, offered: OfferedSessions) -> Offer:
+    course_session, kind = offered[data.session_id]
     return Offer(
         id=data.offer_id,
         member_id=data.member_id,
         session_id=data.session_id,
-        kind=kinds[data.session_id],
+        kind=kind,
         offered_on=data.offered_on,
         via="mail",
         recorded_at=clock.now(),
+        # The session may have been cancelled or moved since the mail was sent.
+        withdrawn_at=clock.now() if data.offered_on > course_session.last_offer_day else None,
     )

@@ -34,7 +34,6 @@ from services.training.known_members import erased_members, lock_known_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.models import (
     LOCK_ORDER,
-    OPEN_STATUSES,
     MemberState,
     MemberStates,
     Obligation,
@@ -44,6 +43,7 @@ from services.training.obligations.queries import UnitAccessCheck, require_any_u
 from services.training.obligations.records import Offer
 from services.training.obligations.use_cases import (
     lock_obligations,
+    recompute_members,
     recompute_obligations,
 )
 
@@ -113,8 +113,8 @@ def record_offers(
     """
     current_ids = lock_known_members(session, {each.member_id for each in requests})
     members = set(current_ids.values())
+    offered = lock_offered_sessions(session, {each.session_id for each in requests})
     obligations, states = _lock_unless_erased(session, members), member_states(session, members)
-    offered = _sessions_with_kinds(session, {each.session_id for each in requests})
     chosen: dict[UUID, Obligation] = {}
 
     def check(request: OfferRequest) -> None:
@@ -142,12 +142,15 @@ def record_offers(
 def offer_seats(
     session: Session, members: Collection[UUID], course_session: CourseSession
 ) -> Collection[Offer]:
-    """Record and return an offer for each enrolled member who is owed this kind of training."""
+    """Record and return an offer for each of these members who has yet to take such training.
+
+    An earlier offer makes no difference, because its session can still be cancelled.
+    """
     kind = get_row(session, Course, course_session.course_id).kind
     owed = (
         select(Obligation)
         .where(Obligation.member_id.in_(members), Obligation.kind == kind)
-        .where(Obligation.status.in_(OPEN_STATUSES))
+        .where(Obligation.status != "cancelled", Obligation.completed_on.is_(None))
         .order_by(*LOCK_ORDER)
     )
     obligations = session.scalars(owed.with_for_update()).all()
@@ -157,8 +160,9 @@ def offer_seats(
     stored: list[Offer] = []
     for part in in_chunks(obligations, OFFERS_PER_PART):
         states = member_states(session, {each.member_id for each in part})
-        offers = [_new_offer(each, seat(member_id=each.member_id)) for each in part]
-        stored += _insert(session, offers, part, states).values()
+        current = [each for each in part if not each.has_ended(states[each.member_id])]
+        offers = [_new_offer(each, seat(member_id=each.member_id)) for each in current]
+        stored += _insert(session, offers, current, states).values()
     return stored
 
 
@@ -206,6 +210,27 @@ def withdraw_offers(
     return latest
 
 
+def withdraw_void_offers(session: Session, course_session: CourseSession) -> Sequence[UUID]:
+    """Withdraw the offers that no longer count, after a session was moved or cancelled.
+
+    Returns their ids. The course session must be locked.
+    """
+    is_void_offer = (
+        Offer.session_id == course_session.id,
+        Offer.offered_on > course_session.last_offer_day,
+        Offer.withdrawn_at.is_(None),
+    )
+    members = set(session.scalars(select(Offer.member_id).where(*is_void_offer)))
+    if not members:
+        return []
+    # Obligations are locked before offers. A merge during the wait can give an offer a new member.
+    lock_obligations(session, members)
+    withdrawal = update(Offer).where(*is_void_offer).values(withdrawn_at=clock.now())
+    withdrawn = session.execute(withdrawal.returning(Offer.id, Offer.member_id)).all()
+    recompute_members(session, {each.member_id: None for each in withdrawn})
+    return [each.id for each in withdrawn]
+
+
 def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
     has_details = Offer.member_id.in_(members) & Offer.via.is_not(None)
     session.execute(update(Offer).where(has_details).values(via=None))
@@ -219,7 +244,12 @@ def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list
     return lock_obligations(session, members - erased_members(session, members))
 
 
-def _sessions_with_kinds(session: Session, ids: Collection[UUID]) -> OfferedSessions:
+def lock_offered_sessions(session: Session, ids: Collection[UUID]) -> OfferedSessions:
+    """Return these sessions, and keep them from being moved or cancelled until the commit."""
+    is_dated = CourseSession.id != CourseSession.course_id
+    dated = select(CourseSession).where(CourseSession.id.in_(ids), is_dated)
+    locking = dated.order_by(CourseSession.id).with_for_update(read=True)
+    session.execute(locking.execution_options(populate_existing=True)).all()
     query = select(CourseSession, Course.kind).join(Course, Course.id == CourseSession.course_id)
     rows = session.execute(query.where(CourseSession.id.in_(ids)))
     return {course_session.id: (course_session, kind) for course_session, kind in rows}

@@ -5,21 +5,30 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
 from infra.programme.tree import Tree
-from services.training.courses.programme_changes import hand_over_courses
+from services.training.enrolments.unit_merges import hand_over_courses
 from services.training.obligations import queries
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery
 from tests.training import factories
-from tests.training.factories import EDUCATION, STARTS, deliver, joined, transferred
+from tests.training.factories import EDUCATION, NOW, deliver, joined, transferred
 
 
-def test_successor_gets_courses_and_coming_sessions(session: Session, tree: Tree) -> None:
-    course, day = factories.course(session, tree, unit="1280"), STARTS.date()
+@pytest.mark.usefixtures("fixed_now")
+def test_successor_gets_courses_and_unfinished_sessions(session: Session, tree: Tree) -> None:
+    course, day = factories.course(session, tree, unit="1280"), NOW.date()
     coming = factories.plan_day(session, tree, course, day)
-    earlier = factories.plan_day(session, tree, course, day - timedelta(days=1))
+    running = factories.plan(session, tree, course, starts_at=NOW - timedelta(days=20))
+    unrecorded, recorded, cancelled = (
+        factories.plan_day(session, tree, course, day - timedelta(days=1)) for _ in range(3)
+    )
+    cancelled.cancel("weather")
+    for held, member_id in zip((running, recorded), factories.people(2), strict=True):
+        factories.join(session, member_id)
+        factories.record_completion(session, held, member_id, day)
 
     hand_over_courses(session, UnitMergeData(code="1280", into="1281", merged_on=day))
 
-    assert (course.unit, coming.unit, earlier.unit) == ("1281", "1281", "1280")
+    assert {each.unit for each in (course, coming, running, unrecorded)} == {"1281"}
+    assert {each.unit for each in (recorded, cancelled)} == {"1280"}
 
 
 def test_obligation_of_earlier_year_counts_in_old_unit(session: Session) -> None:

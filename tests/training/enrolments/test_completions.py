@@ -15,7 +15,11 @@ from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.completions import get_completion, list_completions
-from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
+from services.training.enrolments.use_cases import (
+    cancel_session,
+    update_participants,
+    withdraw_enrolment,
+)
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import DUE_ORDER, describe_obligations
 from tests.metrics.factories import recorded_statements
@@ -172,15 +176,14 @@ def test_completion_dated_before_session_or_in_future_is_rejected(
     assert completions_published(session) == []
 
 
-def test_only_enrolled_members_can_complete_course(
-    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
+def test_only_members_can_complete_course_without_a_seat(
+    session: Session, booked_session: CourseSession
 ) -> None:
-    full = plan_day(session, tree, basic_course, STARTS, capacity=1)
-    enrol(session, full, MEMBER, OTHER)
     withdraw_enrolment(session, booked_session, MEMBER)
-    for where, who in ((booked_session, MEMBER), (booked_session, uuid4()), (full, OTHER)):
+    deliver(session, [left(STARTS)])
+    for who in (MEMBER, uuid4()):
         with pytest.raises(Invalid) as refused:
-            record_completion(session, where, who, ENDS)
+            record_completion(session, booked_session, who, ENDS)
         assert list(refused.value.errors) == ["member_id"]
     assert completions_published(session) == []
 
@@ -206,7 +209,7 @@ def test_session_with_completions_cannot_be_postponed(
     later = {"starts_at": NOW + timedelta(days=1), "ends_at": NOW + timedelta(days=2)}
     change_session(session, tree, booked_session, request_of(SessionChange, later))
     with pytest.raises(Conflict):
-        fit_capacity(session, booked_session)
+        update_participants(session, booked_session)
 
 
 def test_completion_after_merge_is_credited_to_surviving_member(

@@ -13,7 +13,11 @@ from infra.domain.organisation import units
 from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
+from services.training.enrolments.use_cases import (
+    cancel_session,
+    update_participants,
+    withdraw_enrolment,
+)
 from tests.training import factories as make
 from tests.training.factories import LONG_AGO, NOW, STARTS, deliver, enrol, plan
 
@@ -34,7 +38,7 @@ def published(session: Session, name: str, field: str) -> list[Any]:
 
 def change(session: Session, course_session: CourseSession, **changes: Any) -> None:
     change_session(session, units.load_tree(session), course_session, SessionChange(**changes))
-    fit_capacity(session, course_session)
+    update_participants(session, course_session)
 
 
 def test_new_enrolments_are_published_but_replays_are_not(

@@ -15,7 +15,7 @@ from services.training.enrolments.queries import list_enrolments
 from services.training.enrolments.schemas import EnrolmentsQuery
 from services.training.enrolments.use_cases import (
     cancel_session,
-    fit_capacity,
+    update_participants,
     withdraw_enrolment,
 )
 from services.training.service import TrainingService
@@ -105,13 +105,13 @@ def test_capacity_cannot_drop_below_number_enrolled(
     assert change_session(
         session, tree, two_seat_session, request_of(SessionChange, {"capacity": 3})
     )
-    fit_capacity(session, two_seat_session)
+    update_participants(session, two_seat_session)
     assert list(enrolment_states(session, two_seat_session).values()) == ["enrolled"] * 3 + [
         "waiting"
     ]
     change_session(session, tree, two_seat_session, request_of(SessionChange, {"capacity": 2}))
     with pytest.raises(Conflict):
-        fit_capacity(session, two_seat_session)
+        update_participants(session, two_seat_session)
 
 
 @pytest.mark.parametrize("gone", [True, False], ids=["left", "unknown"])

@@ -25,6 +25,9 @@ const MAX_BATCH = 1000;
 export const hasBegun = ({ starts_at, starts_on }) =>
   starts_at ? Date.parse(starts_at) <= Date.now() : (starts_on ?? "") <= today();
 
+/** @param {Session} session */
+const isOver = ({ ends_at, starts_on }) => (ends_at ? Date.parse(ends_at) <= Date.now() : (starts_on ?? "") < today());
+
 /** @type {(session_id: string, member_id: string, mistake: boolean) => Promise<unknown>} */
 const withdraw = (session_id, member_id, mistake) =>
   post("/training/sessions/{session_id}/enrolments/{member_id}/withdraw", {
@@ -60,7 +63,7 @@ const nameOf = ({ name, guestName, number }) => name ?? guestName ?? t("courses.
 /** @type {(session: Session, participant: Participant) => Promise<void>} */
 function askToWithdraw(session, participant) {
   const name = nameOf(participant);
-  const isReplaced = participant.state === "enrolled" && session.waiting > 0;
+  const isReplaced = participant.state === "enrolled" && session.waiting > 0 && !isOver(session);
   const question = {
     title: t("courses.withdraw_title", { name }),
     consequence: t(isReplaced ? "courses.withdraw_replaced" : "courses.withdraw_about"),
@@ -101,7 +104,7 @@ async function complete({ id: session_id, starts_on, ends_at }, participants) {
 
 /** @type {(session: Session, participant: Participant) => unknown} */
 function rowButtons(session, participant) {
-  const { member_id, completion_id, state, name } = participant;
+  const { member_id, completion_id, name } = participant;
   if (!member_id) return nothing;
   const look = /** @type {const} */ ({ variant: "tertiary", about: nameOf(participant) });
   if (completion_id) {
@@ -111,9 +114,8 @@ function rowButtons(session, participant) {
     };
     return button(t("courses.void"), () => act(takeBack), look);
   }
-  const canComplete = state === "enrolled" && hasBegun(session);
   return html`
-    ${canComplete ? button(t("courses.complete"), () => act(() => complete(session, [participant])), look) : nothing}
+    ${hasBegun(session) ? button(t("courses.complete"), () => act(() => complete(session, [participant])), look) : nothing}
     ${name === undefined ? nothing : button(t("courses.withdraw"), () => askToWithdraw(session, participant), look)}`;
 }
 
@@ -158,7 +160,8 @@ export function participantCards(first) {
       const left = seated.filter((each) => each.member_id && !each.completion_id).slice(0, MAX_BATCH);
       const completeAll = button(t("courses.complete_all"), () => act(() => complete(session, left)));
       const actions = hasBegun(session) && left.length > 1 && completeAll;
-      const queueView = html`<p class="soft">${t("courses.queue_about")}</p>${queue.view(waiting)}`;
+      const about = isOver(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
+      const queueView = html`${about}${queue.view(waiting)}`;
       return html`${card({ title: t("courses.list.enrolled"), actions }, seats.view(seated))}
         ${waiting.length ? card({ title: t("courses.list.waiting") }, queueView) : nothing}`;
     });

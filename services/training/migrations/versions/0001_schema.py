@@ -179,6 +179,7 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
     )
     op.create_index("offer_by_member", "offer", ["member_id"])
+    op.create_index("offer_by_session", "offer", ["session_id"])
     op.create_table(
         "elected_office",
         sa.Column("role_id", sa.Uuid, primary_key=True),

@@ -33,7 +33,8 @@ export default {
   "courses.calendar_file": "course.ics",
   "courses.calendar": "Calendar file",
   "courses.cancel": "Cancel the session",
-  "courses.cancel_about": "All participants get an e-mail and lose their seats. This cannot be undone.",
+  "courses.cancel_about":
+    "All participants get an e-mail and lose their seats. Offers of the session no longer count. This cannot be undone.",
   "courses.cancelled": "The session is cancelled.",
   "courses.cancelled_because": "Cancelled: {reason}.",
   "courses.reason": "Reason",

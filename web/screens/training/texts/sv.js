@@ -33,7 +33,8 @@ export default {
   "courses.calendar_file": "kurs.ics",
   "courses.calendar": "Kalenderfil",
   "courses.cancel": "Ställ in",
-  "courses.cancel_about": "Alla anmälda får e-post och förlorar sin plats. Det går inte att ångra.",
+  "courses.cancel_about":
+    "Alla anmälda får e-post och förlorar sin plats. Erbjudanden om kurstillfället räknas inte längre. Det går inte att ångra.",
   "courses.cancelled": "Kurstillfället är inställt.",
   "courses.cancelled_because": "Inställt: {reason}.",
   "courses.reason": "Orsak",

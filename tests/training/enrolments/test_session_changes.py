@@ -1,0 +1,187 @@
+"""Tests that a change to a course session reaches its seats, offers and completions."""
+
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.core.errors import Conflict, Invalid
+from infra.domain.organisation import units
+from infra.events.event import Event
+from infra.programme.tree import Tree
+from services.training.courses.catalogue import CourseChange, change_course, require_courses
+from services.training.courses.models import Course, CourseSession
+from services.training.courses.sessions import SessionChange, change_session
+from services.training.enrolments.completions import (
+    SessionCompletionRequest,
+    complete_courses,
+    void_completion,
+)
+from services.training.enrolments.use_cases import (
+    cancel_session,
+    update_participants,
+    withdraw_enrolment,
+)
+from services.training.obligations.mailed_offers import MailedOfferData
+from services.training.obligations.offers import OfferRequest, record_offer
+from tests.training import factories as make
+from tests.training.factories import EDUCATION, NOW, deliver, enrol, enrolment_states, plan_day
+
+pytestmark = pytest.mark.usefixtures("fixed_now", "members")
+
+ANNA, BO, CIA, GUEST = make.people(4)
+TODAY = NOW.date()
+PAST, COMING = TODAY - timedelta(days=5), TODAY + timedelta(days=5)
+JOINED = date(2026, 1, 10)
+
+
+@pytest.fixture
+def members(session: Session, fixed_now: None) -> None:
+    deliver(session, [make.joined(JOINED, each) for each in (ANNA, BO, CIA)])
+    deliver(session, [make.joined(JOINED, GUEST, unit="0180")])
+
+
+@pytest.fixture
+def coming(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
+    return plan_day(session, tree, basic_course, COMING, capacity=1)
+
+
+@pytest.fixture
+def past(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
+    return plan_day(session, tree, basic_course, PAST, capacity=1)
+
+
+def change(session: Session, course_session: CourseSession, **changes: Any) -> None:
+    change_session(session, units.load_tree(session), course_session, SessionChange(**changes))
+    update_participants(session, course_session)
+
+
+def status(session: Session, member_id: UUID) -> str:
+    return make.obligation_statuses(session, member_id)[EDUCATION]
+
+
+def mail_offer(session: Session, session_id: UUID, member_id: UUID) -> None:
+    data = MailedOfferData(
+        offer_id=uuid4(), member_id=member_id, session_id=session_id, offered_on=TODAY
+    )
+    deliver(session, [Event(uuid4(), "mail", "mail.course_offered.v1", "", data, 1, "one")])
+
+
+def test_nobody_gets_a_seat_after_the_session(session: Session, past: CourseSession) -> None:
+    enrol(session, past, ANNA, BO)
+    withdraw_enrolment(session, past, ANNA)
+    change(session, past, capacity=5)
+    assert enrolment_states(session, past) == {ANNA: "withdrawn", BO: "waiting"}
+
+
+def test_member_who_completed_the_course_is_passed_over_until_that_is_voided(
+    session: Session, past: CourseSession, coming: CourseSession
+) -> None:
+    enrol(session, coming, ANNA, BO, CIA)
+    completion, _ = make.record_completion(session, past, BO, PAST)
+    withdraw_enrolment(session, coming, ANNA)
+    change(session, coming, capacity=2)
+    assert enrolment_states(session, coming) == {ANNA: "withdrawn", BO: "waiting", CIA: "enrolled"}
+
+    void_completion(session, lambda _: True, completion.id)
+    assert enrolment_states(session, coming)[BO] == "enrolled"
+
+
+def test_member_who_lacks_a_required_course_is_passed_over(
+    session: Session, tree: Tree, basic_course: Course, coming: CourseSession
+) -> None:
+    enrol(session, coming, ANNA, BO, CIA)
+    first = make.course(session, tree)
+    make.record_completion(session, plan_day(session, tree, first, PAST), CIA, PAST)
+    require_courses(session, basic_course, [first.id])
+    withdraw_enrolment(session, coming, ANNA)
+    assert enrolment_states(session, coming) == {ANNA: "withdrawn", BO: "waiting", CIA: "enrolled"}
+
+
+def test_organiser_records_completions_of_waiting_and_withdrawn_members(
+    session: Session, past: CourseSession
+) -> None:
+    enrol(session, past, ANNA, BO, GUEST)
+    withdraw_enrolment(session, past, BO)
+    requests = [
+        SessionCompletionRequest(session_id=past.id, member_id=each, completed_on=PAST)
+        for each in (BO, GUEST)
+    ]
+    outcomes = complete_courses(session, lambda unit: unit == "1280", requests)
+    assert [each.status for each in outcomes] == ["created", "created"]
+
+
+def test_cancellation_withdraws_every_kind_of_offer(
+    session: Session, coming: CourseSession
+) -> None:
+    enrol(session, coming, ANNA)
+    request = OfferRequest(member_id=BO, session_id=coming.id, offered_on=TODAY)
+    record_offer(session, lambda _: True, request)
+    mail_offer(session, coming.id, CIA)
+    assert {status(session, each) for each in (ANNA, BO, CIA)} == {"met"}
+
+    cancel_session(session, coming, "too_few")
+    mail_offer(session, coming.id, GUEST)
+    assert {status(session, each) for each in (ANNA, BO, CIA, GUEST)} == {"open"}
+
+
+def test_seat_in_another_session_still_counts_after_a_cancellation(
+    session: Session, tree: Tree, basic_course: Course, coming: CourseSession
+) -> None:
+    enrol(session, coming, ANNA)
+    enrol(session, plan_day(session, tree, basic_course, COMING), ANNA)
+    cancel_session(session, coming, "too_few")
+    assert status(session, ANNA) == "met"
+
+
+def test_offer_of_self_paced_course_counts_after_it_closes(session: Session, tree: Tree) -> None:
+    course = make.course(session, tree, always_open=True)
+    change_course(session, course, CourseChange(always_open=False))
+    mail_offer(session, course.id, ANNA)
+    assert status(session, ANNA) == "met"
+
+
+def test_seat_is_no_offer_if_the_session_turns_out_to_be_earlier(
+    session: Session, coming: CourseSession
+) -> None:
+    enrol(session, coming, ANNA)
+    change(session, coming, starts_on=PAST)
+    assert status(session, ANNA) == "open"
+    change(session, coming, starts_on=COMING)
+    assert status(session, ANNA) == "met"
+
+
+def test_postponed_session_frees_the_seats_of_those_who_have_left(
+    session: Session, past: CourseSession
+) -> None:
+    enrol(session, past, ANNA, BO, CIA)
+    deliver(session, [make.left(TODAY, ANNA), make.erased(BO)])
+    change(session, past, starts_on=COMING)
+    assert enrolment_states(session, past) == {
+        ANNA: "withdrawn",
+        None: "withdrawn",
+        CIA: "enrolled",
+    }
+
+
+def test_session_cannot_start_after_one_of_its_completions(
+    session: Session, past: CourseSession
+) -> None:
+    make.record_completion(session, past, ANNA, PAST)
+    with pytest.raises(Conflict, match="Void"):
+        change(session, past, starts_on=PAST + timedelta(days=1))
+
+
+def test_new_mode_is_announced_as_a_move(session: Session, coming: CourseSession) -> None:
+    change(session, coming, mode="remote")
+    assert (coming.mode, make.published(session)[-1][0]) == ("remote", "session_moved")
+
+
+def test_new_day_must_agree_with_the_times(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    with pytest.raises(Invalid) as refused:
+        change(session, make.plan(session, tree, basic_course), starts_on=COMING)
+    assert list(refused.value.errors) == ["starts_on"]

@@ -1,0 +1,279 @@
+"""Compares the seats, offers and goals with a simple model, after a random history of courses."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from tempfile import TemporaryDirectory
+from typing import Any
+from unittest.mock import patch
+from uuid import UUID
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from sqlalchemy.orm import Session
+
+from infra.core.errors import Problem
+from infra.database import Database
+from infra.domain.organisation import units
+from infra.localisation import clock
+from services.training.courses.models import CourseSession
+from services.training.courses.sessions import SessionChange, change_session
+from services.training.enrolments.completions import void_completion
+from services.training.enrolments.models import STATES
+from services.training.enrolments.unit_merges import hand_over_courses
+from services.training.enrolments.use_cases import (
+    cancel_session,
+    update_participants,
+    withdraw_enrolment,
+)
+from tests.metrics.factories import board, create_metrics, publish
+from tests.support.example_counts import max_examples
+from tests.training import factories as make
+
+pytestmark = pytest.mark.slow
+
+OLD_UNIT, NEW_UNIT = "1001", "1002"
+MEMBERS = make.people(4)
+TODAY, JOINED = make.NOW.date(), date(2026, 1, 10)
+AUTUMN = make.NOW.replace(month=10)
+DAYS = [TODAY + timedelta(days=each) for each in (5, 0, -5, -10, 300)]
+
+
+@dataclass(frozen=True)
+class Step:
+    """One action. It uses only some of the values, and numbers choose among what exists."""
+
+    action: str
+    session: int
+    member: int
+    day: date
+    capacity: int | None
+
+
+@dataclass
+class ModelSession:
+    row: CourseSession
+    day: date
+    capacity: int | None
+    unit: str
+    is_cancelled: bool = False
+    seats: dict[UUID, str] = field(default_factory=dict)
+    offered: set[UUID] = field(default_factory=set)
+
+    @property
+    def taken(self) -> int:
+        return list(self.seats.values()).count("enrolled")
+
+    @property
+    def has_room(self) -> bool:
+        return self.capacity is None or self.taken < self.capacity
+
+
+@dataclass
+class ModelCompletion:
+    id: UUID
+    member: UUID
+    held: ModelSession
+    day: date
+    unit: str
+
+
+class History:
+    """Applies each action both to the training service and to the model.
+
+    There is one course. All offers are made today, and all completions are in this year.
+    """
+
+    def __init__(self, session: Session) -> None:
+        self.session, self.unit, self.members = session, OLD_UNIT, list(MEMBERS)
+        self.sessions: list[ModelSession] = []
+        self.completions: list[ModelCompletion] = []
+        branches = [make.registered(each, "branch", "skane") for each in (OLD_UNIT, NEW_UNIT)]
+        units.apply_unit_events(session, branches)
+        self.tree = units.load_tree(session)
+        self.course = make.course(session, self.tree)
+        make.deliver(session, [make.joined(JOINED, each, unit=NEW_UNIT) for each in MEMBERS])
+
+    def plan(self, step: Step) -> None:
+        values: dict[str, Any] = {"capacity": step.capacity, "unit": self.unit}
+        row = make.plan_day(self.session, self.tree, self.course, step.day, **values)
+        self.sessions.append(ModelSession(row, step.day, **values))
+
+    def move(self, step: Step) -> None:
+        self._change(step, step.day, self._choose(step)[0].capacity)
+
+    def resize(self, step: Step) -> None:
+        self._change(step, self._choose(step)[0].day, step.capacity)
+
+    def cancel(self, step: Step) -> None:
+        held, _ = self._choose(step)
+        with self._attempt(is_refused=bool(self._completions_in(held))):
+            cancel_session(self.session, held.row, "other")
+            held.is_cancelled, held.offered = True, set()
+            held.seats = dict.fromkeys(held.seats, "withdrawn")
+
+    def enrol(self, step: Step) -> None:
+        held, member = self._choose(step)
+        with self._attempt(is_refused=held.is_cancelled):
+            make.enrol(self.session, held.row, member)
+            if held.seats.get(member, "withdrawn") == "withdrawn":
+                held.seats.pop(member, None)
+                held.seats[member] = "enrolled" if held.has_room else "waiting"
+                self._settle(held)
+
+    def withdraw(self, step: Step) -> None:
+        held, member = self._choose(step)
+        has_completed = any(each.member == member for each in self._completions_in(held))
+        state = held.seats.get(member)
+        is_refused = state is None or (has_completed and state != "withdrawn")
+        with self._attempt(is_refused):
+            withdraw_enrolment(self.session, held.row, member)
+            held.seats[member] = "withdrawn"
+            self._settle(held)
+
+    def complete(self, step: Step) -> None:
+        held, member = self._choose(step)
+        if self._completion_of(member):
+            return
+        with self._attempt(held.is_cancelled or held.day > TODAY):
+            stored, _ = make.record_completion(self.session, held.row, member, held.day)
+            self.completions.append(ModelCompletion(stored.id, member, held, held.day, held.unit))
+
+    def void(self, step: Step) -> None:
+        if completion := self._completion_of(self._choose(step)[1]):
+            void_completion(self.session, lambda _: True, completion.id)
+            self.completions.remove(completion)
+            self._settle(*self.sessions)
+
+    def merge_members(self, step: Step) -> None:
+        duplicate, survivor = self._choose(step)[1], self.members[step.session % len(self.members)]
+        if duplicate == survivor:
+            return
+        make.deliver(self.session, [make.merged(duplicate, survivor)])
+        self.members.remove(duplicate)
+        if (completion := self._completion_of(duplicate)) and not self._completion_of(survivor):
+            completion.member = survivor
+        for held in self.sessions:
+            both = [each for each in held.seats if each in (duplicate, survivor)]
+            for worse in sorted(both, key=lambda each: STATES.index(held.seats[each]))[1:]:
+                del held.seats[worse]
+            held.seats = {
+                survivor if each == duplicate else each: state for each, state in held.seats.items()
+            }
+            held.offered = {survivor if each == duplicate else each for each in held.offered}
+        self._settle(*self.sessions)
+
+    def merge_units(self, _step: Step) -> None:
+        merge = units.UnitMergeData(code=OLD_UNIT, into=NEW_UNIT, merged_on=TODAY)
+        hand_over_courses(self.session, merge)
+        self.unit = NEW_UNIT
+        for held in self.sessions:
+            if held.day >= TODAY or not (held.is_cancelled or self._completions_in(held)):
+                held.unit = NEW_UNIT
+
+    def offered_members(self) -> set[UUID]:
+        completed = {each for each in self.members if self._completion_of(each)}
+        return completed.union(*(each.offered for each in self.sessions))
+
+    def _change(self, step: Step, day: date, capacity: int | None) -> None:
+        held, _ = self._choose(step)
+        is_refused = (
+            (held.is_cancelled and (day, capacity) != (held.day, held.capacity))
+            or (capacity is not None and capacity < held.taken)
+            or any(each.day < day for each in self._completions_in(held))
+        )
+        with self._attempt(is_refused):
+            change = SessionChange(starts_on=day, capacity=capacity)
+            if change_session(self.session, self.tree, held.row, change):
+                update_participants(self.session, held.row)
+            held.day, held.capacity = day, capacity
+            if day < TODAY:
+                held.offered = set()
+            self._settle(held)
+
+    def _settle(self, *sessions: ModelSession) -> None:
+        """Give the free seats of coming sessions to those who can use them, and count offers."""
+        for held in (each for each in sessions if each.day >= TODAY):
+            for member in held.seats:
+                is_done = self._completion_of(member) is not None
+                can_use = not is_done or held.day.year > TODAY.year
+                if held.seats[member] == "waiting" and held.has_room and can_use:
+                    held.seats[member] = "enrolled"
+                if held.seats[member] == "enrolled" and not is_done:
+                    held.offered.add(member)
+
+    def _choose(self, step: Step) -> tuple[ModelSession, UUID]:
+        held = self.sessions[step.session % len(self.sessions)]
+        return held, self.members[step.member % len(self.members)]
+
+    def _completion_of(self, member: UUID) -> ModelCompletion | None:
+        return next((each for each in self.completions if each.member == member), None)
+
+    def _completions_in(self, held: ModelSession) -> list[ModelCompletion]:
+        return [each for each in self.completions if each.held is held]
+
+    @contextmanager
+    def _attempt(self, is_refused: bool) -> Iterator[None]:
+        """Expect the service to refuse the block's first call, or to accept it."""
+        with pytest.raises(Problem) if is_refused else nullcontext(), self.session.begin_nested():
+            yield
+
+
+ACTIONS = [
+    *["enrol"] * 5,
+    *["withdraw", "complete", "move"] * 2,
+    *["plan", "resize", "cancel", "void", "merge_members", "merge_units"],
+]
+STEPS = st.builds(
+    Step,
+    action=st.sampled_from(ACTIONS),
+    session=st.integers(0, 3),
+    member=st.integers(0, 3),
+    day=st.sampled_from(DAYS),
+    capacity=st.sampled_from([1, 2, None]),
+)
+
+
+def check_seats_and_offers(history: History) -> None:
+    for held in history.sessions:
+        seats = make.enrolment_states(history.session, held.row)
+        seats.pop(None, None)
+        assert (list(seats.items()), held.row.unit) == (list(held.seats.items()), held.unit)
+    for member in history.members:
+        status = make.get_obligation(history.session, make.EDUCATION, member).status
+        assert status == ("met" if member in history.offered_members() else "open")
+
+
+def check_goals(history: History) -> None:
+    """Count training's events, and read the goals when all deadlines have passed."""
+    with TemporaryDirectory() as folder, patch.object(clock, "now", lambda: AUTUMN):
+        metrics = create_metrics(folder)
+        events = make.published(history.session)
+        counted = [each for each in events if each[0].startswith(("obligation", "course"))]
+        metrics.handle([publish(metrics, each) for each in counted])
+        goals = {each: board(metrics, each, today=AUTUMN.date()) for each in (OLD_UNIT, NEW_UNIT)}
+        metrics.database.close()
+    for unit, of_unit in goals.items():
+        completed = sum(each.unit == unit for each in history.completions)
+        assert of_unit["courses_completed"].value == completed
+    share = len(history.offered_members()) / len(history.members)
+    assert goals[NEW_UNIT]["member_education_offered"].value == pytest.approx(share, abs=0.001)
+
+
+@max_examples(80)
+@given(steps=st.lists(STEPS, min_size=15, max_size=40))
+def test_seats_offers_and_goals_follow_the_model(
+    module_database: Database, steps: list[Step]
+) -> None:
+    with patch.object(clock, "now", lambda: make.NOW), module_database.transaction() as session:
+        savepoint = session.begin_nested()
+        history = History(session)
+        for day in (DAYS[0], DAYS[2]):
+            history.plan(Step("plan", 0, 0, day, 1))
+        for step in steps:
+            getattr(history, step.action)(step)
+            check_seats_and_offers(history)
+        check_goals(history)
+        savepoint.rollback()

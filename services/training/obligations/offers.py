@@ -246,12 +246,12 @@ def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list
 
 def lock_offered_sessions(session: Session, ids: Collection[UUID]) -> OfferedSessions:
     """Return these sessions, and keep them from being moved or cancelled until the commit."""
-    is_dated = CourseSession.id != CourseSession.course_id
-    dated = select(CourseSession).where(CourseSession.id.in_(ids), is_dated)
-    locking = dated.order_by(CourseSession.id).with_for_update(read=True)
-    session.execute(locking.execution_options(populate_existing=True)).all()
     query = select(CourseSession, Course.kind).join(Course, Course.id == CourseSession.course_id)
-    rows = session.execute(query.where(CourseSession.id.in_(ids)))
+    rows = session.execute(query.where(CourseSession.id.in_(ids))).all()
+    if dated := [each.id for each, _ in rows if not each.always_open]:
+        locking = select(CourseSession).where(CourseSession.id.in_(dated))
+        locking = locking.order_by(CourseSession.id).with_for_update(read=True)
+        session.scalars(locking.execution_options(populate_existing=True)).all()
     return {course_session.id: (course_session, kind) for course_session, kind in rows}
 
 

@@ -17,8 +17,9 @@ from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
 from services.training.enrolments.own_courses import enrol_self
-from services.training.enrolments.use_cases import withdraw_enrolment
+from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
 from services.training.known_members import KnownMember, lock_known_members
+from services.training.obligations.offers import OfferRequest, record_offer
 from tests.support.concurrency import run_overlapping
 from tests.training.factories import (
     NOW,
@@ -50,7 +51,7 @@ def race_database(postgresql: Database, monkeypatch: pytest.MonkeyPatch) -> Data
         members = (
             "membership_start, membership_end, training_merged_member, training_member_departure"
         )
-        session.execute(text(f"TRUNCATE {tables}, obligation, {members}, outbox"))
+        session.execute(text(f"TRUNCATE {tables}, obligation, offer, {members}, outbox"))
         join(session, *people(24))
     return postgresql
 
@@ -265,3 +266,18 @@ def test_survivor_of_a_merge_during_the_wait_is_locked(race_database: Database) 
     assert later.result() == {CIA}
     # A lock that was kept from the first attempt would break the order.
     assert free_before_lock[-1] == {ANNA, BO, CIA}
+
+
+def test_offer_that_races_with_a_cancellation_is_withdrawn(race_database: Database) -> None:
+    session_id = create_session(race_database, 1)
+    request = OfferRequest(member_id=ANNA, session_id=session_id, offered_on=NOW.date())
+
+    def cancel(session: Session) -> None:
+        cancel_session(session, get_row(session, CourseSession, session_id, lock=True), "other")
+
+    run_overlapping(
+        race_database, lambda session: record_offer(session, lambda _: True, request), cancel
+    ).result()
+
+    with race_database.read_only() as session:
+        assert get_obligation(session, "member_education", ANNA).offered_on is None

@@ -242,6 +242,8 @@ def owed_training(
 
 def first_completions(session: Session, members: Collection[UUID], kind: str) -> dict[UUID, date]:
     """Return the day on which each member first completed a course of this kind."""
+    if not members:
+        return {}
     query = (
         select(CompletedTraining.member_id, func.min(CompletedTraining.completed_on))
         .where(CompletedTraining.member_id.in_(members), CompletedTraining.kind == kind)

@@ -14,15 +14,17 @@ from sqlalchemy import (
     Table,
     bindparam,
     delete,
+    exists,
     func,
     literal,
     select,
     union_all,
+    update,
 )
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
-from infra.database import insert_ignore
+from infra.database import insert_ignore, upsert_all
 from services.campaign.areas.models import RETURN_LATER, Area, Door, Visit
 from services.campaign.areas.queries import current_assignment
 from services.campaign.areas.schemas import MAX_DOOR_COUNT, MAX_LISTED_DOORS, Entrance
@@ -40,9 +42,12 @@ AREA_SUMMARIES = (
     # Lock rows in a fixed order to avoid deadlocks.
     .order_by(AREAS.id)
 )
-DOORS_IN_USE = (
-    "Somebody has the area or has visited its doors, so its `entrances` can only get other labels. "
-    "Create another area for other doors."
+AREA_ASSIGNED = (
+    "Somebody has the area, so its `entrances` can only get other labels. Take it back first."
+)
+ENTRANCE_MOVED = (
+    "Visits in this round refer to the entrances by position. Keep their order and add new ones "
+    "last, or begin the next round first."
 )
 
 
@@ -165,6 +170,7 @@ def _last_visited_in(number: ColumnElement[int]) -> Select[Any]:
     return (
         select(*columns)
         .where(DOORS.area_id == bindparam("area_id"), DOORS.round == number)
+        .where(DOORS.ordinal.is_not(None))
         .order_by(DOORS.ordinal)
         .limit(bindparam("limit"))
     )
@@ -226,22 +232,33 @@ def change_entrances(
 ) -> None:
     """Replace an area's entrances. The caller must hold the area's row lock.
 
-    The doors can change only while the area is unassigned and has no visits. Otherwise, changing
-    them raises Conflict.
+    Raises Conflict if the doors change while the area is assigned, or if an entrance changes its
+    position during a round with visits.
     """
     stored = entrances_of(area)
+    is_visited = exists().where(Door.area_id == area.id, Door.round == area.round)
+    if _has_moved(stored, entrances) and session.scalar(select(is_visited)):
+        raise Conflict("doors_in_use", ENTRANCE_MOVED, {"entrances": [ENTRANCE_MOVED]})
     if [each.floor_doors for each in entrances] != [each.floor_doors for each in stored]:
         area.door_count = door_count_of_entrances(entrances, door_count)
     if door_references(entrances) != door_references(stored):
-        _remove_doors(session, area)
-        add_doors(session, area, entrances)
+        _replace_doors(session, area, door_references(entrances))
     area.entrances = entrances_as_json(entrances)
 
 
-def _remove_doors(session: Session, area: Area) -> None:
-    doors = Door.area_id == area.id
-    visits = select(Visit.id).where(Visit.door_id.in_(select(Door.id).where(doors)))
-    is_visited = session.scalar(visits.limit(1)) is not None
-    if is_visited or current_assignment(session, area.id) is not None:
-        raise Conflict("doors_in_use", DOORS_IN_USE, {"entrances": [DOORS_IN_USE]})
-    session.execute(delete(Door).where(doors))
+def _has_moved(before: Sequence[Entrance], after: Sequence[Entrance]) -> bool:
+    """Whether any label is now at the position of another entrance."""
+    labels = {each.label for each in before}
+    pairs = zip(before, after, strict=False)
+    return any(new.label != old.label and new.label in labels for old, new in pairs)
+
+
+def _replace_doors(session: Session, area: Area, references: Sequence[str]) -> None:
+    """Make `references` the area's list of doors, and keep all visits and counts."""
+    if current_assignment(session, area.id) is not None:
+        raise Conflict("doors_in_use", AREA_ASSIGNED, {"entrances": [AREA_ASSIGNED]})
+    session.execute(update(Door).filter_by(area_id=area.id).values(ordinal=None))
+    doors = [new_door(area.id, each, number) for number, each in enumerate(references, start=1)]
+    upsert_all(session, Door, doors, "ordinal")
+    is_visited = exists().where(Visit.door_id == Door.id)
+    session.execute(delete(Door).filter_by(area_id=area.id, ordinal=None).where(~is_visited))

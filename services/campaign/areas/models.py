@@ -96,8 +96,9 @@ class AreaAssignment(Replayable):
 class Door(Base):
     """A door in an area.
 
-    `ordinal` is its position in the walking order, starting at 1 with no gaps. `round`, `outcome`
-    and `visited_at` describe the latest visit. `round` is 0 until the first visit.
+    `ordinal` is its position in the walking order, starting at 1 with no gaps. It is None for a
+    removed door that is kept for its visits. `round`, `outcome` and `visited_at` describe the
+    latest visit. `round` is 0 until the first visit.
     """
 
     __tablename__ = "door"
@@ -105,7 +106,7 @@ class Door(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
     reference: Mapped[str] = mapped_column(String(64))
-    ordinal: Mapped[int]
+    ordinal: Mapped[int | None]
     round: Mapped[int]
     outcome: Mapped[str | None] = mapped_column(String(20))
     visited_at: Mapped[datetime | None] = mapped_column(UtcDateTime)

@@ -188,7 +188,8 @@ class AreaChange:
 
     A new campaign or `mode` (reporting each door, or only totals) applies from the next time the
     area is assigned. Entrance labels can be changed at any time. Floors and doors can be changed
-    only while the area is unassigned and has no visits.
+    while the area is unassigned, which does not affect what was counted. During a round with
+    visits, the entrances must keep their positions in the list.
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET

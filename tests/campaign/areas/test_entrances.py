@@ -14,7 +14,7 @@ from infra.validation.schema import load
 from services.campaign.areas.doors import get_area_summary, list_next_doors
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
-from services.campaign.areas.use_cases import change_area
+from services.campaign.areas.use_cases import begin_round, change_area
 from services.campaign.door_knocking.hand_outs import list_held_areas
 from tests.campaign.factories.areas import (
     HOUR,
@@ -25,7 +25,7 @@ from tests.campaign.factories.areas import (
     release,
     submit_area,
 )
-from tests.campaign.factories.visits import log_batch, visit_request
+from tests.campaign.factories.visits import log_batch, round_totals, visit_request
 
 TWO = [Entrance(label="12 A", floors=2, doors=1), Entrance(label="12 B", floors=1, doors=3)]
 
@@ -104,34 +104,53 @@ def test_all_areas_assigned_to_volunteer_are_listed(
         assert len(list_held_areas(session, units.load_tree(session), "1280", "volontär 7")) == 21
 
 
-def test_doors_cannot_change_once_area_is_assigned_or_visited(
+def change_entrances(database: Database, area_id: UUID, *entrances: Entrance) -> Area:
+    with database.transaction() as session:
+        area = get_row(session, Area, area_id, lock=True)
+        change_area(session, units.load_tree(session), area, AreaChange(entrances=list(entrances)))
+        return area
+
+
+def test_only_labels_can_change_while_area_is_assigned(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW)
     area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
-
-    def change(*entrances: Entrance) -> Area:
-        with database.transaction() as session:
-            area = get_row(session, Area, area_id, lock=True)
-            request = AreaChange(entrances=list(entrances))
-            change_area(session, units.load_tree(session), area, request)
-            return area
-
     low = Entrance(label="12 A", floors=1, doors=2)
-    assert change(low).door_count == 2
-    assert next_doors(database, area_id) == ["1.1.1", "1.1.2"]
+    assert change_entrances(database, area_id, low).door_count == 2
     assign(database, area_id)
     with pytest.raises(Conflict, match="other labels"):
-        change(*TWO)
-    visit = visit_request(area_id, "1.1.2", "declined", hours=0)
-    assert log_batch(database, visit) == [True]
-    release(database, area_id)
-    with pytest.raises(Conflict, match="other labels"):
-        change(*TWO)
-    assert change(replace(low, label="12 C")).entrances == [
+        change_entrances(database, area_id, *TWO)
+    assert change_entrances(database, area_id, replace(low, label="12 C")).entrances == [
         {"label": "12 C", "floors": 1, "doors": 2}
     ]
-    assert next_doors(database, area_id) == ["1.1.1"]
+    assert next_doors(database, area_id) == ["1.1.1", "1.1.2"]
+
+
+def test_doors_are_corrected_after_visits_without_changing_the_counts(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    freeze_clock(monkeypatch, NOW)
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
+    assign(database, area_id)
+    outcomes = {"2.1.1": "conversation", "2.1.3": "return_later"}
+    log_batch(database, *(visit_request(area_id, *each, hours=0) for each in outcomes.items()))
+    release(database, area_id)
+    corrected = [replace(TWO[0], floors=3), replace(TWO[1], doors=2)]
+
+    change_entrances(database, area_id, *corrected)
+    assert next_doors(database, area_id) == ["1.1.1", "1.2.1", "1.3.1", "2.1.2"]
+    assert round_totals(database, area_id) == [(1, 2, 2, 1)]
+
+    change_entrances(database, area_id, *TWO)
+    assert next_doors(database, area_id) == ["1.1.1", "1.2.1", "2.1.2", "2.1.3"]
+
+    with pytest.raises(Conflict, match="next round"):
+        change_entrances(database, area_id, TWO[1])
+    with database.transaction() as session:
+        begin_round(session, get_row(session, Area, area_id, lock=True), 2)
+    change_entrances(database, area_id, TWO[1])
+    assert next_doors(database, area_id) == ["1.1.1", "1.1.2", "1.1.3"]
 
 
 def test_visit_to_removed_door_is_refused_with_area_error(

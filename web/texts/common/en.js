@@ -316,7 +316,8 @@ export default {
   "refusal.course_session_over": "The session is over. Only its organiser can correct the participants.",
   "refusal.departure_recorded":
     "The member has already left, on another day or for another reason. Correct that departure instead.",
-  "refusal.doors_in_use": "Floors and doors can change only while nobody has the area and nobody has been there.",
+  "refusal.doors_in_use":
+    "Floors and doors can change only while nobody has the area. If this round has visits, keep the addresses in their order, or begin a new round first.",
   "refusal.email_address_shared": "Another member has that address. Enter one that is theirs alone.",
   "refusal.email_address_unreachable":
     "Mail cannot reach your address in the register. Ask the {role.register} to correct it.",

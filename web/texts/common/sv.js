@@ -320,7 +320,8 @@ export default {
   "refusal.course_session_over": "Kurstillfället har redan varit. Bara arrangören kan rätta deltagarlistan.",
   "refusal.departure_recorded":
     "Medlemmen har redan gått ur, en annan dag eller av ett annat skäl. Rätta det utträdet i stället.",
-  "refusal.doors_in_use": "Våningar och dörrar kan bara ändras när ingen har området och ingen har varit där.",
+  "refusal.doors_in_use":
+    "Våningar och dörrar kan bara ändras när ingen har området. Har någon knackat i den här omgången behöver adresserna stå kvar i samma ordning, annars börjar du en ny omgång först.",
   "refusal.email_address_shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "refusal.email_address_unreachable":
     "Det går inte att mejla till din adress i registret. Be {role.register} att rätta den.",

@@ -367,7 +367,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("area_id", sa.Uuid, sa.ForeignKey("area.id"), nullable=False),
         sa.Column("reference", sa.String(64), nullable=False),
-        sa.Column("ordinal", sa.Integer, nullable=False),
+        sa.Column("ordinal", sa.Integer),
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("outcome", sa.String(20)),
         sa.Column("visited_at", INSTANT),

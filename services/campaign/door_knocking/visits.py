@@ -215,8 +215,8 @@ class _VisitBatch:
         if request.visited_at > self._now + CLOCK_TOLERANCE:
             message = "The instant is in the future. Set the clock of the phone."
             raise invalid("visited_at", message)
-        self._tree.check_active_on(area.unit, self._day_of(request), "area_id")
         assignment = self._assignment_of(request)
+        self._tree.check_active_on(assignment.unit, self._day_of(request), "area_id")
         if (area.id, assignment.round) in self._closed_rounds:
             message = "The round ended long ago. Report a conversation without its area."
             raise invalid("visited_at", message)

@@ -161,6 +161,7 @@ def test_cancelling_series_spares_earlier_and_cancelled_dates(session: Session) 
 
 def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> None:
     first, *later = plan(session, tuesdays())
+    cancel_activity(session, first, "other")
     hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=later[0].held_on))
 
     cancel_series(session, first, "other")

@@ -1,20 +1,65 @@
 from datetime import date
+from uuid import uuid4
 
+import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import Unit, UnitMergeData, resolve_merge
+from services.campaign.areas.election_districts import ElectionDistrict
+from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import make_activity, past_times
+from tests.campaign.factories.visits import make_area_with_doors, make_past_assignment
+
+MERGE = UnitMergeData(code="1280", into="1281", merged_on=date(2026, 6, 2))
 
 
-def test_successor_gets_coming_activities_except_board_meetings(session: Session) -> None:
-    coming, past = make_activity(session), make_activity(session, **past_times())
+def test_successor_gets_unfinished_activities_except_board_meetings(session: Session) -> None:
+    coming = make_activity(session)
+    unreported, held = (make_activity(session, **past_times()) for _ in range(2))
+    held.hold(None)
     board = make_activity(session, kind="board_meeting")
+    past_board = make_activity(session, kind="board_meeting", **past_times())
 
-    hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=date(2026, 6, 2)))
+    hand_over(session, MERGE)
 
-    assert (coming.unit, coming.version, past.unit) == ("1281", 2, "1280")
+    assert (coming.unit, coming.version, unreported.unit, held.unit) == ("1281", 2, "1281", "1280")
     assert (board.unit, board.status) == ("1280", "cancelled")
+    assert (past_board.unit, past_board.status) == ("1280", "planned")
+
+
+@pytest.mark.parametrize(("owner", "is_kept"), [("1280", False), ("skane", True)])
+def test_successor_gets_areas_with_the_campaigns_that_include_it(
+    session: Session, owner: str, is_kept: bool
+) -> None:
+    campaign = Campaign(
+        id=uuid4(), unit=owner, name="Höst", method="door_knocking", starts_on=MERGE.merged_on,
+        topics=[], share_texts=[], arguments=[], digest=b"",
+    )  # fmt: skip
+    session.add(campaign)
+    area = session.get_one(Area, make_area_with_doors(session))
+    ended, active = (
+        session.get_one(AreaAssignment, make_past_assignment(session, area.id)) for _ in range(2)
+    )
+    ended.ended_at, active.ended_at = ended.until, None
+    area.campaign_id = active.campaign_id = campaign.id
+
+    hand_over(session, MERGE)
+
+    assert (area.unit, active.unit, ended.unit) == ("1281", "1281", "1280")
+    assert {area.campaign_id, active.campaign_id} == {campaign.id if is_kept else None}
+
+
+def test_successor_gets_the_election_districts_that_it_lacks(session: Session) -> None:
+    for unit, code in (("1280", "a"), ("1280", "b"), ("1281", "b")):
+        session.add(ElectionDistrict(unit=unit, code=code, name=unit, borders=[]))
+
+    hand_over(session, MERGE)
+
+    names = select(ElectionDistrict.code, ElectionDistrict.name).filter_by(unit="1281")
+    assert dict(session.execute(names).all()) == {"a": "1280", "b": "1281"}
 
 
 def test_late_merge_follows_its_successors_own_merge(session: Session) -> None:

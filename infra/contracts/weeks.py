@@ -135,8 +135,18 @@ class Seats:
 
 
 @dataclass(frozen=True, kw_only=True)
-class NearestSeats:
+class UnreportedSessions(Group):
+    """A unit's own course sessions that await a report. The details are those of the earliest."""
+
+    session_id: UUID
+    title: str
+    enrolled: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrainingWeek:
     seats: Seats | None
+    unreported: UnreportedSessions | None = None
 
 
 Remedy = Literal["knock", "talk", "plan", "teach"]
@@ -220,4 +230,4 @@ GET_CAMPAIGN_WEEK = Call("campaign", "get_week", WeekRequest, Calendars)
 GET_MEMBERSHIP_WEEK = Call("membership", "get_week", WeekRequest, PeopleOfUnits)
 LIST_OFFICERS = Call("membership", "list_officers", OfficersRequest, Officers)
 GET_METRICS_WEEK = Call("metrics", "get_week", WeekRequest, GoalPaces)
-GET_TRAINING_WEEK = Call("training", "get_week", WeekRequest, NearestSeats)
+GET_TRAINING_WEEK = Call("training", "get_week", WeekRequest, TrainingWeek)

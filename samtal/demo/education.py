@@ -50,6 +50,9 @@ def sessions(plan: Plan) -> Iterator[StoryEvent]:
             ids = {"id": plan.id("session", kind, day), "course_id": _course_id(plan, kind)}
             body = {**ids, "unit": ROOT, "starts_on": day, "mode": "remote"}
             yield StoryEvent(planned_on, [Request("training", "/sessions", body)])
+        # The demo has no completions of leader education, and the party would be asked for them.
+        path = f"/sessions/{plan.id('session', LEADERS, day)}/nobody-completed"
+        yield StoryEvent(day, [Request("training", path, {"nobody_completed": True})])
 
 
 def _next_session(day: date) -> date:

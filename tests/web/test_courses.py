@@ -2,21 +2,23 @@
 
 import re
 from datetime import timedelta
+from typing import Any
 from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from infra.localisation.clock import add_months, today
+from infra.localisation.clock import add_months, now, rfc3339, today
+from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import press_last, row_with
+from tests.web.controls import click, press_last, row_with, submit
 from tests.web.menus import choose_list, choose_more, open_tab
 from tests.web.steps.mailbox import recipients
-from tests.web.steps.members import add_member
+from tests.web.steps.members import add_member, create
 
 
 def choose(page: Page, *names: str) -> None:
@@ -98,7 +100,8 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     page.get_by_label("Dag", exact=True).fill(str(today()))
     page.get_by_label("Från", exact=True).fill("00:00")
     press_last(page, "Spara")
-    press_last(page, "Alla gick kursen")
+    press_last(page, "Bocka av")
+    press_last(page, "Spara")
     expect(page.get_by_text("2 deltagare är klara.")).to_be_visible()
     press_last(page, "Ta bort markeringen: Cilla Carp")
     expect(page.get_by_role("button", name="Markera som klar: Cilla Carp")).to_be_visible()
@@ -111,6 +114,70 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     page.goto("/goals")
     shown = page.locator("[data-goal=member_education_offered]")
     expect(shown).to_contain_text(re.compile(r"100\s%.*Av de 4 .* har 1 gått", re.DOTALL))
+
+
+@pytest.mark.story(26)
+def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
+    unit, names = unused_branch(), ("Alva Ahl", "Bo Berg", "Cilla Carp", "Dan Dahl", "Eva Ek")
+    joined_on = str(today() - timedelta(days=30))
+    alva, bo, cilla, dan, eva = (add_member(embedded, unit, n, joined_on=joined_on) for n in names)
+    sign_in(page, embedded, "study_organiser", unit, joined_on="2020-01-01")
+    body = {"kind": "member_education", "title": "Ny här", "unit": unit}
+    course_id = create(embedded, "training", "/courses", body)
+    embedded.settle()
+    token = embedded.token("training:write", unit=unit)
+
+    def platform(method: str, path: str, **body: object) -> Any:
+        return ok(embedded.call(method, "training", f"/sessions{path}", body, token=token))
+
+    def times(days: int) -> dict[str, str]:
+        start = now() + timedelta(days=days)
+        return {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
+
+    plan = {"course_id": course_id, "unit": unit, "mode": "physical", "open": False, **times(7)}
+    first, second = (platform("POST", "", capacity=2, **plan)["id"] for _ in range(2))
+    platform("POST", f"/{first}/enrolments", member_ids=[alva, bo, cilla, dan])
+    platform("POST", f"/{first}/enrolments/{bo}/withdraw")
+    platform("POST", f"/{second}/enrolments", member_ids=[eva])
+    platform("POST", f"/{second}/cancel", reason="too_few")
+    page.goto("/courses")
+    expect(page.locator("tbody th")).to_have_count(2)
+    expect(row_with(page, "Eva Ek")).to_be_visible()
+
+    platform("PATCH", f"/{first}", **times(-2))
+    page.goto("/")
+    click(page, "Bocka av vilka som gick en kurs")
+    page.get_by_label("Cilla Carp").uncheck()
+    page.get_by_label("Dan Dahl").check()
+    press_last(page, "Lägg till någon annan")
+    page.get_by_role("dialog").get_by_role("searchbox").fill("Eva")
+    click(page, "Eva Ek")
+    expect(page.get_by_label("Eva Ek")).to_be_checked()
+    check_accessibility(page)
+    submit(page, "Spara", "3 deltagare är klara.")
+    expect(page.locator(".week")).not_to_contain_text("Bocka av")
+
+    embedded.settle()
+    recorded = ok(embedded.call("GET", "training", f"/completions?unit={unit}"))["items"]
+    assert {each["member_id"] for each in recorded} == {alva, dan, eva}
+    year = recorded[0]["completed_on"][:4]
+    board = ok(embedded.call("GET", "metrics", f"/goals?unit={unit}&year={year}"))
+    assert board["counters"]["courses_completed"] == 3
+
+
+def test_unreported_session_is_noted_until_nobody_completed_it(
+    page: Page, embedded: System
+) -> None:
+    unit, day = unused_branch(), today() - timedelta(days=1)
+    plan_session(embedded, unit, "academy", days=-1)
+    sign_in(page, embedded, "chair", unit)
+    page.goto(f"/annual-report?year={day.year}")
+    expect(page.locator(".report")).to_contain_text("Möten: 0. Kurstillfällen: 1.")
+    page.goto("/courses/sessions")
+    expect(page.locator("main h2")).to_have_text(["Att bocka av", "Kommande", "Hållna"])
+    click(page, "Bocka av")
+    submit(page, "Ingen gick kursen", "ingen gick kursen")
+    expect(page.locator("main h2")).to_have_text(["Kommande", "Hållna"])
 
 
 def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> None:

@@ -85,10 +85,10 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(page.locator(".curve")).to_have_count(0)
     # The branch has never finished its checklist.
     expect(page.locator(".week")).to_contain_text("Första dagen, steg 2")
-    expect(page.locator(".week")).to_contain_text("Årsskiftet, steg 3 av 5")
+    expect(page.locator(".week")).to_contain_text("Årsskiftet, steg 4 av 6")
     check_accessibility(page)
     page.locator("a[href*=year_turn]").click()
-    expect(page.locator(".all-steps")).to_contain_text("2 av 5 steg klara")
+    expect(page.locator(".all-steps")).to_contain_text("3 av 6 steg klara")
     check_accessibility(page)
 
     expect(page.get_by_role("button", name="Markera som klart")).to_be_visible()

@@ -27,6 +27,7 @@ PAGES = {
     "answer_consultation": "/consultations?",
     "handle_proposals": "/consultations/proposals?",
     "report_activities": "/activities?list=unreported&own=1&",
+    "record_completions": "/courses/sessions?",
     "knock": "/doors?",
     "talk": "/doors/reports?",
     "teach": "/courses?",

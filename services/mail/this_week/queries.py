@@ -54,9 +54,8 @@ def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = 
     if the reader has a role other than a leader's, such as welcome officer.
     """
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
-    sources = [each for each in WEEK_CALLS if is_local or each != "training"]
     request = WeekRequest(unit=unit, skip_branch_work=not is_local and not _specialities(roles))
-    responses = _fetch_all(lookups, request, sources)
+    responses = _fetch_all(lookups, request, list(WEEK_CALLS))
     facts = _facts(tree, unit, responses)
     missing = _missing(responses)
     steps: list[Thing] = []
@@ -101,7 +100,7 @@ def is_mailed(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
     """Return the overdue items on the weekly to-do lists of a unit and of its child units.
 
-    The training and metrics services are not called, because their data (free course seats and
+    The training and metrics services are not called, because their data (course sessions and
     goals) never makes an item overdue.
     """
     request = WeekRequest(unit=unit, children=True)
@@ -133,7 +132,9 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         responses.get("metrics"),
     )
     calendar, branches = None, []
-    if calendars and tree.check_known(unit).kind in ABOVE_BRANCHES:
+    training = responses.get("training")
+    is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
+    if calendars and not is_local:
         nodes = map(tree.check_known, tree.subtree(unit))
         codes = [node.code for node in nodes if node.kind == "branch" and node.open]
         branches = _calendars(tree, codes, calendars)
@@ -142,7 +143,7 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
     return Facts(
         today=clock.today(),
         people=people and next((each for each in people.items if each.unit == unit), None),
-        nearest=responses.get("training"),
+        nearest=training if is_local else None,
         calendar=calendar,
         branches=branches,
         unanswered=calendars and calendars.unanswered.get(unit),
@@ -150,6 +151,7 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         goals=goals.items if goals else (),
         targets_year=goals and goals.targets_year,
         unreported=calendars and calendars.unreported,
+        unreported_sessions=training and training.unreported,
         waiting=(people.waiting if people else {}) | (calendars.waiting if calendars else {}),
     )
 

@@ -12,10 +12,11 @@ from infra.contracts.weeks import (
     Calendar,
     GoalPace,
     Group,
-    NearestSeats,
     PeopleFacts,
     Remedy,
     Seats,
+    TrainingWeek,
+    UnreportedSessions,
 )
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import UnitCode
@@ -28,6 +29,7 @@ Kind = Literal[
     "answer_hosts",
     "reinstate_members",
     "report_activities",
+    "record_completions",
     "record_fees",
     "remind_of_fee",
     "end_lapses",
@@ -75,6 +77,7 @@ class Thing:
     activity_id: UUID | None = None
     branches: list[UnitCode] = field(default_factory=list)
     seats: Seats | None = None
+    sessions: UnreportedSessions | None = None
     goal: GoalPace | None = None
     remedy: Remedy | None = None
     is_undone: bool = False
@@ -129,6 +132,7 @@ SCOPES_OF_ACTIONS: Mapping[Kind | Remedy, str] = {
     "answer_hosts": "campaign:activities",
     "reinstate_members": "membership:fees",
     "report_activities": "campaign:activities",
+    "record_completions": "training:write",
     "record_fees": "membership:fees",
     "remind_of_fee": "membership:fees",
     "end_lapses": "membership:write",
@@ -159,6 +163,7 @@ SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": 
 """The things that would be repeated by the advice on how to catch up on a goal."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
+    "record_completions",
     "print_report",
     "set_targets",
     "answer_consultation",
@@ -186,7 +191,7 @@ class Facts:
 
     today: date
     people: PeopleFacts | None = None
-    nearest: NearestSeats | None = None
+    nearest: TrainingWeek | None = None
     calendar: Calendar | None = None
     branches: Sequence[Calendar] = ()
     unanswered: Group | None = None
@@ -194,6 +199,7 @@ class Facts:
     goals: Sequence[GoalPace] = ()
     targets_year: int | None = None
     unreported: Group | None = None
+    unreported_sessions: UnreportedSessions | None = None
     waiting: Mapping[str, int] = field(default_factory=dict)
     """The counts for the kinds that need no rule, because they are listed whenever any wait."""
 
@@ -213,6 +219,13 @@ def report_activities(facts: Facts) -> Thing | None:
     if not (ended := facts.unreported):
         return None
     return Thing(kind="report_activities", count=ended.count, day=ended.first_on)
+
+
+def record_completions(facts: Facts) -> Thing | None:
+    """Suggest recording who completed the course sessions that have ended."""
+    if not (ended := facts.unreported_sessions):
+        return None
+    return Thing(kind="record_completions", count=ended.count, day=ended.first_on, sessions=ended)
 
 
 def set_targets(facts: Facts) -> Thing | None:
@@ -335,6 +348,7 @@ RULES = (
     check_expelled,
     confirm_board,
     report_activities,
+    record_completions,
     set_targets,
     call_newcomers,
     answer_consultation,

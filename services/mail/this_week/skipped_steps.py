@@ -11,8 +11,8 @@ from infra.localisation import clock
 from infra.validation.fields import ChoiceField, UnitCode
 
 STEPS = (
-    "report_activities", "end_lapses", "print_report", "set_targets", "hold_meeting",
-    "enter_board", "name", "register", "fee", "contact", "privacy", "chairs",
+    "report_activities", "record_completions", "end_lapses", "print_report", "set_targets",
+    "hold_meeting", "enter_board", "name", "register", "fee", "contact", "privacy", "chairs",
     "branch_chairs", "invitations", "targets", "members", "officers", "activity", "course",
     "mentor", "task",
 )  # fmt: skip

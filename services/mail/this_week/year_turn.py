@@ -6,7 +6,15 @@ from datetime import date, timedelta
 
 from infra.contracts.weeks import Calendars, GoalPaces, PeopleOfUnits, year_turn_ends_on
 from infra.programme.current import PROGRAMME
-from services.mail.this_week.rules import Facts, State, Thing, end_lapses, report_activities
+from services.mail.this_week.rules import (
+    Facts,
+    Kind,
+    State,
+    Thing,
+    end_lapses,
+    record_completions,
+    report_activities,
+)
 
 RUNNING_TERM = timedelta(days=183)
 """A term that ends sooner than this after the annual meeting was up for election there."""
@@ -23,10 +31,15 @@ def list_steps(
     if today > year_turn_ends_on(today):
         return []
     steps = []
-    if (ended := report_activities(facts)) and ended.day and ended.day.year < today.year:
-        steps.append(replace(ended, state="open"))
-    elif goals.has_last_report:
-        steps.append(Thing(kind="report_activities", state="done"))
+    reports: dict[Kind, Thing | None] = {
+        "report_activities": report_activities(facts),
+        "record_completions": record_completions(facts),
+    }
+    for kind, ended in reports.items():
+        if ended and ended.day and ended.day.year < today.year:
+            steps.append(replace(ended, state="open"))
+        elif goals.has_last_report:
+            steps.append(Thing(kind=kind, state="done"))
     if lapses := end_lapses(facts):
         steps.append(replace(lapses, state="open"))
     elif people.records_fees:

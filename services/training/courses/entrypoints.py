@@ -22,6 +22,7 @@ from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.programme_changes import find_faults
 from services.training.courses.sessions import calendar_entry
+from services.training.enrolments import unreported
 from services.training.enrolments.queries import count_participants
 from services.training.enrolments.unit_merges import hand_over_courses
 from services.training.enrolments.use_cases import cancel_session, update_participants
@@ -117,7 +118,8 @@ class CourseEntrypoints(Service):
         self, session: Session, tree: Tree, query: sessions.SessionsQuery
     ) -> Page[sessions.SessionResponse]:
         """List the course sessions of a unit and its sub-units, earliest first."""
-        page = sessions.list_sessions(session, tree, query)
+        conditions = [unreported.is_unreported()] if query.stage == "unreported" else []
+        page = sessions.list_sessions(session, tree, query, *conditions)
         return Page(_session_responses(session, page.items), page.next)
 
     @http("GET", "/sessions/<uuid:session_id>", "training:read", public=True)
@@ -128,6 +130,17 @@ class CourseEntrypoints(Service):
 
         If the session is marked `open`, callers from any unit can read it.
         """
+        return _session_responses(session, [course_session])[0]
+
+    @http("POST", "/sessions/<uuid:session_id>/nobody-completed", "training:write", everyday=True)
+    def set_nobody_completed(
+        self,
+        session: Session,
+        course_session: CourseSession,
+        body: unreported.NobodyCompletedRequest,
+    ) -> sessions.SessionResponse:
+        """Report that nobody completed the course in this session, or undo that."""
+        unreported.set_nobody_completed(session, course_session, body.nobody_completed)
         return _session_responses(session, [course_session])[0]
 
     @http("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")

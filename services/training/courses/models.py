@@ -94,6 +94,7 @@ class CourseSession(Replayable):
     open: Mapped[bool]
     status: Mapped[str] = mapped_column(String(20), server_default="planned")
     cancel_reason: Mapped[str | None] = mapped_column(String(20))
+    nobody_completed: Mapped[bool] = mapped_column(default=False, server_default=false())
     version: Mapped[int] = mapped_column(server_default="1")
     seat_changes: Mapped[int] = mapped_column(server_default="0")
     digest: Mapped[bytes | None]
@@ -168,6 +169,7 @@ class CourseSession(Replayable):
         self.check_planned()
         for name in CHANGEABLE_FIELDS:
             setattr(self, name, getattr(changed, name))
+        self.nobody_completed &= self.has_begun
         self.version += 1
 
     def cancel(self, reason: str) -> bool:

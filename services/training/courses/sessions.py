@@ -6,7 +6,7 @@ from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError, validate
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import Mode
@@ -120,6 +120,8 @@ class SessionResponse(SessionRequest):
     """The number of members on the waiting list."""
     completed: int
     """The number of members who completed the course in this session."""
+    nobody_completed: bool
+    """Whether the organiser reported that nobody completed it. Later completions override this."""
     status: Annotated[str, ChoiceField(*STATUSES)]
     """The session's status. It remains `planned` even after the session has taken place."""
     cancel_reason: Annotated[str | None, ChoiceField(*CANCEL_REASONS)]
@@ -129,8 +131,11 @@ class SessionResponse(SessionRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
-    stage: Annotated[str | None, ChoiceField("upcoming", "begun")] = None
-    """Only sessions that are `upcoming`, or have `begun` (latest first). Omits self-paced ones."""
+    stage: Annotated[str | None, ChoiceField("upcoming", "begun", "unreported")] = None
+    """Only sessions that are `upcoming`, or have `begun` (latest first). Omits self-paced ones.
+
+    A session is `unreported` from its end until somebody records who completed it.
+    """
     course_id: UUID | None = None
     """Only sessions of this course."""
     from_: Annotated[date | None, IsoDate(data_key="from")] = None
@@ -170,18 +175,21 @@ class SessionChanged(TrainingEvent, subject="session/{session_id}"):
 announce_changes(CourseSession, lambda key: SessionChanged(session_id=key), SessionResponse)
 
 
-def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[CourseSession]:
+def list_sessions(
+    session: Session, tree: Tree, query: SessionsQuery, *conditions: ColumnElement[bool]
+) -> Page[CourseSession]:
     """Return a page of a subtree's sessions, earliest first, or latest first for stage `begun`."""
     course_sessions = select(CourseSession).where(
         is_within(CourseSession.unit, tree, query.unit),
         CourseSession.starts_on.between(query.from_ or date.min, query.to or date.max),
         *equality_filters(CourseSession, query, "course_id"),
+        *conditions,
     )
     if query.stage is not None:
         has_begun = CourseSession.has_begun_now()
         course_sessions = course_sessions.where(
             CourseSession.id != CourseSession.course_id,
-            has_begun if query.stage == "begun" else ~has_begun,
+            ~has_begun if query.stage == "upcoming" else has_begun,
         )
     key = (CourseSession.starts_on, CourseSession.id)
     return page(session, course_sessions, key, query, ascending=query.stage != "begun")

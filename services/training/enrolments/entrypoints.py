@@ -18,7 +18,7 @@ from infra.contracts.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.contracts.weeks import GET_TRAINING_WEEK, NearestSeats, WeekRequest
+from infra.contracts.weeks import GET_TRAINING_WEEK, TrainingWeek, WeekRequest
 from infra.core.errors import unknown_member
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
@@ -51,9 +51,10 @@ from services.training.enrolments.introduction import (
     replace_texts,
     set_completed,
 )
-from services.training.enrolments.invitations import UpcomingSession
+from services.training.enrolments.invitations import UpcomingSession, nearest_seats
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import check_member_within, list_member_courses
+from services.training.enrolments.unreported import summarise_unreported
 from services.training.known_members import lock_known_members
 from services.training.obligations.models import member_states
 from services.training.obligations.offers import withdraw_offer
@@ -330,11 +331,12 @@ class EnrolmentEntrypoints(Service):
             )
 
     @internal_rpc(GET_TRAINING_WEEK, "training:mail")
-    def internal_get_week(self, body: WeekRequest) -> NearestSeats:
-        """Get the nearest session of the basic course for members that has a free seat."""
+    def internal_get_week(self, body: WeekRequest) -> TrainingWeek:
+        """Get the nearest free seats in member education, and the unit's unreported sessions."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
-            return NearestSeats(seats=invitations.nearest_seats(session, tree, body.unit))
+            seats = None if body.skip_branch_work else nearest_seats(session, tree, body.unit)
+            return TrainingWeek(seats=seats, unreported=summarise_unreported(session, body.unit))
 
     @timer(interval=60, eager=True)
     def create_first_courses(self) -> bool:

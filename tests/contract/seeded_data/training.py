@@ -200,6 +200,11 @@ EXAMPLES = {
     "training POST /sessions/{session_id}/completions": Example(
         _completion, conflict={"completed_on": str(TODAY - timedelta(days=1))}
     ),
+    "training POST /sessions/{session_id}/nobody-completed": Example(
+        lambda _: {"nobody_completed": True},
+        path={"session_id": lambda seeded: seeded.training.session()},
+        replay="harmless",
+    ),
     "training POST /sessions/{session_id}/enrolments": Example(_enrolment, replay="harmless"),
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": Example(
         lambda _: {"mistake": True},

@@ -51,7 +51,7 @@ class Sources(FakeLookups):
         return {
             "membership": weeks.PeopleOfUnits(items=[people]),
             "campaign": weeks.Calendars(items=[planned] if self.is_done else []),
-            "training": weeks.NearestSeats(seats=None),
+            "training": weeks.TrainingWeek(seats=None),
             "metrics": self.goals,
         }[call.service]
 
@@ -198,7 +198,7 @@ def test_passed_deadline_is_not_worded_as_a_coming_one(language, words: str, sea
     for deadline in (date(2026, 1, 11), today):
         owed = weeks.Group(count=4, first_on=deadline)
         people = weeks.PeopleFacts(unit="1280", owed=owed, vacancies=[])
-        facts = Facts(today=today, people=people, nearest=weeks.NearestSeats(seats=seats))
+        facts = Facts(today=today, people=people, nearest=weeks.TrainingWeek(seats=seats))
         text = format_things(things_to_do(facts), PHRASES[language], "", "1280")
         assert (words in text) == (deadline < today)
 
@@ -210,6 +210,7 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats),
         " 4\n": Thing(kind="plan_course", count=4, day=DAY),
         "list=unreported": Thing(kind="report_activities", count=2, day=DAY),
+        "/courses/sessions?": Thing(kind="record_completions", count=1, day=DAY),
         "list=expelled": Thing(kind="check_expelled", count=2),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY),
         "2026": Thing(kind="plan_activity", day=DAY),

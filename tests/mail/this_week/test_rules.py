@@ -7,10 +7,10 @@ from infra.contracts.weeks import (
     Calendar,
     GoalPace,
     Group,
-    NearestSeats,
     PeopleFacts,
     Remedy,
     Seats,
+    TrainingWeek,
 )
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from services.mail.this_week import rules
@@ -49,9 +49,9 @@ def test_call_is_undone_after_a_week(who: str, since: int, is_undone: bool) -> N
 @pytest.mark.parametrize(
     ("due", "nearest", "expected"),
     [
-        (100, NearestSeats(seats=SEATS), [("invite_to_course", False)]),
-        (61, NearestSeats(seats=None), []),
-        (60, NearestSeats(seats=None), [("plan_course", False)]),
+        (100, TrainingWeek(seats=SEATS), [("invite_to_course", False)]),
+        (61, TrainingWeek(seats=None), []),
+        (60, TrainingWeek(seats=None), [("plan_course", False)]),
         (0, None, [("offer_course", False)]),
         (-1, None, [("offer_course", True)]),
     ],

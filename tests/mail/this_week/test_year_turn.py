@@ -29,11 +29,12 @@ def steps(
     meeting: weeks.AnnualMeeting | None = None,
     goals: dict[str, Any] | None = None,
     unreported: weeks.Group | None = None,
+    sessions: weeks.UnreportedSessions | None = None,
     **people: Any,
 ) -> dict[str, bool]:
     facts = weeks.PeopleFacts(unit="0581", vacancies=[], lapsed=lapsed)
     listed = list_steps(
-        Facts(today=today, people=facts, unreported=unreported),
+        Facts(today=today, people=facts, unreported=unreported, unreported_sessions=sessions),
         weeks.PeopleOfUnits(items=[facts], **people),
         weeks.Calendars(items=[], annual_meeting=meeting),
         weeks.GoalPaces(items=[], **goals or {}),
@@ -50,6 +51,7 @@ def test_steps_are_listed_from_january_to_april() -> None:
     for today in (date(2027, 1, 1), date(2027, 4, 30)):
         assert steps(today, goals=goals, first_term_ends_on=date(2028, 3, 31)) == {
             "report_activities": True,
+            "record_completions": True,
             "print_report": False,
             "set_targets": True,
         }
@@ -87,11 +89,13 @@ def test_board_is_entered_once_its_terms_run_past_the_meeting(
     assert listed == {"hold_meeting": day == 18, "enter_board": is_entered}
 
 
-def test_activities_and_lapses_come_before_the_report() -> None:
+def test_activities_courses_and_lapses_come_before_the_report() -> None:
     old = weeks.Group(count=2, first_on=date(2026, 12, 21))
     goals = {"has_last_report": True}
-    order = ["report_activities", "end_lapses", "print_report", "hold_meeting", "enter_board"]
-    listed = steps(lapsed=old, unreported=old, goals=goals)
+    sessions = weeks.UnreportedSessions(**vars(old), session_id=uuid4(), title="Kurs", enrolled=5)
+    order = ["report_activities", "record_completions", "end_lapses", "print_report"]
+    order += ["hold_meeting", "enter_board"]
+    listed = steps(lapsed=old, unreported=old, sessions=sessions, goals=goals)
     assert list(listed.items()) == [(kind, False) for kind in order]
 
 
@@ -148,6 +152,12 @@ def test_reader_gets_their_next_open_step_once(
     week = WeekResponse(things=things, year_turn=turn, not_started=False, missing=[])
     own = list_for_reader(week, skipped, partial(is_listed, "branch", [role]))
     assert [each.kind for each in own.things] == listed
+
+
+@pytest.mark.parametrize("unit_kind", ["branch", "district"])
+def test_study_organiser_and_chair_are_asked_for_completions(unit_kind: str) -> None:
+    thing, roles = Thing(kind="record_completions"), ["chair", "study_organiser", "secretary"]
+    assert [each for each in roles if is_mailed(unit_kind, [each], thing)] == roles[:2]
 
 
 def test_skipping_completes_only_the_step_of_the_report() -> None:

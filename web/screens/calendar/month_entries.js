@@ -67,8 +67,8 @@ function fromActivity(activity, unit) {
 }
 
 /** @type {(session: Training["SessionResponse"], isOver: boolean) => string} */
-function sessionNote({ capacity, enrolled, completed }, isOver) {
-  if (isOver) return enrolled && !completed ? t("courses.to_record") : t("month.came", { count: completed });
+function sessionNote({ capacity, enrolled, completed, nobody_completed }, isOver) {
+  if (isOver) return completed || nobody_completed ? t("month.came", { count: completed }) : t("courses.to_record");
   if (!capacity) return enrolled ? t("month.coming", { count: enrolled }) : "";
   return capacity > enrolled ? t("courses.free_seats", { count: capacity - enrolled }) : t("courses.full");
 }

@@ -1,25 +1,26 @@
 /** A session's participants and waiting list: enrol, withdraw, and record who completed it. */
 
-import { getAll, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { post } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
-import { pick } from "../../parts/pickers.js";
 import { Table } from "../../parts/table.js";
-import { PURPOSES, withNames } from "../../subjects/courses/names.js";
+import {
+  complete,
+  nameOf,
+  openCompletions,
+  pickParticipant,
+  readParticipants,
+  voidCompletion,
+} from "../../subjects/courses/completions.js";
+/** @import { Participant } from "../../subjects/courses/completions.js" */
 /** @import { Session } from "../../subjects/courses/session_form.js" */
 /** @import { Column } from "../../parts/table.js" */
 import { explainEnrolment } from "../../subjects/courses/offers.js";
 import { dayCell, personLink } from "../../subjects/roles/cells.js";
-import { dayOf, today } from "../../texts/formats.js";
+import { today } from "../../texts/formats.js";
 import { t } from "./texts/index.js";
-
-/** @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant */
-
-const purpose = PURPOSES.participants;
-const MAX_BATCH = 1000;
 
 /** @param {Session} session */
 export const hasBegun = ({ starts_at, starts_on }) =>
@@ -37,14 +38,7 @@ const withdraw = (session_id, member_id, mistake) =>
 
 /** @param {Session} session */
 export async function addParticipant({ id }) {
-  const member = await pick({
-    title: t("courses.add_participant"),
-    label: t("calls.name"),
-    search: async (name) =>
-      name.length < 2 ? null : (await post("/membership/member-list/search", { body: { name }, purpose })).items,
-    name: (hit) => hit.name,
-    about: (hit) => hit.unit_name,
-  });
+  const member = await pickParticipant(t("courses.add_participant"));
   if (!member) return;
   const asked = Date.now();
   await act(async () => {
@@ -56,9 +50,6 @@ export async function addParticipant({ id }) {
     return isNew ? { done, undo: () => withdraw(id, member.id, true) } : { done };
   }, explainEnrolment);
 }
-
-/** A guest from another unit has no page here, and only their own unit withdraws them. @param {Participant} participant */
-const nameOf = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
 
 /** @type {(session: Session, participant: Participant) => Promise<void>} */
 function askToWithdraw(session, participant) {
@@ -73,33 +64,6 @@ function askToWithdraw(session, participant) {
     await withdraw(session.id, participant.member_id ?? "", false);
     return { done: t("courses.withdrawn", { name }) };
   });
-}
-
-/** @param {string} completion_id */
-const voidCompletion = (completion_id) =>
-  post("/training/completions/{completion_id}/void", { path: { completion_id }, body: {} });
-
-/** @type {(session: Session, participants: Participant[]) => Promise<import("../../parts/notice.js").Outcome>} */
-async function complete({ id: session_id, starts_on, ends_at }, participants) {
-  const lastDay = ends_at ? dayOf(ends_at) : (starts_on ?? today());
-  const [completed_on = lastDay] = [lastDay, today()].sort();
-  const items = participants.map(({ member_id }) => ({
-    id: newId(),
-    member_id: member_id ?? "",
-    session_id,
-    completed_on,
-  }));
-  const { results } = await post("/training/completions/batch", { body: { items } });
-  const saved = items.filter((_, index) => results[index]?.status !== "rejected");
-  const refused = items.length - saved.length;
-  const done = [
-    t("courses.completed", { count: saved.length }),
-    refused && t("courses.not_completed", { count: refused }),
-  ];
-  const undo = async () => {
-    for (const { id } of saved) await voidCompletion(id);
-  };
-  return { done: done.filter(Boolean).join(" "), undo };
 }
 
 /** @type {(session: Session, participant: Participant) => unknown} */
@@ -142,14 +106,7 @@ function newTable(state, latest) {
  */
 export function participantCards(first) {
   let session = first;
-  const participants = load(async () => {
-    const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id: first.id } });
-    const current = all.filter(({ state }) => state !== "withdrawn");
-    const rows = await withNames(current, purpose);
-    const unnamed = rows.filter(({ name }) => name === undefined);
-    const guests = new Map((await withNames(unnamed, purpose, first.id)).map(({ number, name }) => [number, name]));
-    return rows.map((row) => ({ ...row, guestName: guests.get(row.number) }));
-  });
+  const participants = load(() => readParticipants(first.id));
   const [seats, queue] = [newTable("enrolled", () => session), newTable("waiting", () => session)];
   return (latest) => {
     session = latest;
@@ -157,9 +114,7 @@ export function participantCards(first) {
       const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) =>
         all.filter((each) => each.state === state),
       );
-      const left = seated.filter((each) => each.member_id && !each.completion_id).slice(0, MAX_BATCH);
-      const completeAll = button(t("courses.complete_all"), () => act(() => complete(session, left)));
-      const actions = hasBegun(session) && left.length > 1 && completeAll;
+      const actions = hasBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
       const about = isOver(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
       const queueView = html`${about}${queue.view(waiting)}`;
       return html`${card({ title: t("courses.list.enrolled"), actions }, seats.view(seated))}

@@ -68,6 +68,7 @@ function details(session) {
     ],
     [t("courses.link"), link && html`<a class="anywhere" href=${link} rel="noreferrer">${link}</a>`],
     [t("courses.list.enrolled"), seats],
+    [t("courses.has_completed"), session.nobody_completed && !session.completed ? t("courses.nobody_completed") : null],
     [t("courses.open_to"), t(open ? "courses.open_to_all" : "courses.open_to_own")],
   ]);
 }

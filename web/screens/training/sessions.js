@@ -1,14 +1,14 @@
-/** `/courses/sessions`: the unit's coming and past sessions. */
+/** `/courses/sessions`: the sessions that wait to be recorded, and then the coming and the held ones. */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Column } from "../../parts/table.js" */
 import { get } from "../../api/client.js";
-import { addressOf, addressWith } from "../../parts/address.js";
+import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, page, tag } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
-import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
+import { openCompletions } from "../../subjects/courses/completions.js";
 import { planSession } from "../../subjects/courses/session_form.js";
 import { whenOf } from "../../subjects/courses/words.js";
 import { withUnit } from "../../subjects/roles/cells.js";
@@ -16,7 +16,7 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Training["SessionResponse"]} Session */
 
-const STAGES = /** @type {const} */ (["upcoming", "begun"]);
+/** @typedef {"unreported" | "upcoming" | "begun"} Stage */
 
 /** @param {Session} session */
 function seats({ status, enrolled, capacity, waiting }) {
@@ -26,10 +26,16 @@ function seats({ status, enrolled, capacity, waiting }) {
 }
 
 /** @param {Session} session */
-const completed = ({ completed, enrolled }) =>
-  enrolled && !completed ? tag(t("courses.to_record"), "warning") : completed;
+const recordButton = ({ id, title }) => button(t("courses.record"), () => openCompletions(id ?? ""), { about: title });
 
-/** @type {(unit: Unit, stage: string) => Column<Session>[]} */
+/** @type {Record<Stage, Column<Session>[]>} */
+const LAST_COLUMNS = {
+  unreported: [{ cell: recordButton }],
+  upcoming: [],
+  begun: [{ label: t("courses.has_completed"), cell: (each) => each.completed }],
+};
+
+/** @type {(unit: Unit, stage: Stage) => Column<Session>[]} */
 const columns = (unit, stage) => [
   {
     label: t("invite.which.course"),
@@ -39,32 +45,32 @@ const columns = (unit, stage) => [
   { label: t("courses.when"), cell: whenOf, onPhone: "unlabelled" },
   { label: t("courses.where"), cell: (each) => each.address ?? t(`courses.mode.${each.mode}`), onPhone: "unlabelled" },
   { label: t("courses.list.enrolled"), cell: seats },
-  ...(stage === "begun" ? [{ label: t("courses.has_completed"), cell: completed }] : []),
+  ...LAST_COLUMNS[stage],
 ];
 
-/** @type {Screen} */
-export default function sessions({ unit, query }) {
-  const stage = STAGES.find((each) => each === query.get("stage")) ?? STAGES[0];
+/** Starts to load the sessions of a stage, and returns the function that draws them. @type {(unit: Unit, stage: Stage) => () => unknown} */
+function stageCard(unit, stage) {
   const list = loadPages((cursor) =>
     get("/training/sessions", { query: { unit: unit.code, stage, cursor, limit: 100 } }),
   );
+  const title = stage === "unreported" ? t("courses.to_record") : t(`courses.stage.${stage}`);
   /** @type {Table<Session>} */
   const table = new Table({
-    label: t("tab.sessions"),
+    label: title,
     key: (each) => each.id ?? "",
     columns: columns(unit, stage),
-    empty: empty(t(`courses.empty.${stage}`)),
+    empty: stage === "unreported" ? nothing : empty(t(`courses.empty.${stage}`)),
   });
-  const entries = STAGES.map((each) => ({
-    label: t(`courses.stage.${each}`),
-    address: addressWith({ stage: each }),
-    isCurrent: each === stage,
-  }));
+  return () => {
+    if (stage === "unreported" && !list.error && !list.value?.items.length) return nothing;
+    const rows = part(list, ({ items, more }) => table.view(items, { more }));
+    return card({ title }, rows);
+  };
+}
+
+/** @type {Screen} */
+export default function sessions({ unit }) {
+  const cards = [stageCard(unit, "unreported"), stageCard(unit, "upcoming"), stageCard(unit, "begun")];
   const actions = button(t("courses.plan_session"), () => planSession(unit), { variant: "primary", icon: "plus" });
-  const rows = () => part(list, ({ items, more }) => table.view(items, { more }));
-  return () =>
-    page(
-      { title: t("courses.title"), actions },
-      html`<div class="toolbar">${listMenu(t("frame.list"), entries)}</div>${card({}, rows())}`,
-    );
+  return () => page({ title: t("courses.title"), actions }, html`${cards.map((draw) => draw())}`);
 }

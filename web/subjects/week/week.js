@@ -25,6 +25,7 @@ const ICONS = {
   reinstate_members: "user-check",
   read_nominations: "inbox",
   report_activities: "calendar-check",
+  record_completions: "graduation-cap",
   hold_meeting: "gavel",
   enter_board: "key-round",
   call_members: "phone",
@@ -58,7 +59,8 @@ const dayText = (day) =>
 /** @param {Thing} thing */
 export function titleOf(thing) {
   const { kind, count = 0, role, remedy } = thing;
-  if (!count && (kind === "report_activities" || kind === "end_lapses")) return t(`year_turn.${kind}`);
+  if (!count && (kind === "report_activities" || kind === "record_completions" || kind === "end_lapses"))
+    return t(`year_turn.${kind}`);
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
   if (kind === "remind_of_fee" && !count) return t("fee_reminder.title");
@@ -98,6 +100,10 @@ function reasonOf(thing) {
   if (kind === "confirm_board" || kind === "confirm_boards_below") return confirmationReason(thing);
   if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(thing);
   if (kind === "catch_up") return paceReason(thing);
+  if (thing.sessions) {
+    const { title, enrolled } = thing.sessions;
+    return `${t("week.why.record_completions", { ...words, title })} ${t("week.why.enrolled", { count: enrolled })}`;
+  }
   if (kind === "answer_consultation") return t(isPast ? "week.why.answer_late" : "week.why.answer_due", words);
   if (kind === "call_newcomers" || kind === "call_prospects")
     return t(isPast ? "week.why.waiting" : "week.why.today", words);
@@ -121,7 +127,8 @@ function listOf({ kind }) {
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, role, branches, activity_id, year }, unit) {
+function actionOf({ kind, remedy, role, branches, activity_id, sessions, year }, unit) {
+  if (sessions) return async () => (await import("../courses/completions.js")).openCompletions(sessions.session_id);
   if (kind === "report_activities") return addressOf("/activities", { list: "unreported", own: 1 });
   if (activity_id) return addressOf(`/activities/${activity_id}`);
   if (kind === "confirm_board" || kind === "enter_board") return addressOf("/roles/new-board");

@@ -603,6 +603,7 @@ export default {
   "change.set_organisation": "Changed the name, colour or logo",
   "change.set_petition_picture": "Changed a petition's picture",
   "change.set_public_page": "Changed the public page",
+  "change.set_nobody_completed": "Reported whether nobody completed a course",
   "change.set_required_courses": "Changed a course's prerequisites",
   "change.set_target": "Set a target",
   "change.set_target_parts": "Broke down a target",

@@ -603,6 +603,7 @@ export default {
   "change.set_organisation": "Ändrade namn, färg eller logotyp",
   "change.set_petition_picture": "Ändrade en namninsamlings bild",
   "change.set_public_page": "Ändrade den offentliga sidan",
+  "change.set_nobody_completed": "Angav om ingen gick klart en kurs",
   "change.set_required_courses": "Ändrade förkunskapskraven för en kurs",
   "change.set_target": "Satte ett mål",
   "change.set_target_parts": "Bröt ner ett mål",

@@ -72,6 +72,7 @@ def upgrade() -> None:
         sa.Column("seat_changes", sa.Integer, nullable=False, server_default="0"),
         sa.Column("address", sa.String(200)),
         sa.Column("digest", sa.LargeBinary),
+        sa.Column("nobody_completed", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("course_session_by_day", "course_session", ["starts_on", "id"])
     op.create_index("course_session_by_unit", "course_session", ["unit", "starts_on", "id"])

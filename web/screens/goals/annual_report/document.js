@@ -1,5 +1,6 @@
 /** The annual report as a document, the same on the screen and on paper. */
 
+/** @import { Content } from "../../../types.js" */
 /** @import { Goal, AnnualReport } from "./tables.js" */
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -176,8 +177,8 @@ const body = (report) => html`
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
   ${unitsBelow(report)}`;
 
-/** @param {AnnualReport} report */
-export function reportDocument(report) {
+/** @type {(report: AnnualReport, unreported: Content) => Content} */
+export function reportDocument(report, unreported) {
   const [unit, year] = [report.name, report.year];
   return html`<article class="card report">
     <header>
@@ -186,6 +187,7 @@ export function reportDocument(report) {
       <p class="unit">${report.has_data ? t("goals.as_of", { unit, day: formatDay(report.as_of) }) : unit}</p>
       ${report.has_data ? html`<p class="soft">${t("annual_report.made_on", { day: formatDay(report.made_on) })}</p>` : nothing}
     </header>
+    ${unreported}
     ${report.has_data ? body(report) : html`<p>${t("annual_report.no_data", { unit, year })}</p>`}
   </article>`;
 }

@@ -1,7 +1,7 @@
 /** The annual report, for reading and for print. */
 
-/** @import { Context, Screen } from "../../../types.js" */
-import { get, put } from "../../../api/client.js";
+/** @import { Content, Context, Screen } from "../../../types.js" */
+import { get, getAll, put } from "../../../api/client.js";
 import { addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
@@ -9,7 +9,7 @@ import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { isMeasured, notMeasured } from "../../../subjects/goals/goal_card.js";
 import { loadYearMenu } from "../../../subjects/years.js";
-import { thisYear } from "../../../texts/formats.js";
+import { dayOf, thisYear } from "../../../texts/formats.js";
 import { t } from "../texts/index.js";
 import { reportDocument } from "./document.js";
 import { periodMenu, yearsOf } from "./period.js";
@@ -27,6 +27,29 @@ async function printReport({ unit, year }, { session }) {
   });
 }
 
+/**
+ * Reads in which years a unit and those below it have unreported activities and course sessions.
+ * @param {string} unit
+ */
+async function readUnreported(unit) {
+  const [years, sessions] = await Promise.all([
+    get("/campaign/activities/counts", { query: { unit } }),
+    getAll("/training/sessions", { query: { unit, stage: "unreported" } }),
+  ]);
+  // A completion counts on the session's last day.
+  const lastDays = sessions.map(({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) : (starts_on ?? "")));
+  return { activityYears: years.items, sessionYears: lastDays.map((day) => Number(day.slice(0, 4))) };
+}
+
+/** @type {(report: Metrics["AnnualReport"], unreported: Awaited<ReturnType<typeof readUnreported>>) => Content} */
+function unreportedNote({ first_year, year }, { activityYears, sessionYears }) {
+  const isCovered = (/** @type {number} */ each) => each >= first_year && each <= year;
+  const activities = activityYears.reduce((sum, each) => sum + (isCovered(each.year) ? each.unreported : 0), 0);
+  const sessions = sessionYears.filter(isCovered).length;
+  if (!activities && !sessions) return nothing;
+  return html`<p class="ds-alert" data-color="warning">${t("annual_report.unreported", { activities, sessions })}</p>`;
+}
+
 /** @type {Screen} */
 export default function reportScreen(context) {
   const { unit, query } = context;
@@ -39,6 +62,12 @@ export default function reportScreen(context) {
   // Unless the reader has chosen, the service does: in January, the year that has ended.
   const period = query.get("year") || since < askedYear ? { year: askedYear, first_year: since } : {};
   const loaded = load(() => get("/metrics/annual-report", { query: { unit: unit.code, ...period } }));
+  const unreported = load(() => readUnreported(unit.code));
+  /** @param {Metrics["AnnualReport"]} report */
+  const content = (report) => {
+    const note = part(unreported, (value) => unreportedNote(report, value));
+    return reportDocument(report, note);
+  };
   return () => {
     const report = loaded.value;
     const { year, first_year } = report ?? { year: askedYear, first_year: since };
@@ -53,7 +82,7 @@ export default function reportScreen(context) {
     return page(
       { title: t("goals.title"), tabTitle, actions },
       html`<div class="buttons">${years}${periodMenu(yearMenu.first(), first_year, year)}</div>
-        ${part(loaded, reportDocument)}`,
+        ${part(loaded, content)}`,
     );
   };
 }

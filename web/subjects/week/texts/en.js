@@ -97,6 +97,10 @@ export default {
   "week.report_activities": { one: "Report an activity", other: "Report {count} activities" },
   "week.action.report_activities": "Report",
   "week.why.report_activities": "A report has been missing since {day}.",
+  "week.record_completions": { one: "Record who completed a course", other: "Record who completed {count} courses" },
+  "week.action.record_completions": "Record them",
+  "week.why.record_completions": "{title}, {day}.",
+  "week.why.enrolled": { one: "{count} had a seat.", other: "{count} had a seat." },
   "week.call_members": { one: "Follow up one member by phone", other: "Follow up {count} members by phone" },
   "week.action.call_members": "Start calling",
   "week.why.call_members": "They come last on the call list, which says what each call is about.",
@@ -111,5 +115,6 @@ export default {
   "week.why.record_fees": "Fees are overdue, but the records are too old to send a reminder.",
   "week.all_willing": "Everybody who would like a task",
   "year_turn.report_activities": "Report last year’s activities",
+  "year_turn.record_completions": "Record who completed last year’s courses",
   "year_turn.end_lapses": "Go through the lapsed memberships",
 };

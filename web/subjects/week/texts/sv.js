@@ -94,6 +94,13 @@ export default {
   "week.report_activities": { one: "Rapportera ett möte", other: "Rapportera {count} möten" },
   "week.action.report_activities": "Rapportera",
   "week.why.report_activities": "En rapport saknas sedan {day}.",
+  "week.record_completions": {
+    one: "Bocka av vilka som gick en kurs",
+    other: "Bocka av vilka som gick {count} kurser",
+  },
+  "week.action.record_completions": "Bocka av",
+  "week.why.record_completions": "{title}, {day}.",
+  "week.why.enrolled": { one: "{count} hade plats.", other: "{count} hade plats." },
   "week.call_members": { one: "Följ upp en medlem per telefon", other: "Följ upp {count} medlemmar per telefon" },
   "week.action.call_members": "Börja ringa",
   "week.why.call_members": "De står sist i ringlistan, där du ser vad varje samtal gäller.",
@@ -108,5 +115,6 @@ export default {
   "week.why.record_fees": "Avgifter är obetalda, men uppgifterna är för gamla för en påminnelse.",
   "week.all_willing": "Alla som vill hjälpa till",
   "year_turn.report_activities": "Rapportera förra årets möten",
+  "year_turn.record_completions": "Bocka av förra årets kurser",
   "year_turn.end_lapses": "Gå igenom förfallna medlemskap",
 };

@@ -1,0 +1,63 @@
+"""Finds the course sessions that have ended without anybody recording who completed them."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import ColumnElement, and_, case, exists, select
+from sqlalchemy.orm import Session
+
+from infra.contracts.weeks import UnreportedSessions
+from infra.core.errors import Conflict
+from infra.localisation import clock
+from services.training.courses.models import Course, CourseSession
+from services.training.enrolments.queries import count_participants
+from services.training.obligations.records import Completion, has_completions
+
+
+@dataclass(frozen=True, kw_only=True)
+class NobodyCompletedRequest:
+    nobody_completed: bool
+
+
+def is_unreported() -> ColumnElement[bool]:
+    """SQL condition: the session has ended, with neither a completion nor a report of none."""
+    return and_(
+        CourseSession.status == "planned",
+        CourseSession.id != CourseSession.course_id,
+        case(
+            (CourseSession.ends_at.is_(None), CourseSession.starts_on < clock.today()),
+            else_=CourseSession.ends_at <= clock.now(),
+        ),
+        ~CourseSession.nobody_completed,
+        ~exists().where(Completion.session_id == CourseSession.id, Completion.voided_at.is_(None)),
+    )
+
+
+def summarise_unreported(session: Session, unit: str) -> UnreportedSessions | None:
+    query = select(CourseSession).where(CourseSession.unit == unit, is_unreported())
+    if not (waiting := session.scalars(query.order_by(CourseSession.id)).all()):
+        return None
+    first = min(waiting, key=_last_day)
+    return UnreportedSessions(
+        count=len(waiting),
+        first_on=_last_day(first),
+        session_id=first.id,
+        title=session.get_one(Course, first.course_id).title,
+        enrolled=count_participants(session, [first.id])[first.id, "enrolled"],
+    )
+
+
+def set_nobody_completed(session: Session, course_session: CourseSession, value: bool) -> None:
+    """Record that nobody completed the course, or undo that. The session must be locked."""
+    course_session.check_has_day()
+    course_session.check_planned()
+    if value and not course_session.has_begun:
+        raise Conflict("course_session_not_begun", "The session has not begun. Cancel it instead.")
+    if value and has_completions(session, course_session.id):
+        raise Conflict("course_session_completed", "A member has completed it. Void that first.")
+    course_session.nobody_completed = value
+
+
+def _last_day(course_session: CourseSession) -> date:
+    ends_at = course_session.ends_at
+    return clock.day_of(ends_at) if ends_at else course_session.starts_on

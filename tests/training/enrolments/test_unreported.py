@@ -1,0 +1,67 @@
+"""A course session that has ended asks who completed it."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.core.errors import Conflict
+from infra.localisation import clock
+from infra.programme.tree import Tree
+from services.training.courses.sessions import SessionChange, change_session
+from services.training.enrolments.completions import void_completion
+from services.training.enrolments.unreported import set_nobody_completed, summarise_unreported
+from services.training.enrolments.use_cases import cancel_session
+from tests.training.factories import MEMBER, course, enrol, join, plan, plan_day, record_completion
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
+
+DAY = timedelta(days=1)
+
+
+def test_only_own_sessions_that_have_ended_are_unreported(session: Session, tree: Tree) -> None:
+    basic, now, today = course(session, tree), clock.now(), clock.today()
+    course(session, tree, unit="1280", always_open=True)
+    plan_day(session, tree, basic, today)
+    plan_day(session, tree, basic, today - DAY, unit="1281")
+    plan(session, tree, basic, starts_at=now - 20 * DAY, ends_at=now + DAY)
+    cancel_session(session, plan_day(session, tree, basic, today - DAY), "illness")
+    assert summarise_unreported(session, "1280") is None
+
+    plan(session, tree, basic, starts_at=now - 20 * DAY, ends_at=now - DAY)
+    first = plan_day(session, tree, basic, today - 5 * DAY)
+    join(session, MEMBER)
+    enrol(session, first, MEMBER)
+
+    assert vars(summarise_unreported(session, "1280")) == {
+        "count": 2,
+        "first_on": first.starts_on,
+        "session_id": first.id,
+        "title": "Grundkurs",
+        "enrolled": 1,
+    }
+
+
+def test_completion_or_report_of_none_ends_the_asking(session: Session, tree: Tree) -> None:
+    held = plan_day(session, tree, course(session, tree), clock.today() - DAY)
+    join(session, MEMBER)
+    completion, _ = record_completion(session, held, MEMBER, held.starts_on)
+    assert not summarise_unreported(session, "1280")
+    with pytest.raises(Conflict, match="has completed"):
+        set_nobody_completed(session, held, True)
+
+    void_completion(session, lambda _: True, completion.id)
+    for nobody_completed in (False, True):
+        set_nobody_completed(session, held, nobody_completed)
+        assert bool(summarise_unreported(session, "1280")) != nobody_completed
+
+
+def test_session_that_moves_to_the_future_loses_its_report(session: Session, tree: Tree) -> None:
+    held, start = plan_day(session, tree, course(session, tree), clock.today()), clock.now() + DAY
+    set_nobody_completed(session, held, True)
+
+    change_session(session, tree, held, SessionChange(starts_at=start, ends_at=start + DAY))
+
+    assert not held.nobody_completed
+    with pytest.raises(Conflict, match="not begun"):
+        set_nobody_completed(session, held, True)

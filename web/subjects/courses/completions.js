@@ -1,0 +1,138 @@
+/** A session's participants, and the form that records who completed it. */
+
+/** @import { Outcome } from "../../parts/notice.js" */
+/** @import { Session } from "./session_form.js" */
+import { get, getAll, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { Form } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { pick } from "../../parts/pickers.js";
+import { t } from "../../texts/app/index.js";
+import { dayOf, today } from "../../texts/formats.js";
+import { PURPOSES, withNames } from "./names.js";
+import { explainEnrolment } from "./offers.js";
+import { whenOf } from "./words.js";
+
+/** @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant */
+
+const purpose = PURPOSES.participants;
+const MAX_BATCH = 1000;
+
+/** A guest from another unit has no page here, and only their own unit withdraws them. @param {Participant} participant */
+export const nameOf = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
+
+/** Returns those who have a seat or wait for one. @type {(session_id: string) => Promise<Participant[]>} */
+export async function readParticipants(session_id) {
+  const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id } });
+  const current = all.filter(({ state }) => state !== "withdrawn");
+  const rows = await withNames(current, purpose);
+  const unnamed = rows.filter(({ name }) => name === undefined);
+  const guests = new Map((await withNames(unnamed, purpose, session_id)).map(({ number, name }) => [number, name]));
+  return rows.map((row) => ({ ...row, guestName: guests.get(row.number) }));
+}
+
+/** @param {string} title */
+export const pickParticipant = (title) =>
+  pick({
+    title,
+    label: t("calls.name"),
+    search: async (name) =>
+      name.length < 2 ? null : (await post("/membership/member-list/search", { body: { name }, purpose })).items,
+    name: (hit) => hit.name,
+    about: (hit) => hit.unit_name,
+  });
+
+/** @param {string} completion_id */
+export const voidCompletion = (completion_id) =>
+  post("/training/completions/{completion_id}/void", { path: { completion_id }, body: {} });
+
+/** @type {(session: Session, participants: {member_id: string | null}[]) => Promise<Outcome>} */
+export async function complete({ id: session_id, starts_on, ends_at }, participants) {
+  const lastDay = ends_at ? dayOf(ends_at) : (starts_on ?? today());
+  const [completed_on = lastDay] = [lastDay, today()].sort();
+  const items = participants.map(({ member_id }) => ({
+    id: newId(),
+    member_id: member_id ?? "",
+    session_id,
+    completed_on,
+  }));
+  const { results } = await post("/training/completions/batch", { body: { items } });
+  const saved = items.filter((_, index) => results[index]?.status !== "rejected");
+  const refused = items.length - saved.length;
+  const done = [
+    t("courses.completed", { count: saved.length }),
+    refused && t("courses.not_completed", { count: refused }),
+  ];
+  const undo = async () => {
+    for (const { id } of saved) await voidCompletion(id);
+  };
+  return { done: done.filter(Boolean).join(" "), undo };
+}
+
+/** @type {(session_id: string, nobody_completed: boolean) => Promise<unknown>} */
+const setNobodyCompleted = (session_id, nobody_completed) =>
+  post("/training/sessions/{session_id}/nobody-completed", { path: { session_id }, body: { nobody_completed } });
+
+/** @type {(session: Session, participants: Participant[], close: () => Promise<unknown>) => Form} */
+function completionForm(session, participants, close) {
+  const left = participants.filter((each) => each.member_id && !each.completion_id).slice(0, MAX_BATCH);
+  const choices = left.map((each) => ({
+    value: each.member_id ?? "",
+    label: nameOf(each),
+    hint: each.state === "waiting" ? t("courses.was_waiting") : "",
+  }));
+  // Once some are recorded, the others were probably absent.
+  const seated = session.completed ? [] : left.filter(({ state }) => state === "enrolled");
+  const ticked = seated.map((each) => each.member_id ?? "");
+  const add = async () => {
+    const member = await pickParticipant(t("courses.somebody_else"));
+    if (!member) return;
+    if (!choices.some(({ value }) => value === member.id))
+      choices.push({ value: member.id, label: member.name, hint: "" });
+    ticked.push(member.id);
+    redraw();
+  };
+  const reportNobody = async () => {
+    await setNobodyCompleted(session.id, true);
+    await close();
+    return { done: t("courses.nobody_saved"), undo: () => setNobodyCompleted(session.id, false) };
+  };
+  return new Form({
+    fields: (fields) => html`<p>${session.title}, ${whenOf(session)}</p>
+      ${fields.choices("members", t("courses.who_completed"), choices, { values: ticked })}
+      <div class="buttons">${button(t("courses.somebody_else"), add, { variant: "tertiary", icon: "plus" })}</div>`,
+    secondary: session.completed ? "" : button(t("courses.nobody_completed"), () => act(reportNobody)),
+    explain: explainEnrolment,
+    save: async (values) => {
+      const chosen = values.all("members");
+      if (!chosen.length) throw new Invalid({ members: t("courses.tick_somebody") });
+      // The session's page lists enrolments, so a completion without one could not be seen or removed there.
+      const member_ids = chosen.filter((id) => !participants.some((each) => each.member_id === id));
+      const path = { session_id: session.id };
+      if (member_ids.length) await post("/training/sessions/{session_id}/enrolments", { path, body: { member_ids } });
+      const members = chosen.map((member_id) => ({ member_id }));
+      return complete(session, members);
+    },
+  });
+}
+
+/** @param {string} session_id */
+export function openCompletions(session_id) {
+  const loaded = loadOnce(() =>
+    Promise.all([get("/training/sessions/{session_id}", { path: { session_id } }), readParticipants(session_id)]),
+  );
+  /** @type {Form | undefined} */
+  let form;
+  return openDialog(t("courses.record"), (close) =>
+    part(loaded, ([session, participants]) => {
+      form ??= completionForm({ ...session, id: session_id }, participants, close);
+      return form.view(close);
+    }),
+  );
+}

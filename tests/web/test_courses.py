@@ -141,8 +141,8 @@ def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
     platform("POST", f"/{second}/enrolments", member_ids=[eva])
     platform("POST", f"/{second}/cancel", reason="too_few")
     page.goto("/courses")
-    expect(page.locator("tbody th")).to_have_count(2)
     expect(row_with(page, "Eva Ek")).to_be_visible()
+    expect(row_with(page, "Cilla Carp")).to_have_count(0)
 
     platform("PATCH", f"/{first}", **times(-2))
     page.goto("/")

@@ -1,12 +1,12 @@
 """Hands a merged unit's courses and unfinished course sessions to its successor."""
 
-from sqlalchemy import exists, or_, update
+from sqlalchemy import or_, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
 from infra.localisation import clock
 from services.training.courses.models import Course, CourseSession
-from services.training.obligations.records import Completion
+from services.training.enrolments.unreported import is_unreported
 
 
 def hand_over_courses(session: Session, merge: UnitMergeData) -> None:
@@ -15,14 +15,11 @@ def hand_over_courses(session: Session, merge: UnitMergeData) -> None:
     Completions that are already recorded still count for the merged unit.
     """
     session.execute(update(Course).where(Course.unit == merge.code).values(unit=merge.into))
-    is_recorded = exists().where(
-        Completion.session_id == CourseSession.id, Completion.voided_at.is_(None)
-    )
     is_unfinished = or_(
         CourseSession.id == CourseSession.course_id,
         CourseSession.starts_on >= merge.merged_on,
         CourseSession.ends_at >= clock.start_of(merge.merged_on),
-        (CourseSession.status == "planned") & ~is_recorded,
+        is_unreported(),
     )
     unfinished = update(CourseSession).where(CourseSession.unit == merge.code, is_unfinished)
     session.execute(unfinished.values(unit=merge.into))

@@ -1,7 +1,6 @@
 """Finds the course sessions that have ended without anybody recording who completed them."""
 
 from dataclasses import dataclass
-from datetime import date
 
 from sqlalchemy import ColumnElement, and_, case, exists, select
 from sqlalchemy.orm import Session
@@ -37,10 +36,10 @@ def summarise_unreported(session: Session, unit: str) -> UnreportedSessions | No
     query = select(CourseSession).where(CourseSession.unit == unit, is_unreported())
     if not (waiting := session.scalars(query.order_by(CourseSession.id)).all()):
         return None
-    first = min(waiting, key=_last_day)
+    first = min(waiting, key=lambda each: each.last_day)
     return UnreportedSessions(
         count=len(waiting),
-        first_on=_last_day(first),
+        first_on=first.last_day,
         session_id=first.id,
         title=session.get_one(Course, first.course_id).title,
         enrolled=count_participants(session, [first.id])[first.id, "enrolled"],
@@ -56,8 +55,3 @@ def set_nobody_completed(session: Session, course_session: CourseSession, value:
     if value and has_completions(session, course_session.id):
         raise Conflict("course_session_completed", "A member has completed it. Void that first.")
     course_session.nobody_completed = value
-
-
-def _last_day(course_session: CourseSession) -> date:
-    ends_at = course_session.ends_at
-    return clock.day_of(ends_at) if ends_at else course_session.starts_on

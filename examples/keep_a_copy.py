@@ -75,9 +75,15 @@ def copy_register():
     print("Copied the whole register.", flush=True)
 
 
+def has_gone_back(position, epoch):
+    """Return whether a restore or a failover has undone changes that are already copied."""
+    page = get("/events", after=position, epoch=epoch, limit=1)
+    return page["next"] - len(page["items"]) < position
+
+
 def follow_changes(position, epoch):
     page = get("/events", after=position, epoch=epoch, names="member_changed", limit=PAGE_SIZE)
-    if page["epoch"] != epoch:  # A restore or a failover may have undone changes without an event.
+    if page["epoch"] != epoch and has_gone_back(position, epoch):
         copy_register()
         return
     member_ids = {event["data"]["member_id"] for event in page["items"]}

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from typing import ClassVar
+from uuid import uuid4
 
 from sqlalchemy import Connection, Engine, create_engine, event, make_url
 from sqlalchemy.engine.interfaces import DBAPIConnection, DBAPICursor, ExceptionContext
@@ -31,6 +32,9 @@ BACKGROUND = "background"
 
 UNCHANGED = "unchanged"
 """The `session.info` key that marks a transaction which looked for work and found none."""
+
+OPENING = "opening"
+"""The `session.info` key for a random id of the `Database` object that began a transaction."""
 
 ACTIVE_SECONDS = 15.0
 """For how long after a write the background loops keep polling at their own intervals."""
@@ -103,6 +107,7 @@ class Database:
             else FairSemaphore(MAX_TRANSACTIONS, POOL_TIMEOUT_SECONDS)
         )
         self._writer = self.engine.execution_options(writing=True)
+        self._info = {OPENING: uuid4().hex}
         self._after_commit: dict[str, list[Callable[[], None]]] = defaultdict(list)
 
     @contextmanager
@@ -110,7 +115,7 @@ class Database:
         """A transaction that commits at the end of the block, or rolls back if it raises."""
         with (
             self._semaphore.acquire(),
-            WriteSession(self._writer, expire_on_commit=False) as session,
+            WriteSession(self._writer, expire_on_commit=False, info=self._info) as session,
         ):
             with session.begin():
                 yield session

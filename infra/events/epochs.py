@@ -7,37 +7,48 @@ apart. Events that survived keep their epoch.
 from uuid import uuid4
 
 import structlog
-from sqlalchemy import select, update
+from sqlalchemy import Text, select, text, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, insert_ignore, upsert_all
+from infra.database import Base, upsert_all
+from infra.database.engine import OPENING
 from infra.events.feed_table import EmptyEpoch, FeedEpoch, FeedHead
 
 log = structlog.get_logger(__name__)
 
+ADD_CANARY = "INSERT INTO recovery_canary (id) VALUES ({}) ON CONFLICT DO NOTHING RETURNING id"
+ADD_ON_SQLITE = text(ADD_CANARY.format(":opening"))
+ADD_ON_POSTGRESQL = text(
+    ADD_CANARY.format("""concat_ws(' ',
+        extract(epoch FROM pg_postmaster_start_time()),
+        (SELECT oid FROM pg_database WHERE datname = current_database()),
+        pg_relation_filenode('recovery_canary'))""")
+)
+
 
 class RecoveryCanary(Base):
-    """A single row that disappears whenever PostgreSQL may have lost transactions.
+    """A row that shows that the database cannot have gone back in time since its epoch began.
 
-    The table is unlogged. PostgreSQL does not replicate its rows, and empties it in every recovery:
-    after a failover, a point-in-time recovery, a start from a disk snapshot, or a crash. An orderly
-    restart keeps the row. Unlike PostgreSQL's timeline, this also reveals a standby that took over
-    without being promoted.
+    The id is something that no copy of the database shares. On PostgreSQL, that is the server's
+    start time, which reveals a failover or a copied volume, and the numbers of the database and of
+    the table's file, which reveal a restored dump. The table is also unlogged, so a crash empties
+    it. A SQLite file can be replaced whenever it is closed, so each opening has an id of its own.
     """
 
     __tablename__ = "recovery_canary"
 
-    id: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    id: Mapped[str] = mapped_column(Text, primary_key=True)
 
 
 def begin_after_recovery(session: Session) -> None:
-    """Begin an epoch if the database has been through a recovery since the last call.
+    """Begin an epoch if the database may have gone back in time since the last call.
 
     Call this in every transaction that assigns positions, before it does. Of several replicas, only
-    the one that puts the canary back begins an epoch.
+    the one that adds the canary begins an epoch.
     """
-    if insert_ignore(session, RecoveryCanary, [{"id": 1}]):
-        log.warning("epoch_begun", epoch=begin(session))
+    adding = ADD_ON_SQLITE if session.get_bind().dialect.name == "sqlite" else ADD_ON_POSTGRESQL
+    if session.scalar(adding, {"opening": session.info.get(OPENING, "")}):
+        log.info("epoch_begun", epoch=begin(session))
 
 
 def begin(session: Session) -> str:

@@ -34,6 +34,13 @@ class Feed(Protocol):
         """
 
 
+def end_of_epoch(feed: Feed, epoch: str) -> int:
+    """Return the last surviving position of an earlier epoch, or 0 if the feed does not know it."""
+    # The feed moves a reader who is beyond the end of an epoch back to that end.
+    page = feed.read(END_OF_FEED, 1, epoch=epoch)
+    return page.next - len(page.entries)
+
+
 @dataclass(frozen=True)
 class LocalFeed:
     database: Database

@@ -9,7 +9,7 @@ from threading import Thread
 from infra.database import DATABASE_ERRORS
 from infra.events.feed import END_OF_FEED
 from infra.events.feed_table import Page
-from infra.events.lag_report import LagReport
+from infra.events.lag_report import AheadOfFeed, LagReport
 
 POLL_INTERVAL_SECONDS = 0.05
 
@@ -65,7 +65,7 @@ class FeedProgress:
         started = time.monotonic()
         try:
             # Outages are logged elsewhere. ValueError and KeyError mean another program answered.
-            with suppress(OSError, ValueError, KeyError, *DATABASE_ERRORS):
+            with suppress(OSError, ValueError, KeyError, AheadOfFeed, *DATABASE_ERRORS):
                 self._measure(started)
             if self._current_at < started:
                 time.sleep(POLL_INTERVAL_SECONDS)

@@ -38,6 +38,8 @@ class FeedReader:
         self._subscription = subscription
         self._database = subscription.database
         self._feeds = feeds
+        self.epochs: dict[str, str] = {}
+        """The epoch in which each source's feed was last read."""
 
     def behind(self) -> list[str]:
         """Return the sources whose history the subscription has yet to read."""
@@ -85,6 +87,7 @@ class FeedReader:
             if (position, page.epoch) != (cursor.position, cursor.epoch):
                 cursor.position, cursor.epoch = position, page.epoch
                 self._save(cursor, server)
+            self.epochs[source] = page.epoch
             if awaited:
                 return Gap(awaited[0].position, page.head)
         if cursor.behind:

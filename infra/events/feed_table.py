@@ -81,13 +81,15 @@ HEAD = cast("Table", FeedHead.__table__)
 EPOCHS = cast("Table", FeedEpoch.__table__)
 
 # These statements are built once, because building them takes longer than running them.
-EPOCHS_AND_HEAD = (
+EPOCH_AND_HEAD = (
     select(EPOCHS.c.since, EPOCHS.c.epoch, HEAD.c.head)
     .join(HEAD, true())
     .order_by(EPOCHS.c.since.desc())
+    .limit(1)
 )
+EPOCHS_UNTIL = EPOCH_AND_HEAD.where(EPOCHS.c.since <= bindparam("last")).limit(None)
 PENDING = select(func.count()).select_from(table("outbox")).scalar_subquery()
-EPOCHS_HEAD_AND_PENDING = EPOCHS_AND_HEAD.add_columns(PENDING.label("pending"))
+EPOCH_HEAD_AND_PENDING = EPOCH_AND_HEAD.add_columns(PENDING.label("pending"))
 EVENTS = (
     select(FEED.c.position, FEED.c.event_id, FEED.c.name, FEED.c.body)
     # With both bounds set, PostgreSQL skips all other partitions.
@@ -143,7 +145,7 @@ def read(
     With `counting=True`, the page also gives the number of events in the outbox. That count needs a
     table scan.
     """
-    epochs = session.execute(EPOCHS_HEAD_AND_PENDING if counting else EPOCHS_AND_HEAD).all()
+    epochs = session.execute(EPOCH_HEAD_AND_PENDING if counting else EPOCH_AND_HEAD).all()
     current = epochs[0]
     if epoch is not None and epoch != current.epoch:
         after = in_new_epoch(session, after, epoch)
@@ -152,6 +154,9 @@ def read(
     pending = current.pending if counting else 0
     if last == after:
         return Page([], after, current.head, current.epoch, pending)
+    if current.since > after + 1:
+        # Every restart can add an epoch, so only a reader of history loads the earlier ones.
+        epochs = session.execute(EPOCHS_UNTIL, {"last": last}).all()
     events = EVENTS if names is None else EVENTS_OF_NAMES
     bounds = {"after": after, "last": last, "limit": limit}
     rows = session.execute(events, {**bounds, "names": list(names or ())})
@@ -176,9 +181,9 @@ def in_new_epoch(session: Session, after: int, epoch: str) -> int:
     `after`. If a failover or a restore lost that event, the result is the last position that
     survived. Returns 0 for an unknown epoch.
     """
-    first_positions = {row.epoch: row.since for row in session.scalars(select(FeedEpoch))}
-    if epoch not in first_positions:
+    since = session.scalar(select(FeedEpoch.since).filter_by(epoch=epoch))
+    if since is None:
         empty = session.get(EmptyEpoch, epoch)
         return 0 if empty is None else min(after, empty.since - 1)
-    later = [since for since in first_positions.values() if since > first_positions[epoch]]
-    return min([after, *(since - 1 for since in later)])
+    following = session.scalar(select(func.min(FeedEpoch.since)).where(FeedEpoch.since > since))
+    return after if following is None else min(after, following - 1)

@@ -24,6 +24,10 @@ MAX_PAGES = 10
 """The most pages of a feed that one measurement reads. All later events count as unhandled."""
 
 
+class AheadOfFeed(Exception):
+    """A cursor is past the head of a feed that has gone back, and has not yet begun an epoch."""
+
+
 @dataclass(frozen=True)
 class SourceLag:
     """How far a service is behind on one other service's events. Unknown values are null.
@@ -82,7 +86,7 @@ class LagReport:
         cursor = self._cursor(source)
         if cursor.epoch == head.epoch:
             cursor.position = max(cursor.position, after)
-            if cursor.position >= head.head:
+            if cursor.position == head.head:
                 return cursor.position
         return _first_with_gap(self._pages(cursor)).handled_until
 
@@ -91,7 +95,7 @@ class LagReport:
             pages = list(self._pages(self._cursor(source)))
             first, last = _first_with_gap(pages), pages[-1].page
             seconds = self._age_of_next(source, first)
-        except (OSError, KeyError):
+        except (OSError, KeyError, AheadOfFeed):
             # A remote feed has logged its outage. A local one is missing until its service starts.
             return SourceLag(source)
         unread = max(0, last.head - last.next)
@@ -104,7 +108,10 @@ class LagReport:
 
     def _pages(self, cursor: Cursor) -> Iterator[CheckedPage]:
         feed = self.feeds[cursor.source]
-        return islice(pages_after(cursor, self.subscription, feed, BATCH_SIZE), MAX_PAGES)
+        for checked in islice(pages_after(cursor, self.subscription, feed, BATCH_SIZE), MAX_PAGES):
+            if checked.page.next > checked.page.head:
+                raise AheadOfFeed
+            yield checked
 
     def _age_of_next(self, source: str, checked: CheckedPage) -> float:
         """Return the age in seconds of the first event that is not known to be handled."""

@@ -56,7 +56,7 @@ class Consumer:
         self._bus = bus
         self._reader = FeedReader(subscription, bus.feeds, BATCH_SIZE)
         self._losses = LossFinder(subscription, bus.feeds)
-        self._unchecked = set(subscription.sources)
+        self._checked_epochs: dict[str, str] = {}
         self._signal = Signal()
         self._stopping = False
         self._published: set[str] = set()
@@ -101,9 +101,9 @@ class Consumer:
         published, self._published = self._published, set()
         for source in published & self._bus.feeds.keys():
             self._reader.run(source, lambda: not self._stopping)
-            # Here only a restore loses events, and the process is stopped for that.
-            if source in self._unchecked:
-                self._losses.find()
-                self._unchecked.remove(source)
+        # No queue can deliver a lost event late, so one check in each epoch is enough.
+        if self._checked_epochs != self._reader.epochs:
+            self._losses.find()
+            self._checked_epochs = dict(self._reader.epochs)
         if is_poll:
             self._subscription.retry()

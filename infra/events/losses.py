@@ -17,7 +17,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.events import inbox
 from infra.events.cursor import Cursor
-from infra.events.feed import END_OF_FEED, Feed
+from infra.events.feed import END_OF_FEED, Feed, end_of_epoch
 from infra.events.subscription import Subscription
 from infra.localisation import clock
 
@@ -49,11 +49,6 @@ class Loss:
     after: int
     count: int
     found_at: datetime
-
-    def describe(self) -> str:
-        """Return a phrase such as "2 events that campaign has lost", with when it was found."""
-        events = "1 event" if self.count == 1 else f"{self.count} events"
-        return f"{events} that {self.source} has lost (found {clock.rfc3339(self.found_at)[:16]}Z)"
 
 
 def unacknowledged(session: Session) -> list[Loss]:
@@ -104,9 +99,7 @@ class LossFinder:
             return END_OF_FEED
         key = (source, epoch), current_epoch
         if key not in self._ends:
-            # The feed moves a reader who is beyond the end of an epoch back to that end.
-            page = self._feeds[source].read(END_OF_FEED, 1, epoch=epoch)
-            self._ends[key] = page.next - len(page.entries)
+            self._ends[key] = end_of_epoch(self._feeds[source], epoch)
         return self._ends[key]
 
     def _record(self, source: str, epoch: str, end: int) -> None:

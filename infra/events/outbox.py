@@ -111,10 +111,10 @@ def _log_committed(session: Session) -> None:
 def sequence(session: Session, limit: int = 1000) -> int:
     """Move the oldest committed events to the feed; returns how many."""
     head, partitioned_until = session.execute(LOCK_HEAD).one()
+    epochs.begin_after_recovery(session)
     if partitioned_until is None:
         count = _move_on_sqlite(session, head, limit)
     else:
-        epochs.begin_after_recovery(session)
         if partitioned_until < partitions.required_until(head + limit):
             # Near a partition boundary, count the waiting events and move no more than that.
             limit = session.execute(COUNT_WAITING, {"limit": limit}).scalar_one()

@@ -71,6 +71,6 @@ class FeedPage:
     head: int
     """The last position of the feed."""
     epoch: str
-    """The feed's epoch, which a failover or restore changes. Send it to get the next page."""
+    """The feed's epoch, which a restart or restore changes. Send it to get the next page."""
     pending: int
     """The number of events that are stored but not yet in the feed."""

@@ -32,11 +32,11 @@ from samtal.backup import (
 )
 from samtal.backup.archive import Manifest
 from samtal.backup.catch_up import catch_up
+from samtal.backup.finish_restore import mark_restored
 from samtal.backup.take import REPLACED_FILE_NAME, save
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import Grant
 from samtal.demo.server_process import Stopped
-from samtal.feeds.begin_epoch import begin_epoch
 from samtal.installation.command_log import record_command
 from samtal.installation.migrate import first_line, open_database
 from samtal.installation.preflight import UNFINISHED_RESTORE
@@ -170,7 +170,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
         for name, member in manifest.files.items():
             load(settings, name, file, member)
         for name in SERVICES:
-            _begin_epoch(settings, name)
+            _migrate_restored(settings, name)
         report = removals.reapply(settings, taken_at)
         last_backup.record(settings, taken_at)
         with open_database(settings, "membership") as database, database.transaction() as session:
@@ -190,11 +190,11 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
     return report
 
 
-def _begin_epoch(settings: Config, service: str) -> None:
+def _migrate_restored(settings: Config, service: str) -> None:
     with open_database(settings, service) as database:
         migrate.upgrade(database.engine, service)
         with database.transaction() as session:
-            begin_epoch(session)
+            mark_restored(session)
 
 
 def _restore_subscribers(settings: Config, file: ZipFile) -> None:

@@ -94,8 +94,7 @@ class DoctorRun:
         for service in running:
             yield from services.findings(client, service)
             yield from services.restart_findings(settings, service)
-        for service in running:
-            yield from lost_events.findings(settings, service)
+        yield from lost_events.findings(settings, running)
         if "metrics" in running:
             yield check("counters", check_counters, settings)
         if "mail" in running:
@@ -108,9 +107,9 @@ class DoctorRun:
             if service in self.running:
                 yield from services.findings(self.client, service)
                 yield from services.restart_findings(self.settings, service)
-                yield from lost_events.findings(self.settings, service)
             else:
                 yield Finding(False, service, "stopped", summary="stopped")
+        yield from lost_events.findings(self.settings, self.running)
         if self.settings.broker_api:
             yield from management.subscriber_findings(self.settings)
         if "access" in self.running:

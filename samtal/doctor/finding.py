@@ -60,7 +60,7 @@ class Finding(NamedTuple):
     def kind(self) -> str:
         """The kind of check: the finding's name without any service name in front."""
         first, _, rest = self.name.partition(" ")
-        # Each service's losses are acknowledged separately, so each must be shown.
+        # Each publisher's loss has its own things to check, so each must be shown.
         return rest if first in SERVICES and rest != "lost events" else self.name
 
     def print(self, width: int = NAME_WIDTH) -> None:

@@ -1,10 +1,12 @@
 """Reports events that a service has handled, but that their publisher has since lost."""
 
-from collections.abc import Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from datetime import datetime
 
 from infra.config import Config
 from infra.events import losses
-from infra.events.losses import Loss
+from infra.localisation import clock
 from samtal.doctor.finding import Finding
 from samtal.installation.migrate import open_database
 
@@ -19,20 +21,27 @@ WHAT_TO_CHECK = {
 """For each publisher, the changes that other services copy from it."""
 
 
-def findings(settings: Config, service: str) -> Iterator[Finding]:
-    """Yield one failure if the service has losses that are not acknowledged."""
-    with open_database(settings, service) as database, database.read_only() as session:
-        lost = losses.unacknowledged(session)
-    if not lost:
-        return
-    if service == "metrics":
-        remedy = "It rebuilds its counters by itself. If this stays, run: samtal rebuild"
-    else:
-        changes = "; ".join(dict.fromkeys(WHAT_TO_CHECK[loss.source] for loss in lost))
-        remedy = (
-            f"Check what was entered just before the failover or restore, and enter again what is "
-            f"missing: {changes}. See docs/operating/failover.md. Then run: "
-            f"samtal acknowledge-loss {service}"
+def findings(settings: Config, services: Iterable[str]) -> Iterator[Finding]:
+    """Yield one failure for each publisher whose losses these services have not acknowledged."""
+    counts: dict[str, Counter[str]] = defaultdict(Counter)
+    found_at: dict[str, datetime] = {}
+    for service in services:
+        with open_database(settings, service) as database, database.read_only() as session:
+            for loss in losses.unacknowledged(session):
+                counts[loss.source][service] += loss.count
+                found_at.setdefault(loss.source, loss.found_at)
+    for source, by_service in counts.items():
+        if by_service.keys() == {"metrics"}:
+            remedy = "Metrics rebuilds its counters by itself. If this stays, run: samtal rebuild"
+        else:
+            remedy = (
+                f"Check what was entered just before the failover or restore, and enter again what "
+                f"is missing: {WHAT_TO_CHECK[source]}. See docs/operating/failover.md. Then run: "
+                "samtal acknowledge-loss"
+            )
+        handled = ", ".join(f"{count} in {service}" for service, count in by_service.items())
+        text = (
+            f"{source} has lost events that were already handled: {handled} "
+            f"(found {clock.rfc3339(found_at[source])[:16]}Z). {remedy}"
         )
-    text = f"{service} has handled {', and '.join(map(Loss.describe, lost))}. {remedy}"
-    yield Finding(False, f"{service} lost events", text, summary="has handled lost events")
+        yield Finding(False, f"{source} lost events", text, summary="has lost events")

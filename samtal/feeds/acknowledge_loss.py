@@ -10,21 +10,21 @@ from samtal.installation.migrate import open_database
 
 
 @click.command("acknowledge-loss")
-@click.argument("service", type=click.Choice(SERVICES))
-def command(service: str) -> None:
-    """Confirm that you have checked the lost events that SERVICE had handled.
+def command() -> None:
+    """Confirm that you have checked the lost events that the doctor reports.
 
     After a database failover or a restore, a service may have handled events that their publisher
     no longer has. `samtal doctor` says what to check, until you run this. It changes no other data.
     """
-    if service == "metrics":
-        raise click.ClickException("Only a rebuild corrects the counters. Run: samtal rebuild")
-    with open_database(config.load(), service) as database, database.transaction() as session:
-        lost = losses.unacknowledged(session)
-        losses.acknowledge(session, lost)
-        if lost:
-            record_command(session, "acknowledge_loss")
-    for loss in lost:
-        click.echo(f"Acknowledged: {service} has handled {loss.describe()}.")
-    if not lost:
-        click.echo(f"{service} has no lost events to acknowledge.")
+    settings, lines = config.load(), []
+    for service in SERVICES:
+        with open_database(settings, service) as database, database.transaction() as session:
+            lost = losses.unacknowledged(session)
+            if lost and service == "metrics":
+                lines.append("Only a rebuild corrects the counters. Run: samtal rebuild")
+            elif lost:
+                losses.acknowledge(session, lost)
+                record_command(session, "acknowledge_loss")
+                count = sum(loss.count for loss in lost)
+                lines.append(f"Acknowledged the lost events that {service} had handled: {count}.")
+    click.echo("\n".join(lines) or "There are no lost events to acknowledge.")

@@ -9,6 +9,8 @@ from infra.config import Config
 from infra.config.secrets import TOKEN_FILE, derive_webhook_keys
 from infra.core.errors import Unavailable
 from infra.database import Database
+from infra.events.feed_table import FeedHead
+from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.backup.target import check_stopped
 from samtal.broker.management_api import ManagementApi
@@ -38,7 +40,8 @@ def command() -> None:
 
     The command also replaces the key for blind indexes, with which Samtal looks people up, and
     the signing key that embedded mode has generated. It locks out subscribers whose secrets come
-    from an earlier signing key. If the command is interrupted, run it again.
+    from an earlier signing key, and revokes all sessions and invitations. If the command is
+    interrupted, run it again.
     """
     settings = config.load(decrypts=True)
     cipher = Cipher(settings.secrets.data_keys)
@@ -55,6 +58,7 @@ def command() -> None:
     count += _rotate_campaign(settings, cipher)
     count += _rotate_webhooks(settings)
     is_replaced = _rotate_indexes(settings, cipher)
+    _sign_everybody_out(settings)
     if settings.broker_api:
         lock_out_subscribers(settings, ManagementApi(settings))
     if (settings.home / TOKEN_FILE).exists():
@@ -84,6 +88,13 @@ def lock_out_subscribers(settings: Config, management: ManagementApi) -> None:
         management.load({"users": [user | {"password_hash": hashed(token_hex())}]})
         management.delete("connections", "username", name)
         click.echo(f"{name} is locked out. Once Samtal runs, samtal doctor says what to do.")
+
+
+def _sign_everybody_out(settings: Config) -> None:
+    """Revoke all sessions and invitations as a restore does, since old keys may have made them."""
+    with open_database(settings, "access") as database, database.transaction() as session:
+        if inspect(session.connection()).has_table(FeedHead.__tablename__):
+            session.execute(update(FeedHead).values(restored_at=clock.now()))
 
 
 def _rotate_indexes(settings: Config, cipher: Cipher) -> bool:

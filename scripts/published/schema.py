@@ -72,7 +72,7 @@ def envelope() -> Schema:
         },
         "epoch": {
             **text,
-            "description": "The position's epoch. A new one begins after a failover or a restore.",
+            "description": "The position's epoch. A restart, failover or restore begins a new one.",
         },
     }
     optional = {"correlationid", "causationid", "traceparent"}

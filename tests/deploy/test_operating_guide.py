@@ -14,10 +14,10 @@ RUN_ELSEWHERE = {
     "docker compose build",  # tests/containers/test_restarts.py
     "docker compose down --volumes",  # tests/containers/test_restarts.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
-    "samtal acknowledge-loss SERVICE",  # tests/samtal/doctor/test_lost_events.py
-    "samtal begin-epoch",  # tests/deploy/test_restore.py
+    "samtal acknowledge-loss",  # tests/samtal/doctor/test_lost_events.py
     "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal doctor --all",  # tests/chaos/copies.py
+    "samtal finish-restore",  # tests/deploy/test_restore.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
     "samtal migrate",  # tests/samtal/installation/test_command_log.py
     "samtal rotate-keys",  # tests/samtal/keys/test_rotate_keys.py

@@ -186,8 +186,7 @@ def test_backup_can_be_restored_consistently_after_broker_is_lost(
         installation.lose_broker()
         with as_of(moment, folder) as server:
             installation.env["SAMTAL_DATABASE_URL"] = server.url_template
-            for service in SERVICES:
-                installation.samtal("begin-epoch", service)
+            installation.samtal("finish-restore")
             with installation.running(server) as system:
                 system.settle()
                 assert (talked(system), units(system)) == (30, {known + 1})

@@ -95,4 +95,4 @@ def test_purged_queues_and_failover_are_repaired_by_morning(night: Platform) -> 
         ("access", "membership.role_ended.v1"),
         ("metrics", "campaign.conversation_logged.v1"),
     }
-    assert logged(night.running["campaign"], "epoch_begun")
+    assert len(logged(night.running["campaign"], "epoch_begun")) == 2, "the start and the failover"

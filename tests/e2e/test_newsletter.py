@@ -84,14 +84,12 @@ def check_copy(tool: Newsletter, changes: RegisterChanges) -> None:
 
 
 @contextmanager
-def restarted_a_day_later(system: System, home: Path, *command: str) -> Iterator[None]:
-    """Stop Samtal, run the operator's command if there is one, and start Samtal the next day."""
+def restarted_a_day_later(system: System, home: Path) -> Iterator[None]:
+    """Stop Samtal, and start it the next day."""
     stopped = system.running["access"]
     stopped.close()
     with pytest.MonkeyPatch.context() as patch, time_machine.travel(time.time() + DAY_SECONDS):
         patch.setenv(OFFSET_VARIABLE, str(offset_seconds() + DAY_SECONDS))
-        if command:
-            operate(stopped, *command)
         with closing(fork_server.start(SERVICES, home, SHARED, ports=stopped.ports)) as started:
             system.running = dict.fromkeys(SERVICES, started)
             yield
@@ -136,8 +134,11 @@ def test_copy_equals_the_register_after_random_changes_and_kills(tmp_path: Path)
         assert goal["value"] == remaining + len(changes.code_name_ids)
 
         # After a restore, the copy may have a member of whom Samtal knows nothing.
+        tool.kill()
         with closing(sqlite3.connect(tool.file, timeout=60)) as db, db:
             db.execute("INSERT INTO member (id) VALUES ('lost in the restore')")
-        stack.enter_context(restarted_a_day_later(system, home, "begin-epoch", "membership"))
+            db.execute("UPDATE feed SET position = position + 1000")
+        stack.enter_context(restarted_a_day_later(system, home))
+        tool.restart()
         tool.wait_for_full_reading()
         check_copy(tool, changes)

@@ -250,7 +250,6 @@ def test_events_lost_in_restore_are_not_counted_after_rebuild(
         assert counted == 3 * backed_up
         running.stop()
         copy_database(backup, home / "campaign.db")
-        in_process.samtal(["begin-epoch", "campaign"], home, {})
         running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
         response = system.call("POST", "campaign", "/conversations/batch", report_batch(1))

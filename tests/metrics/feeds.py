@@ -25,6 +25,8 @@ class MemoryFeed:
     def __init__(self, source: str) -> None:
         self.source = source
         self.epoch = "first"
+        self.ends: dict[str, int] = {}
+        """The last surviving position of each earlier epoch."""
         self.time = "2026-01-01T00:00:00Z"
         self.entries: list[Entry] = []
         self.before_read: Callable[[int], object] = lambda _: None
@@ -50,6 +52,8 @@ class MemoryFeed:
     ) -> Page:
         """Return a page of events after the given position, like `Feed.read`."""
         self.before_read(after)
+        if epoch is not None and epoch != self.epoch:
+            after = min(after, self.ends.get(epoch, 0))
         page = self.entries[after : after + limit]
         matching = [entry for entry in page if names is None or entry.name in names]
         return Page(matching, after + len(page), len(self.entries), self.epoch, 0)

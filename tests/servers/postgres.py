@@ -140,6 +140,29 @@ class PostgresServer(Process):
         self.promote()
 
     @contextmanager
+    def restored_from_dump(self, database: str) -> Iterator[None]:
+        """Dump one database, and replace it with that dump at the end of the block."""
+        file = str(self._folder / f"{database}.dump")
+        self._run("pg_dump", "--format=custom", "--file", file, self.url(database))
+        yield
+        self.execute(f'DROP DATABASE "{database}" WITH (FORCE)')
+        self.create_databases([database])
+        self._run("pg_restore", "--dbname", self.url(database), file)
+
+    @contextmanager
+    def copied_back(self) -> Iterator[None]:
+        """Copy the stopped server's files, and put them back at the end of the block."""
+        data, copy = self._folder / "data", self._folder / "copy"
+        self.stop()
+        subprocess.run(["cp", "--archive", data, copy], check=True)
+        self.start()
+        yield
+        self.stop()
+        shutil.rmtree(data)
+        copy.rename(data)
+        self.start()
+
+    @contextmanager
     def synchronous_standby(self) -> Iterator["PostgresServer"]:
         """Run a second server, which must have stored every commit before this one confirms it."""
         with folder_for("standby", None) as folder:

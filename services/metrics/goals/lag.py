@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from infra.events import losses
 from infra.events.feed import Feed
 from infra.events.feed_reader import FeedReader
-from infra.events.lag_report import LagReport
+from infra.events.lag_report import AheadOfFeed, LagReport
 from infra.events.subscription import Subscription
 
 STALE_AFTER_SECONDS = 10.0
@@ -45,9 +45,12 @@ class LagMonitor:
         has_unread_feeds = bool(self._reader.behind())
         with self._database.read_only() as session:
             needs_rebuild = bool(losses.unacknowledged(session))
-        for source in self._sources:
-            with suppress(OSError, KeyError, ValueError):
-                self._seconds[source] = self._report.seconds_behind(source)
+        try:
+            for source in self._sources:
+                with suppress(OSError, KeyError, ValueError):
+                    self._seconds[source] = self._report.seconds_behind(source)
+        except AheadOfFeed:
+            needs_rebuild = True
         if len(self._seconds) == len(self._sources):
             seconds = max(self._seconds.values(), default=0.0)
             current = not (has_unread_feeds or needs_rebuild) and seconds <= STALE_AFTER_SECONDS

@@ -17,7 +17,7 @@ from infra.domain.organisation import units
 from infra.domain.organisation.units import Unit
 from infra.events import inbox, losses
 from infra.events.dead_letters import DeadLetter
-from infra.events.feed import END_OF_FEED, Feed
+from infra.events.feed import END_OF_FEED, Feed, end_of_epoch
 from infra.events.feed_table import Page
 from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Subscription
@@ -72,7 +72,8 @@ class RebuildFailed(Exception):
 class Source:
     name: str
     feed: Feed
-    epoch: str
+    epochs: list[str]
+    """The epochs that the feed has been in during the rebuild, oldest first."""
     head: int
     position: int = 0
 
@@ -80,9 +81,11 @@ class Source:
         return {"source": self.name, "position": self.position, "head": self.head}
 
     def check(self, page: Page) -> None:
-        """Note the feed's last position. Raises RebuildFailed if it has begun a new epoch."""
-        if page.epoch != self.epoch:
-            raise _new_epoch(self.name)
+        """Note the feed's last position. Raises RebuildFailed if it has lost events."""
+        if page.epoch != self.epochs[-1]:
+            if end_of_epoch(self.feed, self.epochs[-1]) < self.head:
+                raise _new_epoch(self.name)
+            self.epochs.append(page.epoch)
         self.head = page.head
 
 
@@ -118,7 +121,7 @@ class RebuildJob:
             self._losses = losses.unacknowledged(session)
         for name, feed in self._plan.feeds.items():
             page = self._read(name, feed, END_OF_FEED)
-            self._sources.append(Source(name, feed, page.epoch, page.head))
+            self._sources.append(Source(name, feed, [page.epoch], page.head))
         with shadow_database(self._live, self._id.hex) as shadow:
             name = f"{self._plan.live.name}.rebuild"
             subscription = Subscription(name, shadow.database, self._plan.live.handlers)
@@ -156,7 +159,7 @@ class RebuildJob:
         if not page.entries:
             raise RebuildFailed(
                 f"The feed of {source.name} ends at {source.position}, but an event of {goal} "
-                "was counted. Was its database restored without a new epoch?"
+                "was counted. If its database was restored, run samtal finish-restore."
             )
         routing_keys = subscription.routing_keys(source.name)
         if entries := [entry for entry in page.entries if entry.name in routing_keys]:
@@ -188,11 +191,11 @@ class RebuildJob:
                 raise RebuildFailed("Another rebuild has begun.")
             inbox.lock_markers(session)
             handled = inbox.last_positions(session, name)
-            read_feeds = {(source.name, source.epoch) for source in self._sources}
+            read_feeds = {(each.name, epoch) for each in self._sources for epoch in each.epochs}
             for source_name, _ in handled.keys() - known_feeds - read_feeds:
                 raise _new_epoch(source_name)
             for source in self._sources:
-                live_position = handled.get((source.name, source.epoch), 0)
+                live_position = max(handled.get((source.name, epoch), 0) for epoch in source.epochs)
                 while source.position < live_position:
                     page = source.feed.read(source.position, BATCH_SIZE)
                     self._process(subscription, source, page, live_position)

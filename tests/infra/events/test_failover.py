@@ -1,10 +1,10 @@
-"""Tests epochs and cursors across a failover of a real PostgreSQL server."""
+"""Tests epochs and cursors when a real PostgreSQL server goes back in time."""
 
-from collections.abc import Iterator, Sequence
-from contextlib import closing
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, closing
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from infra.database import Database, migrate
 from infra.events.feed import END_OF_FEED, LocalFeed
@@ -34,25 +34,37 @@ def database(server: PostgresServer) -> Iterator[Database]:
         yield own
 
 
-def test_replicas_begin_one_epoch_after_a_failover_and_none_after_a_restart(
-    server: PostgresServer, database: Database
+@pytest.mark.parametrize(
+    "going_back",
+    [
+        PostgresServer.failover,
+        PostgresServer.copied_back,
+        lambda server: server.restored_from_dump("metrics"),
+    ],
+    ids=["failover", "copied volume", "dump"],
+)
+def test_replicas_begin_one_epoch_after_the_database_has_gone_back(
+    server: PostgresServer,
+    database: Database,
+    going_back: Callable[[PostgresServer], AbstractContextManager[None]],
 ) -> None:
-    kept = published(database, 1)[-1]
-    server.restart()
-    database.close()
-    with server.failover():
+    published(database, 1)
+    with going_back(server):
+        database.close()
         lost = published(database, 2)[-1]
     database.close()
+    with database.read_only() as session:
+        empty_epochs = session.scalar(select(func.count(EmptyEpoch.epoch)))
 
     assert in_threads(*[lambda: sequence(database)] * 4) == []
     new = published(database, 3)[-1]
 
     assert new.position == lost.position
-    assert new.epoch != lost.epoch == kept.epoch
-    resumed = LocalFeed(database).read(lost.position, 10, epoch=lost.epoch)
-    assert [entry.event_id for entry in resumed.entries] == [new.id]
+    assert new.epoch != lost.epoch
+    resumed = LocalFeed(database).read(lost.position, 100, epoch=lost.epoch)
+    assert resumed.entries[-1].event_id == new.id
     with database.read_only() as session:
-        assert session.scalar(select(EmptyEpoch)) is None
+        assert session.scalar(select(func.count(EmptyEpoch.epoch))) == empty_epochs
         assert session.scalar(select(FeedHead.restored_at)) is None
 
 

@@ -1,20 +1,28 @@
 """Tests feed epochs, which keep event positions unambiguous after a database restore."""
 
-from infra.database import Database
+import time
+from contextlib import closing
+from pathlib import Path
+
+from sqlalchemy import update
+
+from infra.database import Database, migrate
 from infra.events import feed_table, inbox, losses
 from infra.events.cursor import Cursor
 from infra.events.feed import LocalFeed, parse, render
+from infra.events.feed_progress import FeedProgress
 from infra.events.feed_reader import FeedReader
+from infra.events.feed_table import FeedHead
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
-from samtal.feeds.begin_epoch import begin_epoch as begin_in_session
+from samtal.backup.finish_restore import mark_restored
 from tests.infra.fake_subscriber import TYPE, FakeSubscriber, ThingData, handle_messages
 from tests.infra.samples import published
 
 
 def begin_epoch(database: Database) -> str:
     with database.transaction() as session:
-        return begin_in_session(session)
+        return mark_restored(session)
 
 
 def test_new_epoch_applies_only_to_later_events(database: Database) -> None:
@@ -130,3 +138,36 @@ def test_lost_events_are_reported_until_acknowledged_even_if_they_arrive_late(
         losses.acknowledge(session, [loss])
     assert deliver() == []
     assert [each.count for each in deliver(2)] == [3]
+
+
+def test_sqlite_file_that_is_copied_back_begins_an_epoch(tmp_path: Path) -> None:
+    file = tmp_path / "metrics.db"
+
+    def start_and_publish() -> tuple[int, str]:
+        with closing(Database(f"sqlite:///{file}", "metrics")) as database:
+            migrate.upgrade(database.engine, "metrics")
+            event = published(database, 1)[-1]
+        return event.position, event.epoch
+
+    start_and_publish()
+    copy = file.read_bytes()
+    lost_position, lost_epoch = start_and_publish()
+    file.write_bytes(copy)
+    position, epoch = start_and_publish()
+    assert position == lost_position
+    assert epoch != lost_epoch
+
+
+def test_subscriber_past_the_head_is_not_current_until_an_epoch_begins(
+    fake_subscriber: FakeSubscriber, database: Database
+) -> None:
+    feeds = {"sample": LocalFeed(database)}
+    lag = LagReport(fake_subscriber.subscription, feeds)
+    published(database, 1, 2)
+    FeedReader(fake_subscriber.subscription, feeds).run("sample", lambda: True)
+    with database.transaction() as session:
+        session.execute(update(FeedHead).values(head=1))
+    assert not lag.report().current
+    assert not FeedProgress(lag, "sample").wait(time.monotonic(), 0.1)
+    begin_epoch(database)
+    assert lag.report().current

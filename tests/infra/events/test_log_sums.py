@@ -64,6 +64,7 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
     arguments = {"x-max-length": 0, "x-overflow": "reject-publish"}
     full = channel.queue_declare("", exclusive=True, arguments=arguments).queue
     channel.queue_bind(full, EXCHANGE, "#")
+    published(database)  # Begins the epoch.
     with capture_logs() as lines:
         # 125 requests with two events each need more than one line of correlation ids.
         with database.transaction() as session:

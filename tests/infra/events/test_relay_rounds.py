@@ -12,6 +12,7 @@ from infra.core.errors import DeclarationConflict, PublishRejected
 from infra.database import Database
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
+from tests.infra.events.feeds import sequence
 from tests.infra.samples import ThingHappened
 from tests.support.databases import new_database
 
@@ -46,6 +47,7 @@ def quiet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]
     monkeypatch.setattr(relay, "BACKOFF_SECONDS", PAUSES)
     monkeypatch.setattr(relay, "POLL_INTERVAL_SECONDS", 9000.0)
     made = new_database(f"sqlite:///{tmp_path}/plumbing.db", "campaign")
+    sequence(made)  # Begins the epoch, which is logged.
     yield made
     made.close()
 

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.localisation import clock
-from samtal.feeds.begin_epoch import begin_epoch
+from samtal.backup.finish_restore import mark_restored
 from services.mail.automatic import use_cases
 from services.mail.automatic.schemas import JoinedData, SessionReleaseData, SessionSeatData
 from services.mail.messages.deliveries import Delivery
@@ -57,7 +57,7 @@ def test_release_published_again_creates_one_delivery(session: Session) -> None:
 def test_events_from_before_database_or_restore_send_nothing(session: Session) -> None:
     use_cases.queue_welcomes(session, [joined()._replace(time="2026-01-01T00:00:00Z")])
     before_restore = joined()
-    begin_epoch(session)
+    mark_restored(session)
     use_cases.queue_welcomes(session, [before_restore])
     assert welcomed(session) == []
 
@@ -71,7 +71,7 @@ def test_occasion_gets_one_reminder_for_each_planned_day(session: Session) -> No
 
 def test_reminders_skip_nights_and_day_of_restore(session: Session, travel) -> None:
     assert use_cases.reminder_day(session) == clock.today() + timedelta(days=1)
-    begin_epoch(session)
+    mark_restored(session)
     assert use_cases.reminder_day(session) is None
     travel(hours=16)
     assert use_cases.reminder_day(session) is None

@@ -13,7 +13,7 @@ from structlog.testing import capture_logs
 from infra.core.errors import Unavailable
 from infra.localisation import clock
 from infra.security.context import Context, use_context
-from samtal.feeds.begin_epoch import begin_epoch
+from samtal.backup.finish_restore import mark_restored
 from services.mail.choices.preferences import Choice, save_choices
 from services.mail.messages import deliveries
 from services.mail.sending import sender
@@ -186,7 +186,7 @@ def test_mail_that_waited_before_restore_is_not_sent(mail_harness: MailHarness, 
     person = mail_harness.person()
     mail_harness.write()
     with mail_harness.database.transaction() as session:
-        begin_epoch(session)
+        mark_restored(session)
     mail_harness.send()
     assert mail_harness.state_of(person) == ("unknown", "restored")
     mail_harness.write()

@@ -16,7 +16,7 @@ from infra.contracts.recipients import Recipient
 from infra.core.errors import Unavailable
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
-from samtal.feeds.begin_epoch import begin_epoch
+from samtal.backup.finish_restore import mark_restored
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
 from services.mail.messages.models import Message, morning_of
@@ -171,7 +171,7 @@ def test_monday_mail_is_due_unless_restored_since_morning(session: Session, trav
     assert not is_monday_mail_due(session)
     travel(hours=8)
     assert is_monday_mail_due(session)
-    begin_epoch(session)
+    mark_restored(session)
     assert not is_monday_mail_due(session)
     travel(days=6)
     assert not is_monday_mail_due(session)

@@ -106,3 +106,11 @@ def test_dead_lettered_event_does_not_count_as_lag(metrics: Metrics, watch: LagM
     assert not watch.measure().current
     metrics.handle(metrics.feeds["membership"].entries[-1:])
     assert watch.measure().current
+
+
+def test_counters_are_not_current_while_they_are_ahead_of_a_feed(
+    metrics: Metrics, watch: LagMonitor
+) -> None:
+    assert watch.measure().current
+    metrics.feeds["membership"].entries.pop()
+    assert not watch.measure().current

@@ -443,12 +443,14 @@ def test_rebuild_fails_if_counted_events_are_missing_from_feed(
     briefly_counted: Metrics,
 ) -> None:
     assert_rebuild_fails(
-        briefly_counted, "without a new epoch", spoil=briefly_counted.feeds["campaign"].entries.pop
+        briefly_counted,
+        "samtal finish-restore",
+        spoil=briefly_counted.feeds["campaign"].entries.pop,
     )
 
 
 @FEEDS_ALONE
-def test_rebuild_fails_if_feed_epoch_changes_midway(
+def test_rebuild_fails_if_feed_loses_events_midway(
     briefly_counted: Metrics,
 ) -> None:
     feed = briefly_counted.feeds["campaign"]
@@ -461,6 +463,21 @@ def test_rebuild_fails_if_feed_epoch_changes_midway(
         feed.before_read = restore
 
     assert_rebuild_fails(briefly_counted, "new epoch", spoil=spoil)
+
+
+@FEEDS_ALONE
+def test_rebuild_continues_in_a_new_epoch_that_has_lost_nothing(briefly_counted: Metrics) -> None:
+    feed = briefly_counted.feeds["campaign"]
+
+    def restart(after: int) -> None:
+        if after == 50:
+            feed.epoch, feed.ends = "second", {"first": len(feed.entries)}
+
+    feed.before_read = restart
+    before = rows(briefly_counted.database)
+    assert_done(rebuild(briefly_counted))
+    assert feed.epoch == "second"
+    assert rows(briefly_counted.database) == before
 
 
 @FEEDS_ALONE

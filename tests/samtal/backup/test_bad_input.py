@@ -198,7 +198,7 @@ def test_services_refuse_to_start_after_killed_restore(backup: Path) -> None:
     target = Installation(backup.with_name("target"), {})
     killed_halfway = (
         "import os; from samtal.backup import restore; "
-        "restore.begin_epoch = lambda _: os._exit(9); restore.command()"
+        "restore.mark_restored = lambda _: os._exit(9); restore.command()"
     )
     command = [sys.executable, "-c", killed_halfway, str(backup)]
     assert subprocess.run(command, env=target.env, check=False).returncode == 9

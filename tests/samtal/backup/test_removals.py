@@ -97,7 +97,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
 
 
 def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_path: Path) -> None:
-    with patch.object(restore, "begin_epoch", side_effect=OSError):
+    with patch.object(restore, "mark_restored", side_effect=OSError):
         samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
     output = samtal.samtal("restore", "--replace", tmp_path / "night")
     assert "People erased again: 2. Passkeys and links ended again: 2." in output
@@ -206,7 +206,7 @@ def test_removed_readings_are_named_and_saved(samtal: Installation, tmp_path: Pa
     assert "A restore" not in samtal.samtal(*command, "--until", "2020-01-01", ok=False)
     [replaced] = tmp_path.glob("replaced-*.backup")
     samtal.samtal("restore", "--replace", replaced)
-    samtal.samtal("begin-epoch", "membership")
+    samtal.samtal("finish-restore")
     output = samtal.samtal(*command)
     assert "people.csv: 1." in output
     assert "from the time of its backup" in output

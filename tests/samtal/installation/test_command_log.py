@@ -24,14 +24,20 @@ def test_each_command_is_recorded_once(tmp_path: Path) -> None:
     with patch("infra.database.migrate.is_ready", return_value=False):
         samtal(["migrate", "--service", "membership"], home, {})
     samtal(["rotate-keys"], home, {})
-    samtal(["begin-epoch", "membership"], home, {})
+    samtal(["finish-restore"], home, {})
     with closing(Database(f"sqlite:///{home}/membership.db", "membership")) as database:
         with database.transaction() as session:
             place = {"source": "access", "epoch": "earlier", "after": 7}
             session.add(EventLoss(**place, count=2, acknowledged=0, found_at=clock.now()))
         for _ in range(2):
-            samtal(["acknowledge-loss", "membership"], home, {})
+            samtal(["acknowledge-loss"], home, {})
         with database.read_only() as session:
             query = select(ChangeEntry.operation).filter_by(unit="SE", who="samtal-cli")
             logged = sorted(session.scalars(query))
-    assert logged == ["acknowledge_loss", "begin_epoch", "migrate", "restore_backup", "rotate_keys"]
+    assert logged == [
+        "acknowledge_loss",
+        "finish_restore",
+        "migrate",
+        "restore_backup",
+        "rotate_keys",
+    ]

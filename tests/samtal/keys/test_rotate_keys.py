@@ -9,9 +9,11 @@ from uuid import uuid4
 
 import pytest
 from cryptography.fernet import Fernet, InvalidToken
+from sqlalchemy import select
 
 from infra.config.secrets import derive_webhook_keys
 from infra.database import Database
+from infra.events.feed_table import FeedHead
 from infra.security.encryption import Cipher
 from services.access.webhooks.models import Webhook
 from services.membership.privacy import key_rotation
@@ -171,3 +173,12 @@ def test_missing_database_gives_error_without_traceback(tmp_path: Path) -> None:
 
     assert result.stderr.startswith("Error: membership: ")
     assert "Traceback" not in result.stderr
+
+
+def test_rotation_revokes_sessions_but_keeps_waiting_mail(tmp_path: Path) -> None:
+    in_process.samtal(["migrate"], tmp_path, {})
+    in_process.samtal(["rotate-keys"], tmp_path, BOTH)
+    for service, is_revoked in {"access": True, "mail": False, "membership": False}.items():
+        database = Database(f"sqlite:///{tmp_path}/{service}.db", service)
+        with closing(database), database.read_only() as session:
+            assert bool(session.scalar(select(FeedHead.restored_at))) == is_revoked

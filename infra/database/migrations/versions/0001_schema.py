@@ -128,12 +128,11 @@ def upgrade() -> None:
         sa.Column("epoch", sa.String(36), primary_key=True),
         sa.Column("since", sa.BigInteger, nullable=False),
     )
-    recovery_canary = op.create_table(
+    op.create_table(
         "recovery_canary",
-        sa.Column("id", sa.Integer, primary_key=True, autoincrement=False),
+        sa.Column("id", sa.Text, primary_key=True),
         prefixes=["UNLOGGED"] if op.get_bind().dialect.name == "postgresql" else [],
     )
-    op.bulk_insert(recovery_canary, [{"id": 1}])
     op.create_table(
         "event_loss",
         sa.Column("source", sa.String(40), primary_key=True),

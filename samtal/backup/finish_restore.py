@@ -1,0 +1,46 @@
+"""`samtal finish-restore`: revokes what a restored database may have brought back."""
+
+import click
+from sqlalchemy import update
+from sqlalchemy.orm import Session
+
+from infra import config
+from infra.config import SERVICES
+from infra.events import epochs
+from infra.events.cursor import Cursor
+from infra.events.feed_table import FeedHead
+from infra.localisation import clock
+from samtal.installation.command_log import record_command
+from samtal.installation.migrate import open_database
+
+
+@click.command("finish-restore")
+def command() -> None:
+    """Revoke what a database that was restored with other tools may have brought back.
+
+    Run this before you start the services. It revokes all sessions and invitations, and drops the
+    waiting mail, which may already have been sent. It also notes that the access log has a gap.
+    It is not needed after samtal restore, or after a failover.
+    """
+    settings = config.load()
+    for service in SERVICES:
+        with open_database(settings, service) as database, database.transaction() as session:
+            mark_restored(session)
+            if service == "membership":
+                record_command(session, "finish_restore")
+    click.echo(
+        "Sessions and invitations are revoked, and waiting mail is dropped. "
+        "Start Samtal, and then run: samtal doctor"
+    )
+
+
+def mark_restored(session: Session) -> str:
+    """Invalidate earlier sessions, invitations and waiting mail, and return the feed's new epoch.
+
+    A restore also loses the effects of events that this service consumed after the backup. The
+    broker will not redeliver those events, so the service rereads them from the producers' feeds.
+    """
+    epoch = epochs.begin(session)
+    session.execute(update(FeedHead).values(restored_at=clock.now()))
+    session.execute(update(Cursor).values(behind=True))
+    return epoch

@@ -14,7 +14,14 @@ from infra.database.bulk import (
     upsert_all,
 )
 from infra.database.columns import Base, BigKey, UtcDateTime
-from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, UNCHANGED, Database
+from infra.database.engine import (
+    BACKGROUND,
+    DATABASE_ERRORS,
+    STARTED_AT,
+    UNCHANGED,
+    Database,
+    is_outage,
+)
 from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
 
 __all__ = [
@@ -33,6 +40,7 @@ __all__ = [
     "increment_all",
     "insert_all",
     "insert_ignore",
+    "is_outage",
     "repeatable_read",
     "update_all",
     "upsert_all",

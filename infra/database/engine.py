@@ -22,9 +22,16 @@ from sqlalchemy.pool import QueuePool
 from infra.database.fair_semaphore import FairSemaphore
 
 DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
-"""Errors that mean the database is unreachable or overloaded.
+"""Errors after which work waits for the database, unless it can be split (see `is_outage`).
 
 The work can be retried, but if the connection was lost during a commit, it may already be stored.
+"""
+
+OUTAGE_SQLSTATES = ("08", "25006", "28", "40", "530", "531", "532", "533", "55P03", "57P", "58")
+"""How PostgreSQL's error codes begin if the work is not to blame.
+
+The server is unreachable, read-only, out of resources or stopping, or another transaction is in the
+way. An exceeded limit and a statement that timed out are not among them.
 """
 
 BACKGROUND = "background"
@@ -78,6 +85,16 @@ compiling a count over the whole register takes seconds, far longer than running
 `lock_timeout` is shorter than the time for which a service waits for an answer, so that a lock is
 reported as a lock, and not as a silent server.
 """
+
+
+def is_outage(error: Exception) -> bool:
+    """Return whether the database failed for a reason that has nothing to do with the work."""
+    if not isinstance(error, DATABASE_ERRORS):
+        return False
+    cause = getattr(error, "orig", None)
+    if code := getattr(cause, "pgcode", None):
+        return str(code).startswith(OUTAGE_SQLSTATES)
+    return getattr(cause, "sqlite_errorname", None) != "SQLITE_ERROR"
 
 
 class WriteSession(Session):

@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 from sqlalchemy import ColumnElement, Select, true
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra.database import DATABASE_ERRORS
+from infra.database import is_outage
 
 RETRY_SECONDS = 30.0
 """How long a record is skipped. A job's lease on a record must not be longer than this."""
@@ -49,9 +49,9 @@ class JobRecords:
             self.in_hand, self.is_shortened = set(), False
             try:
                 has_more = call() or self.is_shortened
-            except DATABASE_ERRORS:
-                raise
             except Exception as error:
+                if is_outage(error):
+                    raise
                 if self.in_hand <= self.skipped.keys() or len(self.skipped) >= MAX_SKIPPED:
                     raise
                 self.batch_size = max(len(self.in_hand) // 2, 1)

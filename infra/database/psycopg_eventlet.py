@@ -19,6 +19,12 @@ from sqlalchemy import Engine, event
 SILENCE_TIMEOUT_SECONDS = 15.0
 """How long to wait for the database server to respond."""
 
+LIMIT_STATEMENTS = """
+SELECT set_config('statement_timeout', '14s', false)
+WHERE current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND '14s'
+"""
+"""Makes the server cancel a slow statement just before it would be taken for a silent server."""
+
 LOOKUP_TIMEOUT_SECONDS = 3.0
 
 _timeout: ContextVar[float | None] = ContextVar("timeout", default=None)
@@ -38,6 +44,13 @@ def install() -> None:
     """Use `wait` for all psycopg2 connections of this process. Call it after `monkey_patch`."""
     extensions.set_wait_callback(wait)
     event.listen(Engine, "do_connect", resolve_hosts)
+    event.listen(Engine, "connect", _limit_statements)
+
+
+def _limit_statements(connection: object, _record: object) -> None:
+    if isinstance(connection, extensions.connection):
+        connection.cursor().execute(LIMIT_STATEMENTS)
+        connection.commit()
 
 
 def resolve_hosts(_dialect: object, _record: object, _args: object, params: dict[str, Any]) -> None:

@@ -16,7 +16,7 @@ from amqp import AMQPError
 from sqlalchemy.exc import SQLAlchemyError
 
 from infra.core.errors import DeclarationConflict, PublishRejected
-from infra.database import BACKGROUND, UNCHANGED, Database
+from infra.database import BACKGROUND, UNCHANGED, Database, is_outage
 from infra.events import outbox
 from infra.observability import outages, telemetry
 
@@ -56,6 +56,7 @@ class Relay:
         self._signal = Signal()
         self._stopping = False
         self._failures = 0
+        self._batch_size = BATCH_SIZE
         database.after_commit(outbox.APPENDED, self.wake)
 
     def wake(self) -> None:
@@ -99,12 +100,14 @@ class Relay:
         """Move committed events to the feed and publish them. Returns the number moved."""
         deadline = time.monotonic() + SEQUENCE_LIMIT_SECONDS
         moved = count = self._sequence()
-        while count == BATCH_SIZE:
+        while count == self._batch_size:
             if time.monotonic() > deadline:
                 self.wake()
                 break
             count = self._sequence()
             moved += count
+        if count < self._batch_size:
+            self._batch_size = BATCH_SIZE
         if self._deliver is not None:
             self._deliver()
         return moved
@@ -112,7 +115,7 @@ class Relay:
     def _sequence(self) -> int:
         with self._database.transaction() as session:
             session.info[BACKGROUND] = True
-            count = outbox.sequence(session, BATCH_SIZE)
+            count = outbox.sequence(session, self._batch_size)
             session.info[UNCHANGED] = count == 0
         telemetry.SEQUENCED.labels(self._database.service).inc(count)
         return count
@@ -123,6 +126,9 @@ class Relay:
         database, broker = outages.database(service), outages.broker(service)
         if isinstance(error, SQLAlchemyError):
             down = database
+            if not is_outage(error):
+                # An event cannot be left out of the feed, but a smaller batch may be accepted.
+                self._batch_size = max(self._batch_size // 2, 1)
         elif isinstance(error, PublishRejected):
             down = outages.publishing(service)
         elif isinstance(error, OSError | AMQPError):

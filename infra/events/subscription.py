@@ -19,7 +19,7 @@ from marshmallow import ValidationError
 from sqlalchemy.orm import Session
 
 from infra.core.errors import DecodeError
-from infra.database import BACKGROUND, DATABASE_ERRORS, Database
+from infra.database import BACKGROUND, Database, is_outage
 from infra.events import dead_letters, inbox, spans
 from infra.events.event import Event, decode, routing_key, type_of
 from infra.events.fast_validation import loader_of
@@ -165,9 +165,9 @@ class Subscription:
             ):
                 session.info[BACKGROUND] = True
                 new = self._handle_new(session, traced)
-        except DATABASE_ERRORS:
-            raise
         except Exception as error:
+            if is_outage(error):
+                raise
             if len(events) == 1:
                 self._store_letter(events[0].body, error, events[0].type)
                 return []
@@ -240,9 +240,9 @@ class Subscription:
                     raise message.error
                 new = self._handle_new(session, [message])
                 session.delete(letter)
-        except DATABASE_ERRORS:
-            raise
         except Exception as error:
+            if is_outage(error):
+                raise
             self._record_failed_retry(letter_id, error, only_if_due=only_if_due)
         else:
             self._record_handled(new, 1, time.perf_counter() - started)

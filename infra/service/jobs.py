@@ -12,7 +12,7 @@ from nameko.extensions import register_entrypoint
 from nameko.timer import Timer
 
 from infra.core.errors import Unavailable
-from infra.database import DATABASE_ERRORS
+from infra.database import is_outage
 from infra.database.job_records import RETRY_SECONDS, JobRecords
 from infra.localisation import clock
 from infra.observability import outages
@@ -79,12 +79,13 @@ class Job(Timer):
         retry_seconds = RETRY_SECONDS
         try:
             self._run_batches()
-        except DATABASE_ERRORS as error:
-            outages.database(self.container.service_name).failed(error, self)
-            self._fault = Fault("failing", summary(error), clock.now())
-            retry_seconds = DATABASE_RETRY_SECONDS
         except Exception as error:
-            self._note_fault("failing", error)
+            if is_outage(error):
+                outages.database(self.container.service_name).failed(error, self)
+                self._fault = Fault("failing", summary(error), clock.now())
+                retry_seconds = DATABASE_RETRY_SECONDS
+            else:
+                self._note_fault("failing", error)
         if self._fault:
             self.due_at = min(self.due_at, time.monotonic() + retry_seconds)
 

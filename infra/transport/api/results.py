@@ -10,9 +10,10 @@ from typing import Any, Generic, TypeVar
 import structlog
 from eventlet import sleep
 from nameko.exceptions import ContainerBeingKilled
+from psycopg2.errors import QueryCanceled
 
 from infra.core.errors import Problem, Unavailable
-from infra.database import DATABASE_ERRORS
+from infra.database import is_outage
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.formats import json
@@ -124,10 +125,12 @@ def as_problem(error: Exception, endpoint: object) -> Problem:
     """
     if isinstance(error, Problem):
         return error
-    if isinstance(error, DATABASE_ERRORS):
+    if is_outage(error):
         outages.database(context.current().service or "samtal").failed(error, endpoint)
         return Unavailable("The database is unavailable. Try again in a few seconds.")
     if isinstance(error, ContainerBeingKilled):
         return Unavailable("The service is stopping. Try again in a few seconds.")
     log.error("request_failed", exc_info=error)
+    if isinstance(getattr(error, "orig", None), QueryCanceled):
+        return Unavailable("The database took too long to answer. Try again in a few seconds.")
     return Problem("An unexpected error occurred. Report the request's id, or its time.")

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, Unavailable
-from infra.database import DATABASE_ERRORS, Database
+from infra.database import Database, is_outage
 from infra.database.change_log import on_behalf_of
 from infra.database.job_records import take_first
 from infra.domain.organisation.units import VersionCache
@@ -191,9 +191,9 @@ class ImportRunner:
         """Mark the import as failed after a permanent error, so that later imports can run."""
         try:
             yield
-        except (Unavailable, *DATABASE_ERRORS):
-            raise
-        except Exception:
+        except Exception as error:
+            if isinstance(error, Unavailable) or is_outage(error):
+                raise
             vault = self._open_vault(snapshot)
             with self.database.transaction() as session:
                 if upload := _lock_unchanged(session, snapshot):

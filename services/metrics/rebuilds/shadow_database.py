@@ -73,6 +73,7 @@ class ShadowDatabase:
     def _replace_live_table(self, session: Session, live: Table) -> None:
         # Joining on the primary key is six times faster than comparing the rows as sets.
         if not self._live.is_sqlite:
+            session.execute(text(f"SET LOCAL statement_timeout = '{TABLE_TIMEOUT_SECONDS}s'"))
             session.execute(text(f"ANALYZE {self._name}.{live.name}"))
         rebuilt, current = live.to_metadata(MetaData(), schema=self._name), live.alias("there")
         keys = [column.name for column in live.primary_key]

@@ -32,6 +32,9 @@ def ask(statement="SELECT 1"):
 
 
 assert ask() == "answered"
+with database.read_only() as first:
+    # The server must cancel a slow statement before the service takes it for a silent server.
+    assert first.scalar(text("SHOW statement_timeout")) == "14s"
 assert ask("SELECT pg_sleep(1)") == "away"
 with psycopg_eventlet.statement_timeout(10):
     assert ask("SELECT pg_sleep(1)") == "answered"

@@ -51,7 +51,10 @@ def mistakes(stage: Stage) -> Iterator[str]:
     # Metrics repairs itself, so it is never excused.
     misled = {name for name in SERVICES if name != "metrics" and _lost_epochs(stage, name)}
     doctor = operate(stage.running["metrics"], "doctor", "--all", ok=None).stdout
-    warned = set(re.findall(r"^not ok +(\w+) lost events", doctor, re.MULTILINE))
+    handlers = " ".join(
+        re.findall(r"^not ok .* already handled: (.*) \(found", doctor, re.MULTILINE)
+    )
+    warned = set(re.findall(r"\d+ in (\w+)", handlers))
     if warned != misled:
         yield f"{sorted(misled)} handled lost events, but the doctor names {sorted(warned)}"
     for name in SERVICES:

@@ -122,7 +122,7 @@ def verify_counters(
     start = time.monotonic()
     with suppress(AssertionError):
         stage.settle(SETTLED)
-        if stage.has_failed_over:
+        if stage.has_lost_events:
             copies.await_losses(stage)
             stage.settle(SETTLED)
         outcome.catch_up = time.monotonic() - start

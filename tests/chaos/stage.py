@@ -77,7 +77,7 @@ class Stage:
         self.complaints: list[str] = []
         self.expected_letters: set[str] = set()
         self.reporters: list[Reporter] = []
-        self.has_failed_over = False
+        self.has_lost_events = False
         self.lost_member_ids: set[str] = set()
         """The members whose registration was accepted, and then lost in a failover."""
         self.offered_again = 0

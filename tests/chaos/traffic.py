@@ -60,6 +60,13 @@ class Reporter(threading.Thread):
         """Send large batches without pausing."""
         self.pause, self.most = 0.0, 400
 
+    def report_on(self, day: str) -> None:
+        """Send one report for this day, which is never voided."""
+        with self.turn:
+            report = self._report() | {"held_on": day}
+            self._ask("campaign", "/conversations", report)
+            self._truth.logged(report)
+
     def _one(self) -> None:
         report = self._report()
         self._ask("campaign", "/conversations", report)

@@ -1,18 +1,32 @@
-"""Database faults: restart, crash, connection exhaustion and a full disk."""
+"""Database faults: restart, crash, connection exhaustion, a full disk and a refused event."""
 
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
+from functools import partial
 from random import Random
 
 import psycopg2
 from psycopg2.extensions import connection as Connection  # noqa: N812  it is a class
 
-from tests.chaos.faults.fault import Fault, keep_active
+from tests.chaos import copies
+from tests.chaos.faults.fault import ALONE, Fault, keep_active
 from tests.chaos.stage import Stage
+from tests.chaos.watch import COUNTED
 from tests.support.process import eventually
 
 SERVICES = "FROM pg_stat_activity WHERE application_name LIKE 'samtal-%'"
+
+REFUSED_DAY = "2026-03-11"
+"""A day for which the usual clients report nothing."""
+
+REFUSE = f"""
+CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql
+AS $$ BEGIN RAISE program_limit_exceeded; END $$;
+CREATE TRIGGER refuse BEFORE INSERT OR UPDATE ON day_counter
+FOR EACH ROW WHEN (NEW.day = '{REFUSED_DAY}') EXECUTE FUNCTION refuse()
+"""
+IS_REFUSED = "error LIKE '%[54000]%'"
 
 
 def restart(stage: Stage, chance: Random, pace: float) -> None:
@@ -77,10 +91,39 @@ def fill(stage: Stage, chance: Random, pace: float) -> None:
         stage.database.start()
 
 
+def refuse_event(stage: Stage, chance: Random, pace: float) -> None:
+    """Make PostgreSQL refuse to count one report for a while, as if it exceeded a limit.
+
+    That event alone must become a dead letter, while later ones are counted. The run expects it to
+    be counted too, once PostgreSQL accepts it.
+    """
+    execute = partial(stage.database.execute, database="metrics")
+
+    def count_refused() -> int:
+        return int(execute(f"SELECT count(*) FROM dead_letter WHERE {IS_REFUSED}"))
+
+    if stage.has_lost_events:
+        # The trigger would also refuse the rows of a rebuild.
+        copies.await_losses(stage)
+        eventually(lambda: not stage.get("metrics", "/freshness")["lost"], "metrics rebuilds", 180)
+    execute(REFUSE)
+    stage.reporters[0].report_on(REFUSED_DAY)
+    eventually(count_refused, "the refused event is a dead letter", 120)
+    counted = execute(COUNTED)
+    eventually(lambda: execute(COUNTED) != counted, "later events are counted", 60)
+    keep_active(chance, pace, 0.0, 3.0)
+    if (count := count_refused()) != 1:
+        stage.complaints.append(f"one refused event gave {count} dead letters")
+    execute("DROP FUNCTION refuse CASCADE")
+    execute(f"UPDATE dead_letter SET retry_at = now() WHERE {IS_REFUSED}")
+    eventually(lambda: count_refused() == 0, "the refused event is counted", 120)
+
+
 DISK_FULL = Fault("disk-full", "database", fill)
 FAULTS = [
     Fault("restart-database", "database", restart, after=2.0),
     Fault("kill-database", "database", kill, after=2.0),
     Fault("no-connections", "database", exhaust, after=2.0),
     DISK_FULL,
+    Fault("refuse-event", ALONE, refuse_event),
 ]

@@ -1,4 +1,4 @@
-"""Faults that destroy data: a purged queue, and a failover to a standby that lags."""
+"""Faults that destroy data: a purged queue, a standby that lags, and a restored dump."""
 
 import signal
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from random import Random
 from infra.config import SERVICES
 from tests.chaos.faults.fault import ALONE, Fault, keep_active
 from tests.chaos.stage import Stage
-from tests.chaos.traffic import Appointer, traffic
+from tests.chaos.traffic import Appointer, Reporter, traffic
 from tests.chaos.truth import Truth
 from tests.support.process import eventually
 
@@ -49,7 +49,27 @@ def fail_over(stage: Stage, chance: Random, pace: float) -> None:
             with traffic(stage.urls, stage.token, lost, seed, appointer):
                 keep_active(chance, pace, 1.0, 4.0)
             stage.lost_member_ids |= lost.member_ids
-    stage.has_failed_over = True
+    stage.has_lost_events = True
+
+
+def restore_publisher(stage: Stage, chance: Random, pace: float) -> None:
+    """Restore campaign alone from a dump, after metrics has counted later reports.
+
+    No command is run. The usual clients pause meanwhile, so the run expects every report of theirs,
+    and none of the lost ones, whose positions the next reports reuse.
+    """
+    with ExitStack() as paused:
+        for reporter in stage.reporters:
+            paused.enter_context(reporter.turn)
+        stage.settle()
+        with stage.database.restored_from_dump("campaign"):
+            lost = Reporter(stage.urls, stage.token, Truth(), chance.getrandbits(64))
+            for _ in range(chance.randint(10, 40)):
+                lost.report_on("2026-03-10")
+            stage.settle()
+            stage.stop(stage.running["campaign"])
+        stage.start("campaign")
+    stage.has_lost_events = True
 
 
 def _await_letters(stage: Stage) -> None:
@@ -66,4 +86,8 @@ def _frozen(stage: Stage, name: str) -> Iterator[None]:
         stage.running[name].process.send_signal(signal.SIGCONT)
 
 
-FAULTS = [Fault("purge-queue", ALONE, purge), Fault("fail-over", ALONE, fail_over)]
+FAULTS = [
+    Fault("purge-queue", ALONE, purge),
+    Fault("fail-over", ALONE, fail_over),
+    Fault("restore-publisher", ALONE, restore_publisher),
+]

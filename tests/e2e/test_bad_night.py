@@ -95,4 +95,5 @@ def test_purged_queues_and_failover_are_repaired_by_morning(night: Platform) -> 
         ("access", "membership.role_ended.v1"),
         ("metrics", "campaign.conversation_logged.v1"),
     }
-    assert len(logged(night.running["campaign"], "epoch_begun")) == 2, "the start and the failover"
+    # Each service in the process has also begun an epoch at its start.
+    assert len(logged(night.running["campaign"], "epoch_begun")) > len(SERVICES) - len(CUT_OFF)

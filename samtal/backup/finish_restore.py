@@ -12,6 +12,7 @@ from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
+from services.membership.member_details.member import Member
 
 
 @click.command("finish-restore")
@@ -19,17 +20,19 @@ def command() -> None:
     """Revoke what a database that was restored with other tools may have brought back.
 
     Run this before you start the services. It revokes all sessions and invitations, and drops the
-    waiting mail, which may already have been sent. It also notes that the access log has a gap.
-    It is not needed after samtal restore, or after a failover.
+    waiting mail, which may already have been sent. It also cancels the erasures that wait for their
+    day, and notes that the access log has a gap. It is not needed after samtal restore, or after a
+    failover.
     """
     settings = config.load()
     for service in SERVICES:
         with open_database(settings, service) as database, database.transaction() as session:
             mark_restored(session)
             if service == "membership":
+                cancel_waiting_erasures(session)
                 record_command(session, "finish_restore")
     click.echo(
-        "Sessions and invitations are revoked, and waiting mail is dropped. "
+        "Sessions and invitations are revoked, and waiting mail and erasures are dropped. "
         "Start Samtal, and then run: samtal doctor"
     )
 
@@ -44,3 +47,9 @@ def mark_restored(session: Session) -> str:
     session.execute(update(FeedHead).values(restored_at=clock.now()))
     session.execute(update(Cursor).values(behind=True))
     return epoch
+
+
+def cancel_waiting_erasures(session: Session) -> None:
+    """Cancel the officers' requests, which may have been withdrawn, or have caused the restore."""
+    waiting = update(Member).where(Member.erasure_unit.is_not(None))
+    session.execute(waiting.values(erasure_unit=None))

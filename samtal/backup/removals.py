@@ -11,7 +11,7 @@ from uuid import UUID
 
 import click
 from cryptography.fernet import InvalidToken
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.config import Config
@@ -23,6 +23,7 @@ from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.backup import connections, opt_outs
 from samtal.backup.archive import move
+from samtal.backup.finish_restore import cancel_waiting_erasures
 from samtal.installation.migrate import open_database
 from services.access.links.canvasses import CanvassLink, gives_access
 from services.access.links.revocations import revoke_tokens
@@ -170,9 +171,7 @@ def reapply(settings: Config, taken_at: datetime) -> str:
     with open_database(settings, "membership") as database:
         with database.transaction() as session:
             created_at = session.scalars(select(FeedHead.created_at)).one()
-            # A waiting request may have been cancelled since, or be the reason for the restore.
-            waiting = update(Member).where(Member.erasure_unit.is_not(None))
-            session.execute(waiting.values(erasure_unit=None))
+            cancel_waiting_erasures(session)
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
         known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])

@@ -115,19 +115,20 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert str(RESET) in session.scalars(revocations).one()
 
 
-@pytest.mark.parametrize("is_empty", [True, False])
-def test_restore_cancels_waiting_erasures(
-    samtal: Installation, tmp_path: Path, is_empty: bool
-) -> None:
+@pytest.mark.parametrize("how", ["into an empty folder", "replacing", "with other tools"])
+def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, how: str) -> None:
     with acting_as(uuid4(), "SE", "registrar"), transaction(samtal, "membership") as session:
         member = session.get_one(Member, STAYS)
         end_membership(session, member, DepartureRequest(left_on=clock.today(), reason="death"))
         erase_member(session, VAULT, member, allow_all_units)
         assert member.erasure_unit == "SE"
-    samtal.samtal("backup", tmp_path / "noon")
-    if is_empty:
-        samtal.destroy_folder()
-    assert "ask for it again" in samtal.samtal("restore", "--replace", tmp_path / "noon")
+    if how == "with other tools":
+        samtal.samtal("finish-restore")
+    else:
+        samtal.samtal("backup", tmp_path / "noon")
+        if how == "into an empty folder":
+            samtal.destroy_folder()
+        assert "ask for it again" in samtal.samtal("restore", "--replace", tmp_path / "noon")
     with transaction(samtal, "membership") as session:
         member = session.get_one(Member, STAYS)
         assert (member.status, member.erasure_unit) == ("left", None)

@@ -2956,7 +2956,7 @@ components:
         epoch:
           type: string
           minLength: 1
-          description: The position's epoch. A new one begins after a failover or a restore.
+          description: The position's epoch. A restart, failover or restore begins a new one.
       required:
       - specversion
       - id

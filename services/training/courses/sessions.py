@@ -97,13 +97,21 @@ class SessionChange:
     starts_on: date = UNSET
     """The new day of a session without times. Otherwise the day follows `starts_at`."""
     starts_at: SessionTime = UNSET
+    """When the session starts."""
     ends_at: SessionTime = UNSET
+    """When the session ends."""
     mode: Mode = UNSET
+    """Whether members attend in person, online or in either way."""
     place: Municipality = UNSET
+    """The code of the municipality where it is held."""
     address: Annotated[str | None, Text(max_length=200)] = UNSET
+    """The venue."""
     link: Link | None = UNSET
+    """The online meeting's URL."""
     capacity: Annotated[int | None, StrictInt(1, MAX_CAPACITY)] = UNSET
+    """The number of seats, or null for no limit. It cannot be below the seats that are taken."""
     open: bool = UNSET
+    """Whether members of other units can attend."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -147,6 +155,7 @@ class SessionsQuery(UnitPageQuery):
 @dataclass(frozen=True, kw_only=True)
 class SessionCancelRequest:
     reason: Annotated[str, ChoiceField(*CANCEL_REASONS)]
+    """Why the session is cancelled."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -52,6 +52,13 @@ TEMPLATE = {"id": "019b5a10-7c00-7000-8000-00000000e005", "unit": "1280", "title
 CHAIR = "019b5a10-7c00-7000-8000-00000000a004"
 MEMBER = {"unit": "1281", "name": "Bo Ek", "joined_on": "2020-01-01", "source": "import"}
 ROLE = {"unit": "1281", "role": "chair", "started_on": "2026-03-01"}
+SESSION = {
+    "id": "019b5a10-7c00-7000-8000-00000000c0ca",
+    "course_id": COURSE["id"],
+    "unit": "1280",
+    "mode": "physical",
+    "starts_on": "2026-12-12",
+}
 SETUP = (
     ("membership", "/members", MEMBER | {"id": CHAIR}),
     (
@@ -64,6 +71,7 @@ SETUP = (
     ("campaign", "/campaigns", CAMPAIGN),
     ("campaign", "/templates", TEMPLATE),
     ("training", "/courses", COURSE),
+    ("training", "/sessions", SESSION),
 )
 """What the examples use, and do not create themselves."""
 

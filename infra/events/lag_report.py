@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
 from itertools import islice
+from uuid import UUID
 
 import orjson
 
@@ -130,14 +131,14 @@ def _first_with_gap(pages: Iterable[CheckedPage]) -> CheckedPage:
 
 
 def _seconds_since(entry: Entry) -> float:
-    event = orjson.loads(entry.body)
-    # An anonymous event's time is midnight, which would show as hours of lag.
-    is_anonymous = event.get("correlationid") is None
-    time = _first_seen(event["id"]) if is_anonymous else datetime.fromisoformat(event["time"])
+    time = datetime.fromisoformat(orjson.loads(entry.body)["time"])
+    if time == clock.start_of(clock.day_of(time)):
+        # An anonymous event has only its day, which would show as hours of lag.
+        time = _first_seen(entry.event_id)
     return round(max(0.0, (clock.now() - time).total_seconds()), 3)
 
 
 @lru_cache
-def _first_seen(_event_id: str) -> datetime:
+def _first_seen(_event_id: UUID) -> datetime:
     """Return when this process first found the event waiting."""
     return clock.now()

@@ -27,7 +27,7 @@ class MemoryFeed:
         self.epoch = "first"
         self.ends: dict[str, int] = {}
         """The last surviving position of each earlier epoch."""
-        self.time = "2026-01-01T00:00:00Z"
+        self.time = "2026-01-01T00:00:01Z"
         self.entries: list[Entry] = []
         self.before_read: Callable[[int], object] = lambda _: None
 

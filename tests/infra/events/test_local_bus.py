@@ -16,7 +16,7 @@ def test_continuous_publishing_does_not_block_retries() -> None:
         assert len(rounds) < 10, "the round does not end"
         consumer._wake(source)
 
-    consumer._reader = Mock(run=publish_again)
+    consumer._reader = Mock(run=publish_again, epochs={})
     consumer._losses = Mock()
     consumer._read_feeds()
     subscription.retry.assert_called_once()

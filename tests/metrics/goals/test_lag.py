@@ -11,7 +11,7 @@ from services.metrics.goals.lag import STALE_AFTER_SECONDS, LagMonitor, LagSumma
 from tests.metrics.factories import registered
 from tests.metrics.feeds import Metrics
 
-LONG_AGO = "2026-01-01T00:00:00Z"
+LONG_AGO = "2026-01-01T00:00:01Z"
 
 
 @pytest.fixture

@@ -115,7 +115,8 @@ class Door(Base):
 class Visit(Replayable):
     """A volunteer's visit to a door.
 
-    `round` is copied from the area assignment that was active at the time.
+    `unit` and `round` are copied from the area assignment that was active at the time. The visit
+    stays with that unit if a unit merge later moves the assignment.
     """
 
     __tablename__ = "visit"
@@ -123,6 +124,7 @@ class Visit(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     door_id: Mapped[UUID] = mapped_column(ForeignKey(Door.id))
     assignment_id: Mapped[UUID] = mapped_column(ForeignKey(AreaAssignment.id))
+    unit: Mapped[str] = mapped_column(String(64))
     round: Mapped[int]
     visited_at: Mapped[datetime] = mapped_column(UtcDateTime)
     outcome: Mapped[str] = mapped_column(String(20))

@@ -19,7 +19,6 @@ from infra.validation.query_strings import UnitQuery
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.conversations.topic_counts import is_topic_visible
-from services.campaign.door_knocking.assignment_history import CLOCK_TOLERANCE
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.fields import FIRST_DAY
 
@@ -161,11 +160,7 @@ def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Rep
         .add_columns(Visit.outcome, func.count())
         .join_from(Visit, AreaAssignment, AreaAssignment.id == Visit.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
-        .where(is_within(AreaAssignment.unit, tree, unit), Visit.voided_at.is_(None))
-        # Filter on the assignments for speed: they are far fewer than the visits, which are indexed
-        # by assignment.
-        .where(AreaAssignment.assigned_at < end + CLOCK_TOLERANCE)
-        .where(AreaAssignment.until > start - CLOCK_TOLERANCE)
+        .where(is_within(Visit.unit, tree, unit), Visit.voided_at.is_(None))
         .where(Visit.visited_at >= start, Visit.visited_at < end)
         .group_by(*group_key, Visit.outcome)
     )
@@ -180,7 +175,7 @@ def _tallies(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Re
         .add_columns(*(func.sum(getattr(Tally, outcome)) for outcome in OUTCOMES))
         .join_from(Tally, AreaAssignment, AreaAssignment.id == Tally.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
-        .where(is_within(AreaAssignment.unit, tree, unit))
+        .where(is_within(Tally.unit, tree, unit))
         .where(Tally.on == day, Tally.voided_at.is_(None))
         .group_by(*group_key)
     )

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ForeignKey
+from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Invalid, invalid
@@ -38,6 +38,7 @@ class Tally(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
     assignment_id: Mapped[UUID] = mapped_column(ForeignKey(AreaAssignment.id))
+    unit: Mapped[str] = mapped_column(String(64))
     round: Mapped[int]
     on: Mapped[date]
     no_answer: Mapped[int]
@@ -72,7 +73,7 @@ def log_tally(
         doors = tally.no_answer + reached
         # Conversations are counted from their own reports, so 0 is added here.
         add_progress(session, [RoundProgress(area.id, tally.round, doors, reached, 0)])
-        event = from_attributes(VisitsLogged, tally, unit=area.unit, visited_on=tally.on)
+        event = from_attributes(VisitsLogged, tally, visited_on=tally.on)
         outbox.append(session, event)
     return stored, is_new
 
@@ -96,6 +97,7 @@ def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> N
         message = f"The area has at most {area.max_door_count} doors. Send at most as many."
         raise Invalid(message, {name: [message] for name in excessive})
     tally.assignment_id = assignment.id
+    tally.unit = assignment.unit
     tally.round = assignment.round
 
 

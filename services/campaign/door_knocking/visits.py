@@ -274,6 +274,7 @@ class _VisitBatch:
                 id=request.id,
                 door_id=door_id(request.area_id, request.door),
                 assignment_id=assignment.id,
+                unit=assignment.unit,
                 round=assignment.round,
                 visited_at=request.visited_at,
                 outcome=request.outcome,
@@ -291,15 +292,16 @@ class _VisitBatch:
         return visits
 
     def _events(self, requests: list[VisitRequest]) -> list[VisitsLogged]:
-        counts: defaultdict[tuple[UUID, date], Counter[str]] = defaultdict(Counter)
+        counts: defaultdict[tuple[UUID, str, date], Counter[str]] = defaultdict(Counter)
         for request in requests:
-            counts[request.area_id, self._day_of(request)][request.outcome] += 1
+            unit = self._assignment_of(request).unit
+            counts[request.area_id, unit, self._day_of(request)][request.outcome] += 1
         return [
             VisitsLogged(
                 area_id=area_id,
-                unit=self._areas[area_id].unit,
+                unit=unit,
                 visited_on=day,
                 **{name: of_day[name] for name in OUTCOMES},
             )
-            for (area_id, day), of_day in counts.items()
+            for (area_id, unit, day), of_day in counts.items()
         ]

@@ -47,22 +47,22 @@ def void_visits(
     valid = [visit for visit in visits if visit.voided_at is None]
     doors = Doors(session, areas, {visit.door_id for visit in valid})
     progress = [doors.remove(visit) for visit in valid]
-    counts: defaultdict[tuple[UUID, date], Counter[str]] = defaultdict(Counter)
+    counts: defaultdict[tuple[UUID, str, date], Counter[str]] = defaultdict(Counter)
     for visit, change in zip(valid, progress, strict=True):
         visit.voided_at = clock.now()
         day = clock.day_of(min(visit.visited_at, visit.logged_at))
-        counts[change.area_id, day][visit.outcome] += 1
+        counts[change.area_id, visit.unit, day][visit.outcome] += 1
     doors.save()
     add_progress(session, progress)
     void_door_reports(session, [visit.id for visit in valid], reason)
     events = [
         VisitsVoided(
             area_id=area_id,
-            unit=areas[area_id].unit,
+            unit=unit,
             visited_on=day,
             **{name: of_day[name] for name in OUTCOMES},
         )
-        for (area_id, day), of_day in counts.items()
+        for (area_id, unit, day), of_day in counts.items()
     ]
     outbox.append(session, *events)
 
@@ -77,7 +77,7 @@ def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | 
         session, [RoundProgress(area.id, tally.round, -tally.no_answer - reached, -reached, 0)]
     )
     void_door_reports(session, [tally.id], reason)
-    event = from_attributes(VisitsVoided, tally, unit=area.unit, visited_on=tally.on)
+    event = from_attributes(VisitsVoided, tally, visited_on=tally.on)
     outbox.append(session, event)
 
 

@@ -5,13 +5,28 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.units import Unit, UnitMergeData, resolve_merge
+from infra.database import Database
+from infra.domain.organisation.units import Unit, UnitMergeData, load_tree, resolve_merge
 from services.campaign.areas.election_districts import ElectionDistrict
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.door_knocking.results import door_results
+from services.campaign.door_knocking.tallies import Tally
+from services.campaign.door_knocking.void import lock_report, void_tally
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import make_activity, past_times
-from tests.campaign.factories.visits import make_area_with_doors, make_past_assignment
+from tests.campaign.factories.outbox import published_events
+from tests.campaign.factories.visits import (
+    ON,
+    log_batch,
+    make_area_with_doors,
+    make_assigned_area,
+    make_past_assignment,
+    submit_tally,
+    tally_request,
+    visit_request,
+    void_visit,
+)
 
 MERGE = UnitMergeData(code="1280", into="1281", merged_on=date(2026, 6, 2))
 
@@ -50,6 +65,29 @@ def test_successor_gets_areas_with_the_campaigns_that_include_it(
 
     assert (area.unit, active.unit, ended.unit) == ("1281", "1281", "1280")
     assert {area.campaign_id, active.campaign_id} == {campaign.id if is_kept else None}
+
+
+def test_reported_doors_stay_and_queued_visits_go_to_the_successor(database: Database) -> None:
+    held = uuid4()
+    by_door = make_assigned_area(database, id=held, ended_at=None, end_reason=None)
+    by_tally = make_assigned_area(database, 10, mode="tally", ended_at=None, end_reason=None)
+    visit, queued = (visit_request(by_door, door, "declined", assignment_id=held) for door in "ab")
+    log_batch(database, visit)
+    tally, _ = submit_tally(database, by_tally, tally_request())
+
+    with database.transaction() as session:
+        hand_over(session, MERGE)
+
+    assert log_batch(database, queued) == [True]
+    with database.transaction() as session:
+        tree = load_tree(session)
+        assert [door_results(session, tree, unit, ON).doors for unit in ("1280", "1281")] == [11, 1]
+        stored, area = lock_report(session, Tally, tally.id)
+        void_tally(session, area, stored, "mistake")
+    void_visit(database, visit.id)
+    events = published_events(database)
+    for name, units in (("logged", ["1280", "1280", "1281"]), ("voided", ["1280", "1280"])):
+        assert [data["unit"] for each, data in events if each == f"visits_{name}"] == units
 
 
 def test_successor_gets_the_election_districts_that_it_lacks(session: Session) -> None:

@@ -471,6 +471,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("area_id", sa.Uuid, sa.ForeignKey("area.id"), nullable=False),
         sa.Column("assignment_id", sa.Uuid, sa.ForeignKey("area_assignment.id"), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("on", sa.Date, nullable=False),
         sa.Column("no_answer", sa.Integer, nullable=False),
@@ -482,6 +483,7 @@ def upgrade() -> None:
         sa.Column("voided_at", INSTANT),
     )
     op.create_index("tally_by_assignment", "tally", ["assignment_id"])
+    op.create_index("tally_by_unit", "tally", ["unit", "on"])
     op.create_table(
         "template",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -532,6 +534,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("door_id", sa.Uuid, sa.ForeignKey("door.id"), nullable=False),
         sa.Column("assignment_id", sa.Uuid, sa.ForeignKey("area_assignment.id"), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("visited_at", INSTANT, nullable=False),
         sa.Column("outcome", sa.String(20), nullable=False),
@@ -541,6 +544,7 @@ def upgrade() -> None:
     )
     op.create_index("visit_by_door", "visit", ["door_id"])
     op.create_index("visit_by_assignment", "visit", ["assignment_id"])
+    op.create_index("visit_by_unit", "visit", ["unit", "visited_at"])
     op.create_table(
         "annual_plan",
         sa.Column("id", sa.Uuid, primary_key=True),

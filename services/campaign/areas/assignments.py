@@ -23,7 +23,7 @@ from services.campaign.areas.models import (
     Area,
     AreaAssignment,
 )
-from services.campaign.areas.progress import AreaRound
+from services.campaign.areas.progress import AreaRound, advance_round
 from services.campaign.areas.queries import assigned_conflict
 from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.campaigns.campaigns import Campaign
@@ -116,7 +116,7 @@ def _prepare(
         _check_free_since(session, assignment.area_id, backdated_to)
     current_round = session.get(AreaRound, (area.id, area.round))
     if current_round is not None and current_round.outcomes_deleted:
-        area.round += 1
+        advance_round(session, area)
         assignment.round = area.round
     assignment.until = assignment.until.astimezone(UTC)
 

@@ -51,7 +51,7 @@ class AreaEntrypoints(Service):
     @http("GET", "/areas/<uuid:area_id>", "campaign:read")
     def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
         """Show a door-knocking area, who is assigned to it, and each round of knocking there."""
-        rounds = rounds_of_area(session, area.id, area.door_count)
+        rounds = rounds_of_area(session, area.id)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
     @http("PATCH", "/areas/<uuid:area_id>", "campaign:write", everyday=True)

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, case, exists, func, select
+from sqlalchemy import ColumnElement, ForeignKey, Integer, case, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
@@ -14,7 +14,7 @@ from infra.database.queries import is_within
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.campaign.areas import schemas
-from services.campaign.areas.models import STATUSES, Area, AreaAssignment
+from services.campaign.areas.models import STATUSES, Area, AreaAssignment, Door
 
 IN_CURRENT_ROUND = (AreaAssignment.area_id == Area.id) & (AreaAssignment.round == Area.round)
 COUNTS = ("doors", "reached", "conversations")
@@ -37,6 +37,8 @@ class AreaRound(Base):
     `doors` counts the doors knocked on, and `reached` counts the doors that were answered. When
     volunteers report only totals, a door that is knocked on twice counts twice.
 
+    `door_count` is the number of doors that the round had. It is set when the next round begins.
+
     `outcomes_deleted` is set once the per-door outcomes have been deleted. The round then accepts
     no more visits.
     """
@@ -48,11 +50,20 @@ class AreaRound(Base):
     doors: Mapped[int]
     reached: Mapped[int]
     conversations: Mapped[int]
+    door_count: Mapped[int | None]
     outcomes_deleted: Mapped[bool]
 
 
 IS_CURRENT_ROUND = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
-_UNVISITED = Area.door_count - func.coalesce(AreaRound.doors, 0)
+_REMOVED_AFTER_VISIT = (
+    # PostgreSQL would return the sum of uncast counts as a decimal.
+    select(func.count().cast(Integer))
+    .where(Door.area_id == AreaRound.area_id, Door.round == AreaRound.round, Door.ordinal.is_(None))
+    .correlate(AreaRound)
+    .scalar_subquery()
+)
+_ROUND_DOORS = func.coalesce(AreaRound.door_count, Area.door_count + _REMOVED_AFTER_VISIT)
+_UNVISITED = _ROUND_DOORS - func.coalesce(AreaRound.doors, 0)
 DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
 """SQL for an area's unvisited doors. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
 
@@ -79,14 +90,20 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
     increment_all(session, AreaRound, rows, *COUNTS)
 
 
-def rounds_of_area(
-    session: Session, area_id: UUID, door_count: int | None
-) -> list[schemas.RoundResponse]:
+def advance_round(session: Session, area: Area) -> None:
+    """Store the current round's number of doors, and begin the next round of the locked area."""
+    query = select(AreaRound, _ROUND_DOORS).join(Area, IS_CURRENT_ROUND).where(Area.id == area.id)
+    for ended, door_count in session.execute(query).all():
+        ended.door_count = door_count
+    area.round += 1
+
+
+def rounds_of_area(session: Session, area_id: UUID) -> list[schemas.RoundResponse]:
     """Return the area's rounds that have recorded progress, in round order."""
-    query = select(AreaRound).where(AreaRound.area_id == area_id).order_by(AreaRound.round)
+    query = select(AreaRound, _ROUND_DOORS).join(Area).where(Area.id == area_id)
     return [
         _response(each.round, door_count, each.doors, each.reached, each.conversations)
-        for each in session.scalars(query)
+        for each, door_count in session.execute(query.order_by(AreaRound.round))
     ]
 
 
@@ -108,14 +125,13 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
     )
     sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]
     rounds = (
-        select(AreaRound.round, *sums)
+        select(AreaRound.round, func.sum(_ROUND_DOORS - Area.door_count), *sums)
         .join(Area, Area.id == AreaRound.area_id)
         .where(belongs)
         .group_by(AreaRound.round)
         .order_by(AreaRound.round)
     )
     door_count, doors_left, uncounted, free, assigned, done = session.execute(totals).one()
-    total = None if uncounted else door_count
     return schemas.UnitProgressResponse(
         unit=unit,
         areas=free + assigned + done,
@@ -125,7 +141,10 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         uncounted=uncounted,
         door_count=door_count,
         doors_left=doors_left,
-        rounds=[_response(number, total, *counts) for number, *counts in session.execute(rounds)],
+        rounds=[
+            _response(number, None if uncounted else door_count + difference, *counts)
+            for number, difference, *counts in session.execute(rounds)
+        ],
     )
 
 

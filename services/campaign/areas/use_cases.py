@@ -22,6 +22,7 @@ from services.campaign.areas.doors import (
 )
 from services.campaign.areas.models import Area, AreaAssignment, Door
 from services.campaign.areas.polygons import find_overlap, read_polygon
+from services.campaign.areas.progress import advance_round
 from services.campaign.areas.queries import assigned_conflict, current_assignment
 from services.campaign.areas.schemas import (
     NOTHING_TO_KNOCK,
@@ -176,4 +177,4 @@ def begin_round(session: Session, area: Area, number: int) -> None:
     assignment = current_assignment(session, area.id)
     if assignment is not None:
         raise assigned_conflict(assignment)
-    area.round = number
+    advance_round(session, area)

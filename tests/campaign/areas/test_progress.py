@@ -2,6 +2,7 @@
 
 from infra.database import Database
 from infra.domain.organisation import units
+from services.campaign.areas.models import Area
 from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.areas.schemas import RoundResponse, UnitProgressResponse
 from tests.campaign.factories.visits import (
@@ -34,7 +35,7 @@ def test_progress_shows_fraction_of_doors_visited_per_round(database: Database) 
     log_batch(database, visit_request(area_id, "a", "declined", 25))
 
     with database.read_only() as session:
-        rounds = rounds_of_area(session, area_id, 3)
+        rounds = rounds_of_area(session, area_id)
 
     first = RoundResponse(round=1, doors=2, reached=1, conversations=1, share=0.6667)
     second = RoundResponse(round=2, doors=1, reached=1, conversations=0, share=0.3333)
@@ -45,9 +46,10 @@ def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Databas
     area_id = make_assigned_area(database, 2)
     log_batch(database, *(visit_request(area_id, name, "declined") for name in "ab"))
 
-    with database.read_only() as session:
+    with database.transaction() as session:
         for number, share in ((1, 1.0), (None, None)):
-            assert rounds_of_area(session, area_id, number)[0].share == share
+            session.get_one(Area, area_id).door_count = number
+            assert rounds_of_area(session, area_id)[0].share == share
 
 
 def test_progress_is_summed_over_unit_and_its_descendants(database: Database) -> None:

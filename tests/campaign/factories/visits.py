@@ -155,7 +155,7 @@ def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]
 def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
     """Return (round, doors, reached, conversations) for each round."""
     with database.read_only() as session:
-        items = rounds_of_area(session, area_id, get_area_summary(session, area_id).door_count)
+        items = rounds_of_area(session, area_id)
     return [(each.round, each.doors, each.reached, each.conversations) for each in items]
 
 

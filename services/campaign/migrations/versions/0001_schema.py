@@ -140,6 +140,7 @@ def upgrade() -> None:
         sa.Column("doors", sa.Integer, nullable=False),
         sa.Column("reached", sa.Integer, nullable=False),
         sa.Column("conversations", sa.Integer, nullable=False),
+        sa.Column("door_count", sa.Integer),
         sa.Column("outcomes_deleted", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_table(

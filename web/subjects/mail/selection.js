@@ -8,7 +8,7 @@ import { withLabels } from "../../texts/names.js";
 import { FIRST_LEADER, ROLES, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Omit<Mail["Addressees"], "unit">} Selection */
+/** @typedef {Omit<Mail["CountRequest"], "unit" | "sent_as">} Selection */
 
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);

@@ -311,7 +311,8 @@ export default {
   "refusal.course_always_open": "The course is always open, and has no dates. Change the course instead.",
   "refusal.course_completed": "The member has already completed the course.",
   "refusal.course_session_cancelled": "The session has been cancelled. Choose another one.",
-  "refusal.course_session_completed": "Members have already completed the course in this session. Remove those marks first.",
+  "refusal.course_session_completed":
+    "Members have already completed the course in this session. Remove those marks first.",
   "refusal.course_session_not_begun": "The session has not begun. Try again when it has.",
   "refusal.course_session_over": "The session is over. Only its organiser can correct the participants.",
   "refusal.departure_recorded":

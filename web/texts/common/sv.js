@@ -315,7 +315,8 @@ export default {
   "refusal.course_always_open": "Kursen är alltid öppen och har inga datum. Ändra kursen i stället.",
   "refusal.course_completed": "Medlemmen har redan gått kursen.",
   "refusal.course_session_cancelled": "Kurstillfället är inställt. Välj ett annat.",
-  "refusal.course_session_completed": "Medlemmar har redan gått kursen vid det här tillfället. Ta först bort de markeringarna.",
+  "refusal.course_session_completed":
+    "Medlemmar har redan gått kursen vid det här tillfället. Ta först bort de markeringarna.",
   "refusal.course_session_not_begun": "Kurstillfället har inte börjat. Försök igen när det har det.",
   "refusal.course_session_over": "Kurstillfället har redan varit. Bara arrangören kan rätta deltagarlistan.",
   "refusal.departure_recorded":

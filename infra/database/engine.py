@@ -9,10 +9,10 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
-from typing import ClassVar
+from typing import ClassVar, NamedTuple
 from uuid import uuid4
 
-from sqlalchemy import Connection, Engine, create_engine, event, make_url
+from sqlalchemy import Connection, Engine, create_engine, event, make_url, text
 from sqlalchemy.engine.interfaces import DBAPIConnection, DBAPICursor, ExceptionContext
 from sqlalchemy.exc import InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
@@ -33,6 +33,13 @@ OUTAGE_SQLSTATES = ("08", "25006", "28", "40", "530", "531", "532", "533", "55P0
 The server is unreachable, read-only, out of resources or stopping, or another transaction is in the
 way. An exceeded limit and a statement that timed out are not among them.
 """
+
+CANCELLED_SQLSTATE = "57014"
+
+WAITING_FOR_ROW = re.compile(r"^while .* tuple", re.MULTILINE)
+"""Matches the context of an error in a statement that was waiting for another transaction's row."""
+
+HAS_WRITTEN = text("SELECT pg_current_xact_id_if_assigned() IS NOT NULL")
 
 BACKGROUND = "background"
 """The `session.info` key that marks a background transaction, such as publishing events."""
@@ -92,9 +99,20 @@ def is_outage(error: Exception) -> bool:
     if not isinstance(error, DATABASE_ERRORS):
         return False
     cause = getattr(error, "orig", None)
-    if code := getattr(cause, "pgcode", None):
+    code = getattr(cause, "pgcode", None)
+    if cause and code == CANCELLED_SQLSTATE:
+        # The second in line for a row waits for two locks, so its statement can time out first.
+        return bool(WAITING_FOR_ROW.search(cause.diag.context or ""))
+    if code:
         return str(code).startswith(OUTAGE_SQLSTATES)
     return getattr(cause, "sqlite_errorname", None) != "SQLITE_ERROR"
+
+
+class Shortage(NamedTuple):
+    """PostgreSQL's lack of a resource, such as disk space. `since` is a `time.monotonic()`."""
+
+    error: str
+    since: float
 
 
 class WriteSession(Session):
@@ -117,6 +135,9 @@ class Database:
         """The number of transactions this process has committed, excluding background ones."""
         self.written_at = time.monotonic()
         """When this process last committed a change, according to `time.monotonic()`."""
+        self.shortage: Shortage | None = None
+        """Set when PostgreSQL runs out of a resource, until this process has committed a change."""
+        event.listen(self.engine, "handle_error", self._note_shortage)
         # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
         self._semaphore = (
             FairSemaphore(1)
@@ -136,6 +157,9 @@ class Database:
         ):
             with session.begin():
                 yield session
+                has_recovered = self.shortage is not None and _has_written(session)
+            if has_recovered:
+                self.shortage = None
             self.commits += not session.info.get(BACKGROUND)
             if not session.info.get(UNCHANGED):
                 self.written_at = time.monotonic()
@@ -184,6 +208,20 @@ class Database:
 
     def close(self) -> None:
         self.engine.dispose()
+
+    def _note_shortage(self, context: ExceptionContext) -> None:
+        error = context.original_exception
+        code = getattr(error, "pgcode", None) or ""
+        if code.startswith("53") and code.startswith(OUTAGE_SQLSTATES):
+            self.shortage = self.shortage or Shortage(
+                str(error).partition("\n")[0], time.monotonic()
+            )
+
+
+def _has_written(session: Session) -> bool:
+    """Return whether a PostgreSQL transaction has changed anything. An empty one needs no space."""
+    session.flush()
+    return not session.info.get(UNCHANGED) and bool(session.scalar(HAS_WRITTEN))
 
 
 def _engine(url: str, service: str) -> Engine:

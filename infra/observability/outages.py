@@ -14,6 +14,7 @@ from psycopg2.errors import DeadlockDetected, LockNotAvailable, ReadOnlySqlTrans
 
 from infra.config import is_external
 from infra.database import DATABASE_ERRORS
+from infra.database.engine import Shortage
 from infra.observability.error_text import summary
 from infra.observability.remedies import DISCONNECTED, STOPPED, is_compose, start_command
 
@@ -33,17 +34,24 @@ EXPIRY_SECONDS = 55.0
 A request may never be repeated, and some jobs run only once a day.
 """
 
+LASTING_SECONDS = 15.0
+"""The time that an outage's failures must span before it is worth an alarm."""
+
 UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which looks for the cause of `error`."
 
 
 @dataclass(frozen=True)
 class Outage:
-    """An outage of what `down` names, with its latest error and how long it has lasted."""
+    """An outage of what `down` names, with its latest error and how long it has lasted.
+
+    `is_lasting` is false as long as the failures may be a brief disturbance.
+    """
 
     down: str
     error: str
     remedy: str
     seconds: int
+    is_lasting: bool
 
 
 class Dependency:
@@ -144,7 +152,12 @@ class Dependency:
         now = time.monotonic()
         if self._fields["service"] != service or now - self._failed_at >= EXPIRY_SECONDS:
             return None
-        return Outage(self._fields["down"], seconds=int(now - self._started_at), **self._diagnosis)
+        return Outage(
+            self._fields["down"],
+            **self._diagnosis,
+            seconds=int(now - self._started_at),
+            is_lasting=self._failed_at - self._started_at >= LASTING_SECONDS,
+        )
 
     def remind(self) -> None:
         with self._lock:
@@ -238,8 +251,15 @@ def is_any_down() -> bool:
     return bool(_down)
 
 
-def list_current(service: str) -> list[Outage]:
-    return [outage for each in list(_down) if (outage := each.describe_for(service))]
+def list_current(service: str, shortage: Shortage | None = None) -> list[Outage]:
+    """List a service's outages. Its database's `shortage` counts even if no work fails now."""
+    current = [outage for each in list(_down) if (outage := each.describe_for(service))]
+    if shortage is None:
+        return current
+    seconds = int(time.monotonic() - shortage.since)
+    remedy = "Give the database more of what it lacks. The next stored change ends this outage."
+    lack = Outage("database", shortage.error, remedy, seconds, is_lasting=True)
+    return [lack, *(each for each in current if each.down != lack.down)]
 
 
 def log_reminders() -> None:

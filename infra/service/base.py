@@ -206,7 +206,7 @@ class Service(DeadLetters, UnitAccess):
     @http("GET", "/outages", "ops", quiet=True)
     def list_outages(self) -> OutagesReport:
         """List what this process cannot use now, with the errors. This needs no database."""
-        return OutagesReport(outages=outages.list_current(self.name))
+        return OutagesReport(outages=outages.list_current(self.name, self.database.shortage))
 
     @internal_rpc(LIST_CHANGES["membership"], "person:export")
     def internal_list_changes(self, body: ChangesRequest) -> Changes:

@@ -41,7 +41,7 @@ def findings(client: Client, service: str) -> Iterator[Finding]:
 
 
 def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]:
-    """Yield a failure for each outage that the running services report."""
+    """Yield a failure for each lasting outage of the running services, and a note for any other."""
     for service in running:
         # The other checks name a service that does not answer.
         with suppress(click.ClickException):
@@ -50,7 +50,8 @@ def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]
                 remedy = "Remove the cause." if "doctor" in each["remedy"] else each["remedy"]
                 text = f"began {each['seconds']} s ago: {each['error'].rstrip('.')}. {remedy}"
                 kind = f"{each['down']} outage"
-                yield Finding(False, f"{service} {kind}", text, summary=kind)
+                finding = Finding(False, f"{service} {kind}", text, summary=kind)
+                yield finding if each["is_lasting"] else finding._replace(ok=True, remark="note")
 
 
 def restart_findings(settings: Config, service: str) -> list[Finding]:

@@ -2,18 +2,20 @@
 
 from contextlib import nullcontext
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from sqlalchemy import select, text
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.orm import Session
 
-from infra.database import Database
+from infra.database import Database, is_outage
 from infra.database.job_records import take_unless_failed
 from infra.events import outbox, relay
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
 from infra.events.subscription import Handler, Subscription
+from infra.observability import outages
 from infra.transport.api.results import as_problem
 from tests.infra.events.feeds import append
 from tests.infra.fake_subscriber import (
@@ -59,6 +61,29 @@ def test_only_a_refusal_makes_the_guilty_event_a_dead_letter(database: Database)
         letters = [each for each in stored_dead_letters(database) if each.subscription == code]
         found = handled, [(each.body, each.attempts) for each in letters]
         assert found == (([], []) if code in OUTAGES else ([1, 3], [(bodies[1], 2)])), code
+
+
+@pytest.mark.parametrize("doing", ["locking", "updating", "deleting", "inserting index"])
+def test_timeout_in_the_queue_for_a_row_is_an_outage(doing: str) -> None:
+    cause = Mock(pgcode="57014", diag=Mock(context=f'while {doing} tuple (0,1) in relation "a"'))
+    assert is_outage(OperationalError("", None, cause))
+
+
+def test_full_disk_is_listed_until_a_change_is_stored(database: Database) -> None:
+    def listed() -> list[bool]:
+        return [each.is_lasting for each in outages.list_current("idle", database.shortage)]
+
+    with pytest.raises(OperationalError), database.transaction() as session:
+        fail(session, "53400")
+    assert listed() == []
+    with pytest.raises(OperationalError), database.transaction() as session:
+        fail(session, "53100")
+    with database.transaction() as session:
+        session.scalar(select(FeedHead.head))
+    assert listed() == ([] if database.is_sqlite else [True])
+    with database.transaction() as session:
+        session.scalars(select(FeedHead)).one().epoch = "changed"
+    assert listed() == []
 
 
 def test_job_skips_the_record_that_the_database_refuses(database: Database) -> None:

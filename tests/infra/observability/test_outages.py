@@ -161,6 +161,14 @@ def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
     assert outage.seconds == outages.EXPIRY_SECONDS
 
 
+def test_outage_is_lasting_once_its_failures_span_some_time(clock: Mock) -> None:
+    outages.database("mail").failed(LOCKED, "request")
+    clock.return_value += outages.LASTING_SECONDS
+    assert [each.is_lasting for each in outages.list_current("mail")] == [False]
+    outages.database("mail").failed(LOCKED, "request")
+    assert [each.is_lasting for each in outages.list_current("mail")] == [True]
+
+
 def test_each_new_cause_is_named_once(lines: Lines) -> None:
     read_only = OperationalError("INSERT", {}, ReadOnlySqlTransaction())
     for error in [LOCKED, TimeoutError(), read_only] * 2:

@@ -57,6 +57,7 @@ def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> 
         "error": "No space left",
         "remedy": "Run `samtal doctor`.",
         "seconds": 3,
+        "is_lasting": True,
     }
     client: Any = SimpleNamespace(get_once=lambda *_: {"outages": [outage]})
     findings = list(services.outage_findings(client, ["mail"]))
@@ -64,6 +65,9 @@ def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> 
     assert "No space left" in cause.text
     assert "samtal doctor" not in cause.text
     assert [each.name for each in list_causes([*findings, Finding(False, check, "")])] == [check]
+    outage["is_lasting"] = False
+    [brief] = services.outage_findings(client, ["mail"])
+    assert (brief.ok, brief.remark) == (True, "note")
 
 
 def test_restarting_service_is_named_while_it_is_down(

@@ -147,7 +147,7 @@ def test_outage_and_stopped_webhook_are_mailed(
         ("access", "/webhooks"): {
             "items": [{"name": "atlas", "suspended_at": None, "feeds": [feed]}]
         },
-        ("campaign", "/outages"): {"outages": [outage]},
+        ("campaign", "/outages"): {"outages": [outage | {"is_lasting": True}]},
     }
     get_once = Client.get_once
     monkeypatch.setattr(

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from contextvars import copy_context
-from datetime import timedelta
+from datetime import datetime, timedelta
 from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, NamedTuple
@@ -90,7 +90,7 @@ class Deliverer:
         entries = self.read(key.source, feed.position, feed.epoch).entries
         for entry in entries:
             # Advance to the last entry even if it is unwanted, so the page is not read again.
-            if webhook.subscribes_to(type_of(key.source, entry.name)) or entry is entries[-1]:
+            if _is_wanted(webhook, feed, entry) or entry is entries[-1]:
                 if self.stopping.is_set() or not self._advance(feed, entry):
                     return False
                 feed.position = entry.position
@@ -142,7 +142,7 @@ class Deliverer:
             self._outage.succeeded(key)
 
     def _advance(self, feed: FeedPosition, entry: Entry) -> bool:
-        """Advance the feed position to `entry`, sending it first if the webhook subscribes to it.
+        """Advance the feed position to `entry`, sending it first if the webhook wants it.
 
         Returns False if sending failed, or if the position had already moved or was not due.
         """
@@ -165,7 +165,7 @@ class Deliverer:
             position=entry.position,
         )
         try:
-            if webhook.subscribes_to(event_type):
+            if _is_wanted(webhook, feed, entry):
                 status = send(webhook.url, self._secrets(webhook), entry, self.allowed)
                 values["delivered_at"] = clock.now()
                 if trace:
@@ -198,6 +198,19 @@ class Deliverer:
             return self.cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
         except InvalidToken as error:
             raise SendFailed("no data key decrypts its secret") from error
+
+
+def _is_wanted(webhook: Webhook, feed: FeedPosition, entry: Entry) -> bool:
+    """Return whether the webhook subscribes to the event, and had begun when it happened."""
+    if not webhook.subscribes_to(type_of(feed.source, entry.name)):
+        return False
+    if entry.position > feed.start_position:
+        return True
+    # A restored feed can be read from its beginning, and can give new events old positions.
+    time = datetime.fromisoformat(orjson.loads(entry.body)["time"])
+    if time == clock.start_of(time.date()):  # An anonymous event has only its day.
+        return time.date() >= clock.day_of(feed.started_at)
+    return time >= feed.started_at
 
 
 def _is_due() -> ColumnElement[bool]:

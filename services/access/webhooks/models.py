@@ -6,6 +6,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.database import Base, UtcDateTime
+from infra.localisation import clock
 from services.access.connections.models import Connection, Owned
 
 OPERATOR_EVENTS = (
@@ -50,6 +51,7 @@ class FeedPosition(Base):
     """How far a webhook has read one event feed, and when to retry a failure.
 
     While a replica sends the next event, `leased_until` keeps the other replicas from doing so.
+    `start_position` and `started_at` say where and when the webhook began to follow the feed.
     """
 
     __tablename__ = "webhook_position"
@@ -60,6 +62,8 @@ class FeedPosition(Base):
     source: Mapped[str] = mapped_column(String(20), primary_key=True)
     epoch: Mapped[str] = mapped_column(String(36))
     position: Mapped[int] = mapped_column(BigInteger)
+    start_position: Mapped[int] = mapped_column(BigInteger, default=0)
+    started_at: Mapped[datetime] = mapped_column(UtcDateTime, default=clock.now)
     failures: Mapped[int] = mapped_column(default=0)
     retry_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     error: Mapped[str | None] = mapped_column(String(200))

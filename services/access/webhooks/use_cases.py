@@ -111,7 +111,8 @@ def configure(
         session.delete(feeds[source])
     for source in starts.keys() - feeds.keys():
         epoch, head = starts[source].epoch, starts[source].head
-        session.add(FeedPosition(webhook=webhook.name, source=source, epoch=epoch, position=head))
+        place = {"epoch": epoch, "position": head, "start_position": head}
+        session.add(FeedPosition(webhook=webhook.name, source=source, **place))
     session.flush()
     replay(session, webhook, schemas.ReplayRequest())
 
@@ -178,7 +179,7 @@ def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -
     if request.source is not None:
         statement = statement.filter_by(source=request.source)
     if request.after is not None:
-        statement = statement.values(position=request.after)
+        statement = statement.values(position=request.after, start_position=request.after)
     if not session.scalars(statement.returning(FeedPosition.source)).all():
         raise invalid("source", "The webhook gets no events from this service. Name another.")
 

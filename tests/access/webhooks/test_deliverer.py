@@ -29,9 +29,10 @@ from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.access.connections.models import Connection
 from services.access.webhooks import deliverer as module
-from services.access.webhooks import sender, url_policy
+from services.access.webhooks import sender, url_policy, use_cases
 from services.access.webhooks.deliverer import LEASE, RETRY_DELAYS_SECONDS, Deliverer, Key
 from services.access.webhooks.models import FeedPosition, Webhook
+from services.access.webhooks.schemas import ReplayRequest
 from services.access.webhooks.sender import SendFailed, send, sign
 from services.access.webhooks.url_policy import UrlRefused, parse, resolve
 from tests.access.webhooks.deliverers import CIPHER, FEED, HERE, Feed, deliverer_of, event, replay
@@ -63,6 +64,28 @@ def test_signature_matches_standard_webhooks_example() -> None:
 def place(database: Database) -> FeedPosition:
     with database.read_only() as session:
         return session.get_one(FeedPosition, FEED)
+
+
+def test_restored_feed_sends_nothing_from_before_the_webhook_unless_replayed(
+    site: Site, database: Database
+) -> None:
+    with database.transaction() as session:
+        stored = session.get_one(FeedPosition, FEED)
+        stored.start_position, stored.started_at = 9, datetime(2026, 3, 3, 12, tzinfo=UTC)
+    entries = []
+    for position, time in enumerate(["02T00", "03T00", "03T13", "03T11"], 1):
+        entry = event(position)
+        body = json.loads(entry.body) | {"time": f"2026-03-{time}:00:00Z"}
+        entries.append(entry._replace(body=json.dumps(body).encode()))
+    deliverer = deliverer_of(database, *entries)
+    while deliverer.deliver(FEED):
+        pass
+    assert [each["position"] for each in site.events] == [2, 3]
+    with database.transaction() as session:
+        request = ReplayRequest(source="campaign", after=0)
+        use_cases.replay(session, session.get_one(Webhook, "atlas"), request)
+    assert deliverer.deliver(FEED)
+    assert site.events[2]["position"] == 1
 
 
 def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Database) -> None:

@@ -202,6 +202,8 @@ def upgrade() -> None:
         sa.Column("source", sa.String(20), primary_key=True),
         sa.Column("epoch", sa.String(36), nullable=False),
         sa.Column("position", sa.BigInteger, nullable=False),
+        sa.Column("start_position", sa.BigInteger, nullable=False),
+        sa.Column("started_at", INSTANT, nullable=False),
         sa.Column("failures", sa.Integer, nullable=False),
         sa.Column("retry_at", INSTANT),
         sa.Column("error", sa.String(200)),

@@ -14,27 +14,34 @@ from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
 from services.membership.member_details.member import Member
 
+EFFECTS = {
+    "access": "Sessions and invitations are revoked.",
+    "mail": "Waiting mail is dropped.",
+    "membership": "Waiting erasures are cancelled.",
+}
+
 
 @click.command("finish-restore")
-def command() -> None:
+@click.argument("services", nargs=-1, type=click.Choice(SERVICES), metavar="[SERVICE]...")
+def command(services: tuple[str, ...]) -> None:
     """Revoke what a database that was restored with other tools may have brought back.
 
-    Run this before you start the services. It revokes all sessions and invitations, and drops the
-    waiting mail, which may already have been sent. It also cancels the erasures that wait for their
-    day, and notes that the access log has a gap. It is not needed after samtal restore, or after a
-    failover.
+    Name the services that were restored, or none for all, and run this before you start them. For
+    access, it revokes all sessions and invitations. For mail, it drops the waiting mail, which may
+    already have been sent. For membership, it cancels the erasures that wait for their day, and
+    notes that the access log has a gap. It is not needed after samtal restore, or after a failover.
     """
     settings = config.load()
-    for service in SERVICES:
+    for service in services or SERVICES:
         with open_database(settings, service) as database, database.transaction() as session:
             mark_restored(session)
             if service == "membership":
                 cancel_waiting_erasures(session)
-                record_command(session, "finish_restore")
-    click.echo(
-        "Sessions and invitations are revoked, and waiting mail and erasures are dropped. "
-        "Start Samtal, and then run: samtal doctor"
-    )
+        if service in EFFECTS:
+            click.echo(EFFECTS[service])
+    with open_database(settings, "membership") as database, database.transaction() as session:
+        record_command(session, "finish_restore")
+    click.echo("Start Samtal, and then run: samtal doctor")
 
 
 def mark_restored(session: Session) -> str:

@@ -18,6 +18,7 @@ RUN_ELSEWHERE = {
     "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal doctor --all",  # tests/chaos/copies.py
     "samtal finish-restore",  # tests/deploy/test_restore.py
+    "samtal finish-restore access",  # tests/samtal/backup/test_removals.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
     "samtal migrate",  # tests/samtal/installation/test_command_log.py
     "samtal rotate-keys",  # tests/samtal/keys/test_rotate_keys.py

@@ -159,7 +159,7 @@ class RebuildJob:
         if not page.entries:
             raise RebuildFailed(
                 f"The feed of {source.name} ends at {source.position}, but an event of {goal} "
-                "was counted. If its database was restored, run samtal finish-restore."
+                f"was counted. If it was restored, run: samtal finish-restore {source.name}"
             )
         routing_keys = subscription.routing_keys(source.name)
         if entries := [entry for entry in page.entries if entry.name in routing_keys]:

@@ -16,6 +16,7 @@ from infra.config import SERVICES
 from infra.config.secrets import TOKEN_FILE
 from infra.database import Database
 from infra.domain.pictures import Owner, Picture, delete_picture, store_picture
+from infra.events.feed_table import FeedHead
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from samtal.backup import restore
@@ -123,6 +124,14 @@ def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, 
         erase_member(session, VAULT, member, allow_all_units)
         assert member.erasure_unit == "SE"
     if how == "with other tools":
+        output = samtal.samtal("finish-restore", "access")
+        assert "Sessions" in output
+        assert "Waiting" not in output
+        for service in ("access", "mail"):
+            with transaction(samtal, service) as session:
+                assert bool(session.scalar(select(FeedHead.restored_at))) == (service == "access")
+        with transaction(samtal, "membership") as session:
+            assert session.get_one(Member, STAYS).erasure_unit == "SE"
         samtal.samtal("finish-restore")
     else:
         samtal.samtal("backup", tmp_path / "noon")

@@ -492,7 +492,7 @@ export default {
   "change.take_down_petition": "Took down a petition or a part of it",
   "change.take_down_message": "Took down a mailing",
   "change.acknowledge_loss": "Confirmed that lost changes have been checked",
-  "change.finish_restore": "Signed everybody out after a restore",
+  "change.finish_restore": "Revoked what a restore had brought back",
   "change.migrate": "Upgraded a database",
   "change.restore_backup": "Restored a backup, which undid later changes",
   "change.rotate_keys": "Started a change of encryption keys",

@@ -492,7 +492,7 @@ export default {
   "change.take_down_petition": "Tog ner ett upprop eller en del av det",
   "change.take_down_message": "Tog ner ett utskick",
   "change.acknowledge_loss": "Bekräftade att förlorade ändringar har kontrollerats",
-  "change.finish_restore": "Loggade ut alla efter en återställning",
+  "change.finish_restore": "Återkallade det som en återställning hade fört tillbaka",
   "change.migrate": "Uppgraderade en databas",
   "change.restore_backup": "Återställde en säkerhetskopia, så att senare ändringar försvann",
   "change.rotate_keys": "Startade ett byte av krypteringsnycklar",

@@ -129,7 +129,8 @@ def find_cut_off(
         bound = [queue.events for queue in queues if queue.subscriber == name]
         granted = {event.removesuffix(".v1") for event in each["events"]}
         # A trusted subscriber chooses which of its events to bind, and may need no queue.
-        if name not in users or (not all(bound) if is_trusted else granted.difference(*bound)):
+        is_deaf = granted and bound and not any(bound)
+        if name not in users or (is_deaf if is_trusted else granted.difference(*bound)):
             lost = "bindings" if name in users else "broker user"
             text = (
                 f"it has lost its {lost}, and misses events. Run: samtal subscriber add {name}"

@@ -153,8 +153,11 @@ def remove(name: str, yes: bool) -> None:
     settings, management = _connect()
     rabbitmq_subscribers.find_user(management, name)
     if name not in rabbitmq_subscribers.load_limits(management):
-        click.echo(f"There is no subscriber {name}, so nothing was removed.")
-        return
+        # A broker that was wiped has forgotten its subscribers, but their connections remain.
+        stored = connection.find(settings, name)
+        if stored is None or SUBSCRIBER_SCOPE not in stored["scopes"]:
+            click.echo(f"There is no subscriber {name}, so nothing was removed.")
+            return
     if not yes and sys.stdin.isatty():
         click.confirm(f"Delete {name} and its queues?", abort=True)
     # Revoke first, so that the command can be rerun if access is unreachable.

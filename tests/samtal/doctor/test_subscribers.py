@@ -55,14 +55,22 @@ def test_subscriber_without_its_bindings_or_its_user_is_named() -> None:
     events = ["campaign.area_assigned.v1", "membership.member_joined.v2"]
     default, trusted = [SUBSCRIBER_SCOPE], [SUBSCRIBER_SCOPE, TRUSTED_SCOPE]
     scopes = dict.fromkeys(("atlas", "half", "unbound", "queueless", "wiped"), default)
-    scopes |= {"caller": trusted, "deaf": trusted, "reader": ["events:read"]}
+    scopes |= {
+        "caller": trusted,
+        "deaf": trusted,
+        "parker": trusted,
+        "rpc": trusted,
+        "reader": ["events:read"],
+    }
     connections = [
         {"name": name, "scopes": scopes[name], "events": events, "suspended_at": None}
         for name in scopes
     ]
+    next(each for each in connections if each["name"] == "rpc")["events"] = []
     keys = ["campaign.area_assigned", "membership.member_joined.v2"]
-    bound = {"atlas": keys, "half": keys[:1], "unbound": [], "deaf": []}
+    bound = {"atlas": keys, "half": keys[:1], "unbound": [], "deaf": [], "parker": keys, "rpc": []}
     queues = [SubscriberQueue(name, name, bound[name], 0, 0, 9) for name in bound]
+    queues.append(SubscriberQueue("parker", "parker.parked", [], 0, 0, 9))
     found = find_cut_off(connections, scopes.keys() - {"wiped", "reader"}, queues)
     texts = {each.name.removeprefix("subscriber "): each.text for each in found if not each.ok}
     assert set(texts) == {"half", "unbound", "queueless", "wiped", "deaf"}

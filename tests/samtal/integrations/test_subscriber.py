@@ -504,6 +504,9 @@ def test_add_reconnects_a_subscriber_that_the_doctor_finds_cut_off(operator: Ope
     assert "broker user" in faults()
     assert "no longer work" in operator.says("add", "wren").stderr
     assert not faults()
+    rabbitmq_subscribers.remove(ManagementApi(settings), "wren")
+    assert "wren was removed" in operator.says("remove", "wren").stdout
+    assert not faults()
 
 
 def test_add_does_not_take_over_another_connection(operator: Operator) -> None:

@@ -22,7 +22,10 @@ from samtal.dead_letters.confirmation import YES, confirm_discard, refuse_discar
 from samtal.dead_letters.sanitize import sanitize
 
 IDLE_TIMEOUT_SECONDS = 2.0
-MAX_PREFETCH = 100
+MAX_SHOWN = 100
+MAX_PREFETCH = 65_535
+"""The most that AMQP allows. Messages that a command keeps count towards it until the end."""
+
 SERVICE = click.argument("service", type=click.Choice(SERVICES))
 
 
@@ -49,7 +52,7 @@ def command() -> None:
 
 @command.command("show")
 @SERVICE
-@click.option("--limit", default=10, type=click.IntRange(1, MAX_PREFETCH))
+@click.option("--limit", default=10, type=click.IntRange(1, MAX_SHOWN))
 def show(service: str, limit: int) -> None:
     """Show the oldest messages. They stay in the queue."""
     with connect(_load_settings()) as connection:

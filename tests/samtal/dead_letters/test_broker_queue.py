@@ -107,12 +107,16 @@ def test_discard_deletes_message(site: Site) -> None:
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
 
 
-def test_discard_keeps_an_erasure(site: Site) -> None:
+def test_discard_keeps_erasures_and_reaches_what_is_behind_them(site: Site) -> None:
     erasure = {"source": "/membership", "type": "membership.member_erased.v1"}
-    site.dead_letter(orjson.dumps(poison.event() | erasure | {"position": 1, "epoch": "a"}), POISON)
+    body = orjson.dumps(poison.event() | erasure | {"position": 1, "epoch": "a"})
+    for each in [*[body] * 101, POISON]:
+        site.channel.basic_publish("", DEAD, each)
+    eventually(lambda: site.waiting(DEAD) == 102, "they are there")
     refusal = site.dead("broker", "discard", "training", "--yes", ok=False)
     assert "samtal dead-letters broker retry training" in refusal
-    eventually(lambda: site.waiting(DEAD) == 1, "the erasure is back")
+    assert "101 messages" in refusal
+    eventually(lambda: site.waiting(DEAD) == 101, "only the erasures are back")
 
 
 def test_list_command_includes_number_of_dead_letters_in_broker(site: Site) -> None:

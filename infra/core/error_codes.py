@@ -147,6 +147,7 @@ ConflictCode = Literal[
     "course_session_cancelled",
     "course_session_completed",
     "course_session_not_begun",
+    "course_session_offered",
     "course_session_over",
     "no_elected_office",
     "prerequisite_missing",

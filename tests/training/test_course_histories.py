@@ -140,6 +140,10 @@ class History:
         with self._attempt(held.is_cancelled or held.day > TODAY):
             stored, _ = make.record_completion(self.session, held.row, member, held.day)
             self.completions.append(ModelCompletion(stored.id, member, held, held.day, held.unit))
+            for later in self.sessions:
+                if member in later.seats and later.day > TODAY and later.day.year == TODAY.year:
+                    later.seats[member] = "withdrawn"
+                    self._settle(later)
 
     def void(self, step: Step) -> None:
         if completion := self._completion_of(self._choose(step)[1]):
@@ -182,6 +186,7 @@ class History:
         is_refused = (
             (held.is_cancelled and (day, capacity) != (held.day, held.capacity))
             or (capacity is not None and capacity < held.taken)
+            or (day < TODAY and bool(held.offered))
             or any(each.day < day for each in self._completions_in(held))
         )
         with self._attempt(is_refused):
@@ -189,8 +194,6 @@ class History:
             if change_session(self.session, self.tree, held.row, change):
                 update_participants(self.session, held.row)
             held.day, held.capacity = day, capacity
-            if day < TODAY:
-                held.offered = set()
             self._settle(held)
 
     def _settle(self, *sessions: ModelSession) -> None:
@@ -198,7 +201,7 @@ class History:
         for held in (each for each in sessions if each.day >= TODAY):
             for member in held.seats:
                 is_done = self._completion_of(member) is not None
-                can_use = not is_done or held.day.year > TODAY.year
+                can_use = held.day > TODAY and (not is_done or held.day.year > TODAY.year)
                 if held.seats[member] == "waiting" and held.has_room and can_use:
                     held.seats[member] = "enrolled"
                 if held.seats[member] == "enrolled" and not is_done:

@@ -131,8 +131,8 @@ def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
         return ok(embedded.call(method, "training", f"/sessions{path}", body, token=token))
 
     def times(days: int) -> dict[str, str]:
-        start = now() + timedelta(days=days)
-        return {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
+        end = now() + timedelta(days=days)
+        return {"starts_at": rfc3339(end - timedelta(hours=1)), "ends_at": rfc3339(end)}
 
     plan = {"course_id": course_id, "unit": unit, "mode": "physical", "open": False, **times(7)}
     first, second = (platform("POST", "", capacity=2, **plan)["id"] for _ in range(2))
@@ -144,7 +144,7 @@ def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
     expect(row_with(page, "Eva Ek")).to_be_visible()
     expect(row_with(page, "Cilla Carp")).to_have_count(0)
 
-    platform("PATCH", f"/{first}", **times(-2))
+    platform("PATCH", f"/{first}", **times(0))
     page.goto("/")
     click(page, "Bocka av vilka som gick en kurs")
     page.get_by_label("Cilla Carp").uncheck()
@@ -163,6 +163,20 @@ def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
     year = recorded[0]["completed_on"][:4]
     board = ok(embedded.call("GET", "metrics", f"/goals?unit={unit}&year={year}"))
     assert board["counters"]["courses_completed"] == 3
+    page.goto(f"/courses/sessions/{first}")
+    expect(page.get_by_role("table", name="Deltagare")).to_contain_text("Eva Ek")
+
+
+def test_session_that_was_not_held_is_cancelled(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    plan_session(embedded, unit, "academy", days=-1)
+    sign_in(page, embedded, "chair", unit)
+    page.goto("/courses/sessions")
+    click(page, "Bocka av")
+    click(page, "Kursen blev inte av")
+    page.get_by_label("Sjukdom").check()
+    submit(page, "Ställ in", "Kurstillfället är inställt.")
+    expect(page.locator("main h2")).to_have_text(["Kommande", "Hållna"])
 
 
 def test_unreported_session_is_noted_until_nobody_completed_it(

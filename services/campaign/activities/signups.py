@@ -297,14 +297,15 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
 def fill_free_seats(
     session: Session, activity: Activity, restored: Collection[Signup] = ()
 ) -> None:
-    """Fill free seats from the waiting list, in sign-up order, unless the activity is over.
+    """Fill free seats from the waiting list, in sign-up order, unless it is too late to come.
 
     `restored` are sign-ups whose cancellation was just undone, and each gets a SignupRecorded
     event. The caller must have locked the activity.
     """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    free = count_free_seats(session, activity) if activity.ends_at > clock.now() else 0
+    closes_at = max(activity.starts_at, clock.start_of(clock.day_of(activity.ends_at)))
+    free = count_free_seats(session, activity) if closes_at > clock.now() else 0
     for signup in session.scalars(waiting.limit(free)).all():
         signup.status = "signed_up"
         if signup not in restored:

@@ -132,15 +132,21 @@ class CourseEntrypoints(Service):
         """
         return _session_responses(session, [course_session])[0]
 
-    @http("POST", "/sessions/<uuid:session_id>/nobody-completed", "training:write", everyday=True)
+    @http(
+        "POST",
+        "/sessions/<uuid:session_id>/nobody-completed",
+        "training:write",
+        public=True,
+        everyday=True,
+    )
     def set_nobody_completed(
         self,
         session: Session,
         course_session: CourseSession,
         body: unreported.NobodyCompletedRequest,
     ) -> sessions.SessionResponse:
-        """Report that nobody completed the course in this session, or undo that."""
-        unreported.set_nobody_completed(session, course_session, body.nobody_completed)
+        """Report that a session has no more completions to record, or undo that."""
+        unreported.set_nobody_completed(course_session, body.nobody_completed)
         return _session_responses(session, [course_session])[0]
 
     @http("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")

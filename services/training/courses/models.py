@@ -65,7 +65,7 @@ STATUSES = ("planned", "cancelled")
 CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
 MAX_LENGTH = timedelta(days=400)
 MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "mode", "place", "address", "link")
-CHANGEABLE_FIELDS = (*MOVING_FIELDS, "capacity", "open")
+CHANGEABLE_FIELDS = (*MOVING_FIELDS, "ends_on", "capacity", "open")
 
 
 class CourseSession(Replayable):
@@ -86,6 +86,8 @@ class CourseSession(Replayable):
     starts_on: Mapped[date]
     starts_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     ends_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    ends_on: Mapped[date | None]
+    """The day of `ends_at` in local time, which SQL cannot derive."""
     mode: Mapped[Mode] = mapped_column(String(20))
     place: Mapped[str | None] = mapped_column(String(64))
     address: Mapped[str | None] = mapped_column(String(200))
@@ -137,7 +139,12 @@ class CourseSession(Replayable):
 
     @property
     def last_day(self) -> date:
-        return clock.day_of(self.ends_at) if self.ends_at else self.starts_on
+        return self.ends_on or self.starts_on
+
+    @property
+    def is_queue_closed(self) -> bool:
+        """Whether it is too late for a waiting member to come."""
+        return not self.always_open and self.has_begun and self.last_day <= clock.today()
 
     @property
     def last_offer_day(self) -> date:

@@ -129,7 +129,7 @@ class SessionResponse(SessionRequest):
     completed: int
     """The number of members who completed the course in this session."""
     nobody_completed: bool
-    """Whether the organiser reported that nobody completed it. Later completions override this."""
+    """Whether the organiser reported that nobody completed it, except those in `completed`."""
     status: Annotated[str, ChoiceField(*STATUSES)]
     """The session's status. It remains `planned` even after the session has taken place."""
     cancel_reason: Annotated[str | None, ChoiceField(*CANCEL_REASONS)]
@@ -142,7 +142,8 @@ class SessionsQuery(UnitPageQuery):
     stage: Annotated[str | None, ChoiceField("upcoming", "begun", "unreported")] = None
     """Only sessions that are `upcoming`, or have `begun` (latest first). Omits self-paced ones.
 
-    A session is `unreported` from its end until somebody records who completed it.
+    A session is `unreported` from its end until it has a completion on its last day or later, or
+    is reported as `nobody_completed`.
     """
     course_id: UUID | None = None
     """Only sessions of this course."""
@@ -317,6 +318,7 @@ def _new_session(request: SessionRequest) -> CourseSession:
         "starts_on": starts_on,
         "starts_at": request.starts_at and request.starts_at.astimezone(UTC),
         "ends_at": request.ends_at and request.ends_at.astimezone(UTC),
+        "ends_on": request.ends_at and clock.day_of(request.ends_at),
     }
     return CourseSession(
         **(vars(request) | times),

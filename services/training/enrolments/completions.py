@@ -4,9 +4,10 @@ The party is obliged to offer members certain kinds of training. A completed cou
 kind fulfils that obligation, even if no offer was recorded.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from itertools import product
 from uuid import UUID
 
 from sqlalchemy import exists, select
@@ -39,7 +40,7 @@ from services.training.courses.catalogue import required_courses
 from services.training.courses.models import Course, CourseKind, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolments_of_members, lock_sessions_of
-from services.training.enrolments.use_cases import find_obstacle, refresh_seats
+from services.training.enrolments.use_cases import find_obstacle, refresh_seats, withdraw_enrolment
 from services.training.events import TrainingEvent
 from services.training.known_members import KnownMember, lock_known_members, unit_of
 from services.training.obligations.deadlines import INTRODUCTION
@@ -192,8 +193,10 @@ def complete_courses(
         outbox.append(session, *map(rules.event_of, new))
         members = dict.fromkeys(each.member_id for each in new)
         owed = [each for member_id in members for each in rules.obligations[member_id]]
-        kinds = {course.kind for course in rules.courses.values()}
+        kinds = {rules.courses[each.course_id].kind for each in new}
         recompute_obligations(session, [each for each in owed if each.kind in kinds], rules.states)
+        for course_session, member_id in rules.needless_enrolments(new):
+            withdraw_enrolment(session, course_session, member_id)
     return outcomes
 
 
@@ -209,9 +212,10 @@ class _CompletionRules:
         self.can_access = can_access
         self.current_ids = lock_known_members(session, {each.member_id for each in requests})
         members = set(self.current_ids.values())
-        query = select(CourseSession).where(
-            CourseSession.id.in_({each.session_id for each in requests})
-        )
+        is_requested = CourseSession.id.in_({each.session_id for each in requests})
+        booked = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
+        is_coming = CourseSession.id.in_(booked) & ~CourseSession.has_begun_now()
+        query = select(CourseSession).where(is_requested | is_coming)
         locking = query.order_by(CourseSession.id).with_for_update()
         locked = session.scalars(locking.execution_options(populate_existing=True)).all()
         self.course_sessions = {each.id: each for each in locked}
@@ -262,6 +266,15 @@ class _CompletionRules:
         self.used_ids.add(completion.id)
         member.completions[completion] = kind
         return CreateResult(completion.id, completion, created=True)
+
+    def needless_enrolments(self, new: list[Completion]) -> Iterator[tuple[CourseSession, UUID]]:
+        """Yield the members' coming sessions of the courses and years that they just completed."""
+        coming = [each for each in self.course_sessions.values() if not each.has_begun]
+        for later, done in product(coming, new):
+            is_same_year = later.last_day.year == done.completed_on.year
+            is_booked = (later.id, done.member_id) in self.seats
+            if is_booked and is_same_year and later.course_id == done.course_id:
+                yield later, done.member_id
 
     def event_of(self, completion: Completion) -> CourseCompleted:
         kind = self.courses[completion.course_id].kind

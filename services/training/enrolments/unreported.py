@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from sqlalchemy import ColumnElement, and_, case, exists, select
+from sqlalchemy import ColumnElement, and_, case, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.weeks import UnreportedSessions
@@ -10,16 +10,20 @@ from infra.core.errors import Conflict
 from infra.localisation import clock
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.queries import count_participants
-from services.training.obligations.records import Completion, has_completions
+from services.training.obligations.records import Completion
 
 
 @dataclass(frozen=True, kw_only=True)
 class NobodyCompletedRequest:
     nobody_completed: bool
+    """True if nobody completed the course, except those already recorded. False undoes that."""
 
 
 def is_unreported() -> ColumnElement[bool]:
-    """SQL condition: the session has ended, with neither a completion nor a report of none."""
+    """SQL condition: the session has ended, and nobody has reported who completed it.
+
+    A completion before the last day is no report, because it says nothing about the others.
+    """
     return and_(
         CourseSession.status == "planned",
         CourseSession.id != CourseSession.course_id,
@@ -28,7 +32,12 @@ def is_unreported() -> ColumnElement[bool]:
             else_=CourseSession.ends_at <= clock.now(),
         ),
         ~CourseSession.nobody_completed,
-        ~exists().where(Completion.session_id == CourseSession.id, Completion.voided_at.is_(None)),
+        ~exists().where(
+            Completion.session_id == CourseSession.id,
+            Completion.voided_at.is_(None),
+            Completion.completed_on
+            >= func.coalesce(CourseSession.ends_on, CourseSession.starts_on),
+        ),
     )
 
 
@@ -46,12 +55,10 @@ def summarise_unreported(session: Session, unit: str) -> UnreportedSessions | No
     )
 
 
-def set_nobody_completed(session: Session, course_session: CourseSession, value: bool) -> None:
-    """Record that nobody completed the course, or undo that. The session must be locked."""
+def set_nobody_completed(course_session: CourseSession, value: bool) -> None:
+    """Record that nobody else completed the course, or undo that. The session must be locked."""
     course_session.check_has_day()
     course_session.check_planned()
     if value and not course_session.has_begun:
         raise Conflict("course_session_not_begun", "The session has not begun. Cancel it instead.")
-    if value and has_completions(session, course_session.id):
-        raise Conflict("course_session_completed", "A member has completed it. Void that first.")
     course_session.nobody_completed = value

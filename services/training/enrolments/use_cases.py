@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import func, select, update
+from sqlalchemy import exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -22,7 +22,7 @@ from services.training.enrolments.queries import enrolment_of, enrolments_of_mem
 from services.training.events import TrainingEvent
 from services.training.known_members import former_members, resolve_merged_ids
 from services.training.obligations.models import MemberState, MemberStates, member_states
-from services.training.obligations.offers import offer_seats, withdraw_void_offers
+from services.training.obligations.offers import is_void_offer, offer_seats, withdraw_void_offers
 from services.training.obligations.records import Completion, has_completions
 
 
@@ -183,7 +183,7 @@ def withdraw_enrolment(
 def fill_free_seats(
     session: Session, course_session: CourseSession, restored: Collection[Enrolment] = ()
 ) -> None:
-    """Fill free seats from the waiting list, in order of enrolment, unless the session is over.
+    """Fill free seats from the waiting list, in order of enrolment, unless the queue is closed.
 
     `restored` are enrolments whose withdrawal was just undone, and each gets an EnrolmentRecorded
     event. The course session must already be locked.
@@ -193,7 +193,7 @@ def fill_free_seats(
     for enrolment in enrolments:
         enrolment.state = "enrolled"
     _offer_places(session, course_session, enrolments)
-    seated = [each for each in enrolments if each not in restored and each.member_id is not None]
+    seated = [each for each in enrolments if each not in restored]
     course_session.seat_changes += len(seated)
     outbox.append(
         session,
@@ -214,9 +214,10 @@ def _next_in_line(session: Session, course_session: CourseSession) -> list[Enrol
     the year that the session ends.
     """
     free = _free_places(session, course_session)
-    if free == 0 or course_session.is_over:
+    if free == 0 or course_session.is_queue_closed:
         return []
     query = select(Enrolment).filter_by(session_id=course_session.id, state="waiting")
+    query = query.where(Enrolment.member_id.is_not(None))
     waiting = session.scalars(query.order_by(Enrolment.number)).all()
     states = member_states(session, [not_none(each.member_id) for each in waiting])
     required = prerequisites_of(session, course_session)
@@ -231,8 +232,8 @@ def _next_in_line(session: Session, course_session: CourseSession) -> list[Enrol
 def update_participants(session: Session, course_session: CourseSession) -> None:
     """Carry a change of a course session through to its offers and seats. It must be locked.
 
-    Raises Conflict if the session now starts after one of its completions, or has fewer seats than
-    members are enrolled.
+    Raises Conflict if the session now starts after one of its completions, ends before one of its
+    offers, or has fewer seats than members are enrolled.
     """
     completions = select(Completion).filter_by(session_id=course_session.id, voided_at=None)
     completed = session.scalars(completions).all()
@@ -240,15 +241,15 @@ def update_participants(session: Session, course_session: CourseSession) -> None
     if any(each.completed_on < first_day for each in completed):
         text = "A member completed the course before the new start. Void the completion first."
         raise Conflict("course_session_completed", text)
+    if session.scalar(select(exists().where(is_void_offer(course_session)))):
+        text = "The session was offered after that day. Check it, or cancel and plan another."
+        raise Conflict("course_session_offered", text)
     of_session = select(Enrolment).filter_by(session_id=course_session.id)
     enrolments = session.scalars(of_session.where(Enrolment.state != "withdrawn")).all()
-    void_ids = set(withdraw_void_offers(session, course_session))
     # A member who left or was erased after the session kept their seat, but now it may be upcoming.
     members = [each.member_id for each in enrolments if each.member_id]
     gone = {None, *former_members(session, members)} - {each.member_id for each in completed}
     for enrolment in enrolments:
-        if enrolment.offer_id in void_ids:
-            enrolment.offer_id = None
         if course_session.is_upcoming and enrolment.member_id in gone:
             enrolment.state = "withdrawn"
     capacity = course_session.capacity

@@ -107,14 +107,17 @@ The period starts on the session's last day, or for a self-paced course at the e
 
 
 def find_seats(session: Session, request: SeatsRequest) -> Seats:
-    """Return the requested members who have a seat whose NAMES_VISIBLE_PERIOD has not expired."""
+    """Return the requested members who have a seat, or still wait when the session has begun.
+
+    Nobody is returned after NAMES_VISIBLE_PERIOD.
+    """
     held = session.get(CourseSession, request.session_id)
     if held is None:
         return Seats(unit=None, members=[])
     query = select(Enrolment).where(
         Enrolment.session_id == held.id,
         Enrolment.member_id.in_(request.members),
-        Enrolment.state == "enrolled",
+        Enrolment.state.in_(["enrolled", "waiting"] if held.has_begun else ["enrolled"]),
     )
     members = [
         each.member_id

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import ColumnElement, and_, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -210,25 +210,26 @@ def withdraw_offers(
     return latest
 
 
-def withdraw_void_offers(session: Session, course_session: CourseSession) -> Sequence[UUID]:
-    """Withdraw the offers that no longer count, after a session was moved or cancelled.
-
-    Returns their ids. The course session must be locked.
-    """
-    is_void_offer = (
+def is_void_offer(course_session: CourseSession) -> ColumnElement[bool]:
+    """SQL condition: the offer is of this session, which is cancelled or ends before the offer."""
+    return and_(
         Offer.session_id == course_session.id,
         Offer.offered_on > course_session.last_offer_day,
         Offer.withdrawn_at.is_(None),
     )
-    members = set(session.scalars(select(Offer.member_id).where(*is_void_offer)))
+
+
+def withdraw_void_offers(session: Session, course_session: CourseSession) -> None:
+    """Withdraw the offers of a cancelled session, which must be locked."""
+    is_void = is_void_offer(course_session)
+    members = set(session.scalars(select(Offer.member_id).where(is_void)))
     if not members:
-        return []
+        return
     # Obligations are locked before offers. A merge during the wait can give an offer a new member.
     lock_obligations(session, members)
-    withdrawal = update(Offer).where(*is_void_offer).values(withdrawn_at=clock.now())
-    withdrawn = session.execute(withdrawal.returning(Offer.id, Offer.member_id)).all()
-    recompute_members(session, {each.member_id: None for each in withdrawn})
-    return [each.id for each in withdrawn]
+    withdrawal = update(Offer).where(is_void).values(withdrawn_at=clock.now())
+    withdrawn = session.scalars(withdrawal.returning(Offer.member_id))
+    recompute_members(session, dict.fromkeys(withdrawn))
 
 
 def erase_offer_details(session: Session, members: Collection[UUID]) -> None:

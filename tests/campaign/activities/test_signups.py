@@ -170,6 +170,18 @@ def test_cancelling_unknown_or_unrelated_signup_raises_not_found(session: Sessio
             cancel_signup(session, activity, signup_id)
 
 
+def test_nobody_gets_a_seat_once_the_activity_has_begun(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    activity = make_activity(session, capacity=1)
+    seated, waiting = sign_up(session, activity), sign_up(session, activity)
+    monkeypatch.setattr(clock, "now", lambda: activity.starts_at)
+
+    cancel_signup(session, activity, seated.id)
+
+    assert waiting.status == "waiting"
+
+
 def test_signup_cannot_be_cancelled_after_activity_is_cancelled(session: Session) -> None:
     activity = make_activity(session)
     signup = sign_up(session, activity)

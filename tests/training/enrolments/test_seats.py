@@ -50,8 +50,8 @@ def test_merge_moves_old_enrolments_to_surviving_member(session: Session, tree: 
     assert enrolment_states(session, course_session) == {BO: "enrolled"}
 
 
-@pytest.mark.parametrize(("days", "named"), [(90, [ANNA]), (91, [])])
-def test_names_of_the_seated_are_read_for_90_days(
+@pytest.mark.parametrize(("days", "named"), [(-1, [ANNA]), (90, [ANNA, BO]), (91, [])])
+def test_names_of_participants_are_read_for_90_days(
     session: Session, tree: Tree, days: int, named: list[object]
 ) -> None:
     join(session, ANNA, BO, CIA)
@@ -59,4 +59,4 @@ def test_names_of_the_seated_are_read_for_90_days(
     held = plan_day(session, tree, course(session, tree), day, capacity=1)
     enrol(session, held, ANNA, BO)
     request = SeatsRequest(session_id=held.id, members=[ANNA, BO, CIA])
-    assert find_seats(session, request).members == named
+    assert sorted(find_seats(session, request).members) == named

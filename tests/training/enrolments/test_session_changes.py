@@ -76,11 +76,38 @@ def test_nobody_gets_a_seat_after_the_session(session: Session, past: CourseSess
     assert enrolment_states(session, past) == {ANNA: "withdrawn", BO: "waiting"}
 
 
+@pytest.mark.parametrize(("hours_left", "state"), [(2, "waiting"), (48, "enrolled")])
+def test_begun_session_fills_seats_only_before_its_last_day(
+    session: Session, tree: Tree, basic_course: Course, hours_left: int, state: str
+) -> None:
+    ends_at = NOW + timedelta(hours=hours_left)
+    held = make.plan(session, tree, basic_course, starts_at=NOW, ends_at=ends_at, capacity=1)
+    enrol(session, held, ANNA, BO, CIA)
+    # A completion keeps an erased member's enrolment on the waiting list.
+    make.record_completion(session, held, BO, TODAY)
+    deliver(session, [make.erased(BO)])
+    withdraw_enrolment(session, held, ANNA)
+    assert enrolment_states(session, held) == {ANNA: "withdrawn", None: "waiting", CIA: state}
+
+
+def test_completion_frees_the_seats_of_that_course_and_year(
+    session: Session, tree: Tree, basic_course: Course, past: CourseSession, coming: CourseSession
+) -> None:
+    next_year = plan_day(session, tree, basic_course, COMING + timedelta(days=365))
+    other_course = plan_day(session, tree, make.course(session, tree), COMING)
+    for each in (coming, next_year, other_course):
+        enrol(session, each, ANNA, BO)
+    make.record_completion(session, past, ANNA, PAST)
+    assert enrolment_states(session, coming) == {ANNA: "withdrawn", BO: "enrolled"}
+    for each in (next_year, other_course):
+        assert enrolment_states(session, each)[ANNA] == "enrolled"
+
+
 def test_member_who_completed_the_course_is_passed_over_until_that_is_voided(
     session: Session, past: CourseSession, coming: CourseSession
 ) -> None:
-    enrol(session, coming, ANNA, BO, CIA)
     completion, _ = make.record_completion(session, past, BO, PAST)
+    enrol(session, coming, ANNA, BO, CIA)
     withdraw_enrolment(session, coming, ANNA)
     change(session, coming, capacity=2)
     assert enrolment_states(session, coming) == {ANNA: "withdrawn", BO: "waiting", CIA: "enrolled"}
@@ -143,14 +170,13 @@ def test_offer_of_self_paced_course_counts_after_it_closes(session: Session, tre
     assert status(session, ANNA) == "met"
 
 
-def test_seat_is_no_offer_if_the_session_turns_out_to_be_earlier(
+def test_session_cannot_end_before_one_of_its_offers(
     session: Session, coming: CourseSession
 ) -> None:
     enrol(session, coming, ANNA)
-    change(session, coming, starts_on=PAST)
-    assert status(session, ANNA) == "open"
-    change(session, coming, starts_on=COMING)
-    assert status(session, ANNA) == "met"
+    change(session, coming, starts_on=TODAY)
+    with pytest.raises(Conflict, match="plan another"):
+        change(session, coming, starts_on=PAST)
 
 
 def test_postponed_session_frees_the_seats_of_those_who_have_left(

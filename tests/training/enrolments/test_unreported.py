@@ -47,21 +47,29 @@ def test_completion_or_report_of_none_ends_the_asking(session: Session, tree: Tr
     join(session, MEMBER)
     completion, _ = record_completion(session, held, MEMBER, held.starts_on)
     assert not summarise_unreported(session, "1280")
-    with pytest.raises(Conflict, match="has completed"):
-        set_nobody_completed(session, held, True)
 
     void_completion(session, lambda _: True, completion.id)
     for nobody_completed in (False, True):
-        set_nobody_completed(session, held, nobody_completed)
+        set_nobody_completed(held, nobody_completed)
         assert bool(summarise_unreported(session, "1280")) != nobody_completed
+
+
+def test_early_completion_is_no_report(session: Session, tree: Tree) -> None:
+    now = clock.now()
+    held = plan(session, tree, course(session, tree), starts_at=now - 70 * DAY, ends_at=now - DAY)
+    join(session, MEMBER)
+    record_completion(session, held, MEMBER, held.last_day - DAY)
+    assert summarise_unreported(session, "1280")
+    set_nobody_completed(held, True)
+    assert not summarise_unreported(session, "1280")
 
 
 def test_session_that_moves_to_the_future_loses_its_report(session: Session, tree: Tree) -> None:
     held, start = plan_day(session, tree, course(session, tree), clock.today()), clock.now() + DAY
-    set_nobody_completed(session, held, True)
+    set_nobody_completed(held, True)
 
     change_session(session, tree, held, SessionChange(starts_at=start, ends_at=start + DAY))
 
     assert not held.nobody_completed
     with pytest.raises(Conflict, match="not begun"):
-        set_nobody_completed(session, held, True)
+        set_nobody_completed(held, True)

@@ -8,6 +8,7 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { Table } from "../../parts/table.js";
 import {
   complete,
+  lastDayOf,
   nameOf,
   openCompletions,
   pickParticipant,
@@ -27,7 +28,7 @@ export const hasBegun = ({ starts_at, starts_on }) =>
   starts_at ? Date.parse(starts_at) <= Date.now() : (starts_on ?? "") <= today();
 
 /** @param {Session} session */
-const isOver = ({ ends_at, starts_on }) => (ends_at ? Date.parse(ends_at) <= Date.now() : (starts_on ?? "") < today());
+const isQueueClosed = (session) => hasBegun(session) && lastDayOf(session) <= today();
 
 /** @type {(session_id: string, member_id: string, mistake: boolean) => Promise<unknown>} */
 const withdraw = (session_id, member_id, mistake) =>
@@ -54,7 +55,7 @@ export async function addParticipant({ id }) {
 /** @type {(session: Session, participant: Participant) => Promise<void>} */
 function askToWithdraw(session, participant) {
   const name = nameOf(participant);
-  const isReplaced = participant.state === "enrolled" && session.waiting > 0 && !isOver(session);
+  const isReplaced = participant.state === "enrolled" && session.waiting > 0 && !isQueueClosed(session);
   const question = {
     title: t("courses.withdraw_title", { name }),
     consequence: t(isReplaced ? "courses.withdraw_replaced" : "courses.withdraw_about"),
@@ -112,10 +113,10 @@ export function participantCards(first) {
     session = latest;
     return part(participants, (all) => {
       const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) =>
-        all.filter((each) => each.state === state),
+        all.filter((each) => (each.completion_id ? "enrolled" : each.state) === state),
       );
       const actions = hasBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
-      const about = isOver(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
+      const about = isQueueClosed(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
       const queueView = html`${about}${queue.view(waiting)}`;
       return html`${card({ title: t("courses.list.enrolled"), actions }, seats.view(seated))}
         ${waiting.length ? card({ title: t("courses.list.waiting") }, queueView) : nothing}`;

@@ -2,22 +2,20 @@
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Session } from "../../subjects/courses/session_form.js" */
-import { download, get, post } from "../../api/client.js";
+import { download, get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { unitName } from "../../parts/unit_name.js";
+import { cancelSession } from "../../subjects/courses/cancellation.js";
 import { changeSession } from "../../subjects/courses/session_form.js";
 import { whenOf } from "../../subjects/courses/words.js";
 import { dayOf, formatInstant, formatNumber, formatTime } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { addParticipant, participantCards } from "./participants.js";
 import { t } from "./texts/index.js";
-
-const REASONS = /** @type {const} */ (["too_few", "illness", "weather", "premises", "moved", "other"]);
 
 /** @type {Screen} */
 export default function sessionScreen({ path }) {
@@ -94,22 +92,6 @@ function moreButtons(session) {
   return [
     button(t("courses.change"), () => changeSession(session), { icon: "pencil" }),
     button(t("courses.calendar"), () => act(saveCalendar), { icon: "download" }),
-    !completed && button(t("courses.cancel"), () => cancel(id), { isDestructive: true }),
+    !completed && button(t("courses.cancel"), () => cancelSession(id), { isDestructive: true }),
   ];
-}
-
-/** @param {string} session_id */
-function cancel(session_id) {
-  const reasons = REASONS.map((value) => ({ value, label: t(`courses.reason.${value}`) }));
-  return openForm({
-    title: t("courses.cancel"),
-    submit: t("courses.cancel"),
-    fields: (fields) =>
-      html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
-    save: async (values) => {
-      const reason = REASONS.find((each) => each === values.text("reason")) ?? "other";
-      await post("/training/sessions/{session_id}/cancel", { path: { session_id }, body: { reason } });
-      return { done: t("courses.cancelled") };
-    },
-  });
 }

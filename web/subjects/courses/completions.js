@@ -15,6 +15,7 @@ import { act } from "../../parts/notice.js";
 import { pick } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { dayOf, today } from "../../texts/formats.js";
+import { cancelSession } from "./cancellation.js";
 import { PURPOSES, withNames } from "./names.js";
 import { explainEnrolment } from "./offers.js";
 import { whenOf } from "./words.js";
@@ -52,14 +53,17 @@ export const pickParticipant = (title) =>
 export const voidCompletion = (completion_id) =>
   post("/training/completions/{completion_id}/void", { path: { completion_id }, body: {} });
 
+/** @param {Session} session */
+export const lastDayOf = ({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) : (starts_on ?? today()));
+
 /** @type {(session: Session, participants: {member_id: string | null}[]) => Promise<Outcome>} */
-export async function complete({ id: session_id, starts_on, ends_at }, participants) {
-  const lastDay = ends_at ? dayOf(ends_at) : (starts_on ?? today());
+export async function complete(session, participants) {
+  const lastDay = lastDayOf(session);
   const [completed_on = lastDay] = [lastDay, today()].sort();
   const items = participants.map(({ member_id }) => ({
     id: newId(),
     member_id: member_id ?? "",
-    session_id,
+    session_id: session.id,
     completed_on,
   }));
   const { results } = await post("/training/completions/batch", { body: { items } });
@@ -101,13 +105,20 @@ function completionForm(session, participants, close) {
   const reportNobody = async () => {
     await setNobodyCompleted(session.id, true);
     await close();
-    return { done: t("courses.nobody_saved"), undo: () => setNobodyCompleted(session.id, false) };
+    const done = t(session.completed ? "courses.nobody_else_saved" : "courses.nobody_saved");
+    return { done, undo: () => setNobodyCompleted(session.id, false) };
   };
+  const cancel = async () => {
+    await close();
+    await cancelSession(session.id);
+  };
+  const nobody = t(session.completed ? "courses.nobody_else" : "courses.nobody_completed");
   return new Form({
     fields: (fields) => html`<p>${session.title}, ${whenOf(session)}</p>
       ${fields.choices("members", t("courses.who_completed"), choices, { values: ticked })}
       <div class="buttons">${button(t("courses.somebody_else"), add, { variant: "tertiary", icon: "plus" })}</div>`,
-    secondary: session.completed ? "" : button(t("courses.nobody_completed"), () => act(reportNobody)),
+    secondary: html`${lastDayOf(session) > today() ? "" : button(nobody, () => act(reportNobody))}
+      ${session.completed ? "" : button(t("courses.not_held"), cancel)}`,
     explain: explainEnrolment,
     save: async (values) => {
       const chosen = values.all("members");

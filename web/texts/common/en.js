@@ -313,6 +313,8 @@ export default {
   "refusal.course_session_cancelled": "The session has been cancelled. Choose another one.",
   "refusal.course_session_completed":
     "Members have already completed the course in this session. Remove those marks first.",
+  "refusal.course_session_offered":
+    "The session was offered to members after that day. Check the day, or cancel the session and plan another.",
   "refusal.course_session_not_begun": "The session has not begun. Try again when it has.",
   "refusal.course_session_over": "The session is over. Only its organiser can correct the participants.",
   "refusal.departure_recorded":

@@ -317,6 +317,8 @@ export default {
   "refusal.course_session_cancelled": "Kurstillfället är inställt. Välj ett annat.",
   "refusal.course_session_completed":
     "Medlemmar har redan gått kursen vid det här tillfället. Ta först bort de markeringarna.",
+  "refusal.course_session_offered":
+    "Medlemmar har erbjudits tillfället efter den dagen. Kontrollera dagen, eller ställ in och planera ett nytt tillfälle.",
   "refusal.course_session_not_begun": "Kurstillfället har inte börjat. Försök igen när det har det.",
   "refusal.course_session_over": "Kurstillfället har redan varit. Bara arrangören kan rätta deltagarlistan.",
   "refusal.departure_recorded":

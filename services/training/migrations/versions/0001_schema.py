@@ -61,6 +61,7 @@ def upgrade() -> None:
         sa.Column("mode", sa.String(20), nullable=False),
         sa.Column("starts_at", INSTANT),
         sa.Column("ends_at", INSTANT),
+        sa.Column("ends_on", sa.Date),
         sa.Column("place", sa.String(64)),
         sa.Column("link", sa.String(500)),
         sa.Column("capacity", sa.Integer),

@@ -32,18 +32,7 @@ export default {
   "courses.choose_invited": "Choose whom to invite",
   "courses.calendar_file": "course.ics",
   "courses.calendar": "Calendar file",
-  "courses.cancel": "Cancel the session",
-  "courses.cancel_about":
-    "All participants get an e-mail and lose their seats. Offers of the session no longer count. This cannot be undone.",
-  "courses.cancelled": "The session is cancelled.",
   "courses.cancelled_because": "Cancelled: {reason}.",
-  "courses.reason": "Reason",
-  "courses.reason.too_few": "Too few participants",
-  "courses.reason.illness": "Illness",
-  "courses.reason.weather": "Weather",
-  "courses.reason.premises": "The venue",
-  "courses.reason.moved": "Moved",
-  "courses.reason.other": "Other",
   "courses.list.enrolled": "Participants",
   "courses.list.waiting": "Waiting list",
   "courses.queue_about":

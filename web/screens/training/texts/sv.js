@@ -32,18 +32,7 @@ export default {
   "courses.choose_invited": "Välj vilka som bjuds in",
   "courses.calendar_file": "kurs.ics",
   "courses.calendar": "Kalenderfil",
-  "courses.cancel": "Ställ in",
-  "courses.cancel_about":
-    "Alla anmälda får e-post och förlorar sin plats. Erbjudanden om kurstillfället räknas inte längre. Det går inte att ångra.",
-  "courses.cancelled": "Kurstillfället är inställt.",
   "courses.cancelled_because": "Inställt: {reason}.",
-  "courses.reason": "Orsak",
-  "courses.reason.too_few": "För få anmälda",
-  "courses.reason.illness": "Sjukdom",
-  "courses.reason.weather": "Väder",
-  "courses.reason.premises": "Lokalen",
-  "courses.reason.moved": "Flyttat",
-  "courses.reason.other": "Annat",
   "courses.list.enrolled": "Deltagare",
   "courses.list.waiting": "Kö",
   "courses.queue_about":

@@ -1,0 +1,24 @@
+/** The form that cancels a course session. */
+
+import { post } from "../../api/client.js";
+import { openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { t } from "../../texts/app/index.js";
+
+const REASONS = /** @type {const} */ (["too_few", "illness", "weather", "premises", "moved", "other"]);
+
+/** @param {string} session_id */
+export function cancelSession(session_id) {
+  const reasons = REASONS.map((value) => ({ value, label: t(`courses.reason.${value}`) }));
+  return openForm({
+    title: t("courses.cancel"),
+    submit: t("courses.cancel"),
+    fields: (fields) =>
+      html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
+    save: async (values) => {
+      const reason = REASONS.find((each) => each === values.text("reason")) ?? "other";
+      await post("/training/sessions/{session_id}/cancel", { path: { session_id }, body: { reason } });
+      return { done: t("courses.cancelled") };
+    },
+  });
+}

@@ -35,6 +35,7 @@ way. An exceeded limit and a statement that timed out are not among them.
 """
 
 CANCELLED_SQLSTATE = "57014"
+DISK_FULL_SQLSTATE = "53100"
 
 WAITING_FOR_ROW = re.compile(r"^while .* tuple", re.MULTILINE)
 """Matches the context of an error in a statement that was waiting for another transaction's row."""
@@ -109,7 +110,7 @@ def is_outage(error: Exception) -> bool:
 
 
 class Shortage(NamedTuple):
-    """PostgreSQL's lack of a resource, such as disk space. `since` is a `time.monotonic()`."""
+    """PostgreSQL's lack of disk space. `since` is a `time.monotonic()`."""
 
     error: str
     since: float
@@ -136,7 +137,7 @@ class Database:
         self.written_at = time.monotonic()
         """When this process last committed a change, according to `time.monotonic()`."""
         self.shortage: Shortage | None = None
-        """Set when PostgreSQL runs out of a resource, until this process has committed a change."""
+        """Set when PostgreSQL runs out of disk space, until this process has committed a change."""
         event.listen(self.engine, "handle_error", self._note_shortage)
         # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
         self._semaphore = (
@@ -211,11 +212,8 @@ class Database:
 
     def _note_shortage(self, context: ExceptionContext) -> None:
         error = context.original_exception
-        code = getattr(error, "pgcode", None) or ""
-        if code.startswith("53") and code.startswith(OUTAGE_SQLSTATES):
-            self.shortage = self.shortage or Shortage(
-                str(error).partition("\n")[0], time.monotonic()
-            )
+        if getattr(error, "pgcode", None) == DISK_FULL_SQLSTATE and self.shortage is None:
+            self.shortage = Shortage(str(error).partition("\n")[0], time.monotonic())
 
 
 def _has_written(session: Session) -> bool:

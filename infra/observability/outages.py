@@ -257,7 +257,7 @@ def list_current(service: str, shortage: Shortage | None = None) -> list[Outage]
     if shortage is None:
         return current
     seconds = int(time.monotonic() - shortage.since)
-    remedy = "Give the database more of what it lacks. The next stored change ends this outage."
+    remedy = "Give the database more disk space. The next stored change ends this outage."
     lack = Outage("database", shortage.error, remedy, seconds, is_lasting=True)
     return [lack, *(each for each in current if each.down != lack.down)]
 

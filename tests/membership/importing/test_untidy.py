@@ -325,7 +325,12 @@ def test_column_that_renames_most_members_is_called_wrong(upload) -> None:
 
 
 @pytest.mark.parametrize(
-    "line", ["1;Sara Dold;Malmö;Gömda gatan 1; ;ja", "1;Sara Dold;Gömda gatan 1;ja"]
+    "line",
+    [
+        "1;Sara Dold;Malmö;Gömda gatan 1; ;ja",
+        "1;Sara Dold;Gömda gatan 1;ja",
+        "2;Bo Ek;Malmö;Gömda gatan 1;;",
+    ],
 )
 def test_row_with_shifted_cells_is_stored_with_only_its_number(
     vault: Vault, upload, line: str

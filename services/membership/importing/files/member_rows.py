@@ -29,7 +29,7 @@ from services.membership.importing.rows.schemas import (
     is_for_one,
 )
 from services.membership.importing.spreadsheets.cells import restore_unit_code
-from services.membership.importing.spreadsheets.tables import Row, Table
+from services.membership.importing.spreadsheets.tables import HAS_MORE_CELLS, Row, Table
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.schemas import UnionRequest
 
@@ -103,6 +103,10 @@ class MemberRows:
                     Finding(rejection.cause, detail=rejection.example),
                     *rejection.questions,
                 ]
+                # An empty extra cell may be a trailing delimiter, but the row may also be shifted.
+                if len(row.texts) > len(self._table.columns):
+                    problem, findings = row.problem or HAS_MORE_CELLS, [Finding(rejection.cause)]
+                    row.texts.clear()
                 content |= {"fields": fields, "problem": problem}
                 may_store_union = not row.problem and "union" in self._read_cells(row).values
             if not may_store_union:

@@ -35,6 +35,7 @@ AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
 
 IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."
+HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
 PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
 
 
@@ -96,7 +97,7 @@ class Table:
         if TOTAL.fullmatch(first) and all(map(AMOUNT.fullmatch, others)):
             return IS_TOTAL
         if any(texts[len(self.columns) :]):
-            return "The row has more cells than the header. Look for a delimiter in a value."
+            return HAS_MORE_CELLS
         if any(self.columns[len(texts) :]):
             return "The row has fewer cells than the header. Add the missing ones."
         if texts[: len(self.columns)] == self.columns:

@@ -19,6 +19,7 @@ from services.membership.organisation.commitments import fulfil_commitment, publ
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
+from tests.membership.factories.mail import audience
 from tests.membership.factories.members import (
     clear_outbox,
     edition_unit,
@@ -117,6 +118,18 @@ def test_merged_into_column_merges_once(small_database: Database, vault: Vault) 
     assert stored_member(small_database, member_id).unit == "0003"
     assert not node(small_database, "0001").open
     assert published_events(small_database) == []
+
+
+def test_reopened_unit_does_not_mail_its_former_successor(
+    small_database: Database, vault: Vault
+) -> None:
+    seed_member(small_database, vault, unit="0003")
+    apply(small_database, units=edited("0002", merged_into="0003"))
+    assert audience(small_database, units=["0002"]).ids
+
+    apply(small_database)
+
+    assert not audience(small_database, units=["0002"]).ids
 
 
 def test_removed_unit_in_use_is_refused(small_database: Database, vault: Vault) -> None:

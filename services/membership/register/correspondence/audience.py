@@ -16,6 +16,7 @@ from infra.contracts.recipients import (
     Senders,
 )
 from infra.domain.organisation.roles import BOARD_ROLES
+from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import ELECTED_OFFICE
@@ -60,7 +61,8 @@ def _find_successors(session: Session, request: AudienceRequest) -> list[str]:
     # A board ends with its unit, and `in_units_since` already includes those who have moved.
     if request.member_list == "board" or request.in_units_since:
         return []
-    merges = select(UnitVersion.merged_into).where(UnitVersion.unit.in_(request.units))
+    is_latest = (UnitVersion.unit == Unit.code) & (UnitVersion.version == Unit.version)
+    merges = select(UnitVersion.merged_into).where(is_latest, Unit.code.in_(request.units))
     return [each for each in session.scalars(merges) if each and each not in request.units]
 
 

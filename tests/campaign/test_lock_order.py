@@ -55,7 +55,7 @@ def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
     [
         ("change_activity", CHANGE),
         ("cancel_activity", CANCEL),
-        ("restore_activity", schemas.ActivityUndoRequest()),
+        ("restore_activity", schemas.ActivityRestoreRequest()),
         ("record_attendance", schemas.AttendanceRequest(member_ids=[ANNA])),
         ("void_attendance", schemas.ActivityUndoRequest()),
         ("sign_up", SignupRequest(member_id=ANNA)),

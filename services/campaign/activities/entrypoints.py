@@ -320,10 +320,10 @@ class ActivityEntrypoints(Service):
         everyday=True,
     )
     def restore_activity(
-        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
+        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityRestoreRequest
     ) -> Activity:
         """Undo the cancellation of an activity. Its sign-ups are kept."""
-        use_cases.restore_activity(session, activity)
+        use_cases.restore_activity(session, activity, body.link)
         return activity
 
     @http(

@@ -327,5 +327,11 @@ class ActivityEvaluationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ActivityRestoreRequest:
+    link: Link | None = None
+    """The URL of the online meeting. Required if a member hosted it, as cancelling deletes it."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ActivityUndoRequest:
     pass

@@ -215,14 +215,19 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
         return
     activity.check_planned()
     activity.status, activity.cancel_reason = "cancelled", reason
+    if activity.is_hosted:
+        # The host controls the link, and may have been expelled before the activity is restored.
+        activity.link = None
     store_participants(session, activity)
     publish_activity(session, activity)
 
 
-def restore_activity(session: Session, activity: Activity) -> None:
+def restore_activity(session: Session, activity: Activity, link: str | None = None) -> None:
     """Undo an activity's cancellation, if it is cancelled. Its sign-ups are kept."""
     if activity.status == "cancelled":
         check_not_removed(activity.title)
+        activity.link = link or activity.link
+        _check_place_and_link(activity)
         activity.status, activity.cancel_reason = "planned", None
         publish_activity(session, activity)
         announce(

@@ -232,3 +232,13 @@ def test_host_cannot_hide_the_notice_about_names_by_stepping_down(session: Sessi
     restore_activity(session, activity)
     request = PublicActivitiesRequest(unit="1280", activity_id=activity.id)
     assert list_public_activities(session, load_tree(session), request)[0].has_leader
+
+
+def test_restoring_needs_a_link_in_place_of_the_hosts(session: Session) -> None:
+    activity = accept(session, offer(session, place=None, link="https://example.org/host"))
+    leave(session)
+    assert activity.link is None
+    with pytest.raises(Invalid):
+        restore_activity(session, activity)
+    restore_activity(session, activity, "https://example.org/board")
+    assert (activity.status, activity.link) == ("planned", "https://example.org/board")

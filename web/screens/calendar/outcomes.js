@@ -30,9 +30,9 @@ const postEvaluation = (activity, body) =>
 const postCancel = (activity, reason) =>
   post("/campaign/activities/{activity_id}/cancel", { path: pathOf(activity), body: { reason: reasonOf(reason) } });
 
-/** @type {(activity: Activity) => Promise<unknown>} */
-const postRestore = (activity) =>
-  post("/campaign/activities/{activity_id}/restore", { path: pathOf(activity), body: {} });
+/** @type {(activity: Activity, link?: string | null) => Promise<unknown>} */
+const postRestore = (activity, link = null) =>
+  post("/campaign/activities/{activity_id}/restore", { path: pathOf(activity), body: { link } });
 
 /** @param {Activity} activity */
 export async function removeReport(activity) {
@@ -77,7 +77,7 @@ export function cancelActivity(activity, hasInvited) {
     async save(values) {
       if (values.text("reach") === "series") return cancelSeries(activity, values.text("reason"));
       await postCancel(activity, values.text("reason"));
-      return { done: t("activities.cancelled"), undo: () => postRestore(activity) };
+      return { done: t("activities.cancelled"), undo: () => postRestore(activity, activity.link) };
     },
   });
 }
@@ -99,8 +99,19 @@ async function cancelSeries(activity, reason) {
 }
 
 /** @param {Activity} activity */
-export const restoreActivity = (activity) =>
-  act(async () => {
-    await postRestore(activity);
+export function restoreActivity(activity) {
+  /** @param {string | null} link */
+  async function restore(link) {
+    await postRestore(activity, link);
     return { done: t("activities.restored"), undo: () => postCancel(activity, activity.cancel_reason) };
+  }
+  if (activity.mode === "physical" || activity.link) return act(() => restore(null));
+  return openForm({
+    title: t("activities.restore"),
+    submit: t("activities.restore"),
+    fields: (fields) =>
+      html`<p>${t("activities.restore_link")}</p>
+        ${fields.input("link", t("activities.link"), { maxLength: 500, invalid: t("activities.invalid_link") })}`,
+    save: (values) => restore(values.text("link")),
   });
+}

@@ -115,6 +115,7 @@ export default {
   "activities.report_removed": "The report was removed.",
   "activities.reported": "Saved: {count} came.",
   "activities.restore": "Restore the activity",
+  "activities.restore_link": "The host's link was deleted. Those who have signed up are mailed the new one.",
   "activities.restored": "The activity was restored.",
   "activities.save_count": "Save: {count} came",
   "activities.send_invitation": "Send invitation",

@@ -117,6 +117,7 @@ export default {
   "activities.report_removed": "Rapporten är borttagen.",
   "activities.reported": "Sparat: {count} kom.",
   "activities.restore": "Återställ mötet",
+  "activities.restore_link": "Värdens länk är borttagen. De anmälda får den nya länken i ett mejl.",
   "activities.restored": "Mötet är återställt.",
   "activities.save_count": "Spara: {count} kom",
   "activities.send_invitation": "Skicka inbjudan",

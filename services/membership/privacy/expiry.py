@@ -16,6 +16,7 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security import context
 from services.membership.importing.erasure import is_in_running_import
+from services.membership.joining.applications.models import Application
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.identities import is_trusted_in, lock_identities
@@ -88,6 +89,7 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     and after a duplicate was merged into them. They also wait while an import may concern them.
     After MAX_WAIT_FOR_IMPORTS they are erased anyway, and such an import skips only their row.
     An officer's request has a shorter wait, which no import extends.
+    Nobody is erased while an application from their e-mail address waits for a registrar.
     """
     today = clock.today()
     is_expired = and_(
@@ -97,7 +99,10 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     )
     has_waited = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
     is_requested = Member.erasure_unit.is_not(None) & has_waited
-    return select(Member).where(Member.status == "left", is_expired | is_requested)
+    has_applied = exists().where(
+        Application.email_index == Member.email_index, Application.status == "waiting"
+    )
+    return select(Member).where(Member.status == "left", ~has_applied, is_expired | is_requested)
 
 
 def _is_due(day: date) -> ColumnElement[bool]:

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from infra.security import context
 from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
@@ -30,6 +31,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.privacy.expiry import has_expired_members
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import RoleRequest, start_role
@@ -323,6 +325,17 @@ def test_former_member_rejoins_with_old_record_after_approval(
     form.approve()
     assert (members(session), member.status, member.unit) == ([member], "member", "1280")
     assert vault.decrypt(member.personal)["phone"] == "+46701740606"
+
+
+def test_erasure_waits_while_an_application_to_rejoin_does(session: Session, vault: Vault) -> None:
+    member = register(session, vault)
+    leave(session, member.id)
+    member.erasure_unit = "1280"
+    member.departure_recorded_on = clock.today() - RETENTION.requested_erasures
+    form = Form(session, vault)
+    assert has_expired_members(session)
+    assert form.confirm() == "waiting"
+    assert not has_expired_members(session)
 
 
 def test_joining_code_removes_the_flag(session: Session, vault: Vault) -> None:

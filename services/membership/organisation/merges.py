@@ -112,14 +112,11 @@ def _lock_members(session: Session, unit: str, *, only_holders: bool = False) ->
 
 
 def _transfer(session: Session, tree: Tree, members: Sequence[Member], into: str, on: date) -> None:
-    # Transfers are unique per unit and day, so skip members who already moved to `into` today.
-    recorded = set(session.scalars(select(Transfer.member_id).filter_by(to_unit=into, on=on)))
     events = []
     for member in members:
         move = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
         member.move(tree, into, on)
-        if member.id not in recorded:
-            session.add(move)
+        session.add(move)
         events.append(from_attributes(MemberTransferred, move, revision=member.revision))
     outbox.append(session, *events)
 

@@ -110,10 +110,7 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
             "to_unit": branch,
             "on": clock.today(),
         }
-        # A member has at most one transfer a day to each unit.
-        repeat = select(Transfer.id).filter_by(member_id=member.id, to_unit=branch, on=move["on"])
-        if session.scalar(repeat) is None:
-            session.add(Transfer(**move))
+        session.add(Transfer(**move))
         outbox.append(session, MemberTransferred(**move, revision=member.revision))
     return branch
 

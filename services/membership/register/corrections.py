@@ -7,7 +7,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
@@ -158,8 +158,7 @@ def void_rejoin(session: Session, member: Member) -> None:
         end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
     end_roles_and_mentorships(session, member.id, today)
     with correcting_membership(session, member):
-        later = delete(Transfer).where(Transfer.on > earlier.left_on)
-        session.execute(later.filter_by(member_id=member.id))
+        _delete_transfers_after(session, earlier)
         member.joined_unit, member.joined = earlier.unit, earlier.joined
         member.source, member.unit = earlier.source, earlier.left_unit
         member.unlisted_on, member.is_fee_exempt = earlier.unlisted_on, earlier.is_fee_exempt
@@ -172,6 +171,23 @@ def void_rejoin(session: Session, member: Member) -> None:
         moves = _transfers_since_joining(session, member)
         member.moved_on = moves[-1].on if moves else None
         session.delete(earlier)
+
+
+def _delete_transfers_after(session: Session, earlier: PastMembership) -> None:
+    """Delete the transfers made since a membership ended, including those on its last day."""
+    own = select(Transfer).filter_by(member_id=earlier.member_id).order_by(Transfer.on, Transfer.id)
+    moves = session.scalars(own.where(Transfer.on >= first_day(earlier.joined))).all()
+    # The membership's own transfers form a chain from its first unit to the one that it ended in.
+    units = [earlier.unit]
+    for move in moves:
+        if move.on > earlier.left_on or move.from_unit != units[-1]:
+            break
+        units.append(move.to_unit)
+    ends = (count for count, unit in enumerate(units) if unit == earlier.left_unit)
+    kept = moves[: max(ends, default=len(moves))]
+    for move in moves:
+        if move.on > earlier.left_on or (move.on == earlier.left_on and move not in kept):
+            session.delete(move)
 
 
 def correct_membership(

@@ -12,6 +12,7 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
+from services.membership.member_details.member import Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
@@ -104,6 +105,9 @@ def test_member_who_moved_today_is_merged_too(small_database: Database, vault: V
     merge(small_database, "0001", "0002")
 
     assert stored_member(small_database, member_id).unit == "0002"
+    with small_database.read_only() as session:
+        moves = session.scalars(select(Transfer.to_unit).order_by(Transfer.id))
+        assert list(moves) == ["0002", "0001", "0002"]
 
 
 def test_successor_gets_population_once(database: Database) -> None:

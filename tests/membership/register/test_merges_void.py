@@ -9,13 +9,19 @@ from sqlalchemy import select
 from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
 from infra.database.queries import get_row
+from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.membership.member_details.member import Member, personal_values
+from services.membership.member_details.member import Member, Transfer, personal_values
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.corrections import CorrectionRequest, correct_membership
+from services.membership.register.corrections import (
+    CorrectionRequest,
+    correct_membership,
+    void_rejoin,
+)
+from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import (
     MergeDetails,
     delete_old_details,
@@ -36,7 +42,13 @@ from tests.membership.factories.held_roles import (
     role_request,
     seed_mentor,
 )
-from tests.membership.factories.members import clear_outbox, leave, published_events, seed_member
+from tests.membership.factories.members import (
+    clear_outbox,
+    leave,
+    published_events,
+    seed_member,
+    transfer,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -228,6 +240,22 @@ def test_merging_into_former_member_ends_open_roles(database: Database, vault: V
     assert count_open(bo) == (0, 0)
     void(database, vault, anna)
     assert count_open(anna) == (1, 1)
+
+
+def test_undone_return_keeps_only_the_earlier_transfers_of_its_day(
+    database: Database, vault: Vault
+) -> None:
+    bo = seed_member(database, vault, unit="1280")
+    transfer(database, bo, "1281", clock.today())
+    leave(database, bo, clock.today())
+    with database.transaction() as session:
+        request = RejoinRequest(unit="1280", joined_on=clock.today(), source="digital")
+        rejoin_member(session, load_tree(session), locked(session, Member, bo), request)
+    transfer(database, bo, "1282", clock.today())
+
+    with database.transaction() as session:
+        void_rejoin(session, locked(session, Member, bo))
+        assert session.scalars(select(Transfer.to_unit)).all() == ["1281"]
 
 
 @pytest.mark.parametrize("foreign", ["1280", "1281"])

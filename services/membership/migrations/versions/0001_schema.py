@@ -808,7 +808,7 @@ def upgrade() -> None:
         sa.Column("to_unit", sa.String(64), nullable=False),
         sa.Column("on", sa.Date, nullable=False),
     )
-    op.create_index("transfer_once", "transfer", ["member_id", "to_unit", "on"], unique=True)
+    op.create_index("transfer_by_member", "transfer", ["member_id", "to_unit", "on"])
     op.create_index("transfer_by_day", "transfer", ["on"])
     op.create_table(
         "applied_programme",

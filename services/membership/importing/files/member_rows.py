@@ -105,8 +105,9 @@ class MemberRows:
                 ]
                 # An empty extra cell may be a trailing delimiter, but the row may also be shifted.
                 if len(row.texts) > len(self._table.columns):
-                    problem, findings = row.problem or HAS_MORE_CELLS, [Finding(rejection.cause)]
                     row.texts.clear()
+                    if not row.problem:
+                        problem, findings = HAS_MORE_CELLS, [Finding("broken")]
                 content |= {"fields": fields, "problem": problem}
                 may_store_union = not row.problem and "union" in self._read_cells(row).values
             if not may_store_union:

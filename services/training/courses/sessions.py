@@ -323,6 +323,7 @@ def _new_session(request: SessionRequest) -> CourseSession:
     return CourseSession(
         **(vars(request) | times),
         status="planned",
+        nobody_completed=False,
         version=1,
     )
 

@@ -192,7 +192,9 @@ def fill_free_seats(
     enrolments = _next_in_line(session, course_session)
     for enrolment in enrolments:
         enrolment.state = "enrolled"
-    _offer_places(session, course_session, enrolments)
+    # A restored seat keeps its offer, as if the member had never left.
+    unoffered = [each for each in enrolments if not (each in restored and each.offer_id)]
+    _offer_places(session, course_session, unoffered)
     seated = [each for each in enrolments if each not in restored]
     course_session.seat_changes += len(seated)
     outbox.append(

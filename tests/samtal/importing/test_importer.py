@@ -157,16 +157,17 @@ def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     running: ServiceProcess, tmp_path: Path
 ) -> None:
     path, first, second = (tmp_path / name for name in ("a.csv", "b.csv", "c.csv"))
-    path.write_text("Medlemsnr;Namn;Kommun\nR-1;Åsa\nR-2;Bo;1280;x\n", encoding="utf-8")
+    rows = "R-1;Åsa;Atlantis\nR-2;Bo\nR-3;Cia;1280;x\n"
+    path.write_text(f"Medlemsnr;Namn;Kommun\n{rows}", encoding="utf-8")
     run_import(running, "members", path, "--rejects", first, ok=False)
     run_import(running, "members", first, "--rejects", second, ok=False)
     for file in (first, second):
-        header, short, long = csv.reader(
-            file.read_text(encoding="utf-8").splitlines(), delimiter=";"
-        )
+        header, whole, *_ = csv.reader(file.read_text("utf-8").splitlines(), delimiter=";")
         assert header == ["\ufeffMedlemsnr", "Namn", "Kommun", "problem"]
-        assert (short[:3], long[:3], long[4:]) == (["R-1", "Åsa", ""], ["R-2", "Bo", "1280"], ["x"])
+        assert (whole[:3], len(whole)) == (["R-1", "Åsa", "Atlantis"], 4)
         assert file.stat().st_mode & 0o077 == 0
+    *_, short, long = first.read_text("utf-8").splitlines()
+    assert (short[:6], long[:6]) == (";;;#3:", ";;;#4:"), "a shifted row keeps only its number"
 
 
 def test_invalid_member_number_rejects_only_its_row(

@@ -341,3 +341,15 @@ def test_row_with_shifted_cells_is_stored_with_only_its_number(
         assert (row.number, row.read_content(vault)["texts"], row.name_index) == (3, [], None)
         lines, _ = queries.rejected_lines(session, vault, OPERATOR, stored, Paging(), "Test", "en")
     assert lines.splitlines()[1].startswith(b";;;;;#3: ")
+
+
+@pytest.mark.parametrize("ending", ["", ";"])
+def test_protected_mark_is_found_when_a_delimiter_has_shifted_it(upload, ending: str) -> None:
+    header = "Medlemsnr;Namn;Kommun;Adress;Anteckning;Skyddad identitet;Övrigt"
+    lines = [
+        "1;Bo Ek;Malmö;Torget 2;;nej;ja",
+        "2;Cia Ek;Malmö;Torget 3;;nej;ja",
+        "3;Sara Dold;Malmö;Gömda gatan 1; lgh 1101;;ja;",
+    ]
+    with upload(header, *(line + ending for line in lines)).preview().open() as (session, _):
+        assert session.scalars(select(ImportRow.number).filter_by(status="rejected")).all() == [4]

@@ -7,8 +7,11 @@ other import settings.
 import gzip
 import re
 from base64 import b64decode, b64encode
+from collections import Counter
 from collections.abc import Iterator
+from functools import cache
 from io import BytesIO
+from itertools import islice
 from typing import Any
 
 import orjson
@@ -20,6 +23,7 @@ from services.membership.importing.spreadsheets.tables import MIN_KNOWN_COLUMNS,
 
 MARKING_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
 NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")
+MARKED = ("x", "1", "j", "ja", "y", "yes", "sant", "true")
 MARKING_TEXT = re.compile(
     r"skyddade? (identitet|personuppgift|folkbokföring|adress)|sekretessmark|protected identity"
 )
@@ -58,6 +62,7 @@ def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
 def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
     header, marking = find_header(sheet, is_header, None), set[int]()
     is_guess = header.known_columns < MIN_KNOWN_COLUMNS
+    usual_width = cache(lambda: max(len(header.texts), _commonest_width(sheet, header.row)))
     for number, cells in enumerate(sheet.read_rows(), start=1):
         texts = [clean(cell).lower() for cell in cells]
         line = ";".join(texts)
@@ -72,6 +77,16 @@ def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
             texts[n] not in NOT_MARKED for n in marking if n < len(texts)
         ):
             yield number
+        elif marking and (shift := len(texts) - usual_width()) > 0:
+            # A delimiter inside a value, as in "Gatan 1; lgh 2", moves the mark to the right.
+            if any(text in MARKED for n in marking for text in texts[n : n + shift + 1]):
+                yield number
+
+
+def _commonest_width(sheet: Sheet, header_row: int) -> int:
+    """Return the usual number of cells in a data row, which may end with a delimiter."""
+    widths = Counter(map(len, islice(sheet.read_rows(), header_row, None)))
+    return widths.most_common(1)[0][0]
 
 
 def _pack(sheet: Sheet, marked: set[int]) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import NamedTuple, cast
 from uuid import UUID
 
+import orjson
 from sqlalchemy import (
     BigInteger,
     String,
@@ -20,6 +21,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime
+from infra.localisation import clock
 
 SCAN_POSITIONS = 100_000
 """The maximum number of positions that one read scans when it filters by event name."""
@@ -108,6 +110,15 @@ class Entry(NamedTuple):
     name: str
     body: bytes
     epoch: str
+
+    @property
+    def time(self) -> datetime:
+        return datetime.fromisoformat(orjson.loads(self.body)["time"])
+
+    @property
+    def has_only_day(self) -> bool:
+        """Whether `time` is midnight UTC, with which an anonymous event hides its time of day."""
+        return self.time == clock.start_of(self.time.date())
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,8 +10,6 @@ from functools import lru_cache
 from itertools import islice
 from uuid import UUID
 
-import orjson
-
 from infra.events import dead_letters, losses
 from infra.events.cursor import CheckedPage, Cursor, cursor_of, pages_after
 from infra.events.feed import Feed
@@ -131,10 +129,8 @@ def _first_with_gap(pages: Iterable[CheckedPage]) -> CheckedPage:
 
 
 def _seconds_since(entry: Entry) -> float:
-    time = datetime.fromisoformat(orjson.loads(entry.body)["time"])
-    if time == clock.start_of(clock.day_of(time)):
-        # An anonymous event has only its day, which would show as hours of lag.
-        time = _first_seen(entry.event_id)
+    # Measured from midnight, an anonymous event would show as hours of lag.
+    time = _first_seen(entry.event_id) if entry.has_only_day else entry.time
     return round(max(0.0, (clock.now() - time).total_seconds()), 3)
 
 

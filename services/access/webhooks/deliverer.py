@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from contextvars import copy_context
-from datetime import datetime, timedelta
+from datetime import timedelta
 from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, NamedTuple
@@ -207,10 +207,9 @@ def _is_wanted(webhook: Webhook, feed: FeedPosition, entry: Entry) -> bool:
     if entry.position > feed.start_position:
         return True
     # A restored feed can be read from its beginning, and can give new events old positions.
-    time = datetime.fromisoformat(orjson.loads(entry.body)["time"])
-    if time == clock.start_of(time.date()):  # An anonymous event has only its day.
-        return time.date() >= clock.day_of(feed.started_at)
-    return time >= feed.started_at
+    if entry.has_only_day:
+        return entry.time.date() >= clock.day_of(feed.started_at)
+    return entry.time >= feed.started_at
 
 
 def _is_due() -> ColumnElement[bool]:

@@ -28,8 +28,8 @@ from tests.support.answer_links import database_of
 from tests.support.process import DATA_KEY
 
 
-def recipients(database: Database, vault: Vault, *ids: UUID) -> RecipientsResponse:
-    request = RecipientsRequest(person_ids=list(ids), purpose="Utskick")
+def recipients(database: Database, vault: Vault, *ids: UUID, **options: Any) -> RecipientsResponse:
+    request = RecipientsRequest(person_ids=list(ids), purpose="Utskick", **options)
     with database.transaction() as session:
         return get_recipients(session, vault, request, "service:mail")
 

@@ -69,14 +69,14 @@ from services.membership.register.correspondence.debtors import list_debtors
 from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
-    ConfirmedData,
+    ConfirmedAddress,
     MailingChoiceData,
     WithdrawalData,
     apply_bounces,
     apply_call_choices,
-    apply_confirmations,
     apply_mailing_choices,
     apply_withdrawals,
+    clear_confirmed_bounces,
     find_owners,
     get_former_address,
     get_identities,
@@ -247,8 +247,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         apply_bounces(session, (event.data for event in events))
 
     @event_handler("access", "address_confirmed")
-    def follow_confirmations(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
-        apply_confirmations(session, (event.data for event in events))
+    def follow_confirmations(self, session: Session, events: list[Event[ConfirmedAddress]]) -> None:
+        clear_confirmed_bounces(session, (event.data for event in events))
 
     @event_handler("mail", "consent_withdrawn")
     def follow_withdrawals(self, session: Session, events: list[Event[WithdrawalData]]) -> None:

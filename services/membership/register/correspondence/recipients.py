@@ -6,7 +6,7 @@ A bounce or opt-out is ignored if the person is erased or unknown.
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
@@ -18,6 +18,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.languages import known_language
 from infra.contracts.recipients import (
     MAX_IDS,
+    Fee,
     FormerAddress,
     NoticeLetter,
     Obstacle,
@@ -86,7 +87,7 @@ class BounceData:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConfirmedData:
+class ConfirmedAddress:
     member_id: UUID
     address_id: UUID
 
@@ -115,12 +116,12 @@ class CallChoiceData:
 class Person:
     """A current member or a prospect, with the columns that are needed to mail them."""
 
-    is_member: bool
     id: UUID
     unit: str
     personal: bytes | None
     email_index: bytes | None
     bounced: bool
+    is_member: bool = field(kw_only=True)
 
 
 def address_id(person_id: UUID, email_index: bytes) -> UUID:
@@ -134,8 +135,9 @@ def get_recipients(
     """Return people's e-mail addresses. If `request.is_logged`, write to members' access logs."""
     people = find_people(session, request.person_ids, despite_departure=request.despite_departure)
     households = _find_households(session, people.values())
-    opt_outs = mail_opt_out_times(session, [each.id for each in people.values()], request.choice)
-    asked = select(Member.id).where(Member.id.in_(people), is_asked_to_pay())
+    current_ids = [each.id for each in people.values()]
+    opt_outs = mail_opt_out_times(session, current_ids, request.choice)
+    asked = select(Member.id).where(Member.id.in_(current_ids), is_asked_to_pay())
     fees = dict.fromkeys(session.scalars(asked), get_fee(session))
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
@@ -143,10 +145,13 @@ def get_recipients(
         if isinstance(outcome, Recipient):
             person = people[person_id]
             household = households.get((person.email_index, person.unit), ())
-            others = [each for each in household if each != person.id]
-            outcome = replace(outcome, opted_out_at=opt_outs.get(person.id))
-            outcome = replace(outcome, fee=fees.get(person.id, outcome.fee))
-            recipients.append(replace(outcome, housemate_ids=others))
+            recipient = replace(
+                outcome,
+                housemate_ids=[each for each in household if each != person.id],
+                opted_out_at=opt_outs.get(person.id),
+                fee=fees.get(person.id, Fee()),
+            )
+            recipients.append(recipient)
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
     reached = (people[each.person_id] for each in recipients)
@@ -190,14 +195,14 @@ def find_people(
     if despite_departure:
         members = members.where(Member.departure_reason.is_distinct_from("death"))
     rows = session.execute(members.where(Member.id.in_(ids)))
-    people = {row[0]: Person(True, *row) for row in rows}
+    people = {row[0]: Person(*row, is_member=True) for row in rows}
     others = set(ids) - people.keys()
     others -= set(session.scalars(select(Member.id).where(Member.id.in_(others))))
     if not others:
         return people
     joined = members.add_columns(Prospect.id).join(Prospect, Prospect.member_id == Member.id)
     for *row, prospect_id in session.execute(joined.where(Prospect.id.in_(others))):
-        people[prospect_id] = Person(True, *row)
+        people[prospect_id] = Person(*row, is_member=True)
     prospects = select(
         Prospect.id,
         Prospect.unit,
@@ -205,7 +210,7 @@ def find_people(
         Prospect.email_index,
         has_bounced(Prospect.id, Prospect.email_index),
     ).where(Prospect.id.in_(others), Prospect.personal.is_not(None))
-    return people | {row[0]: Person(False, *row) for row in session.execute(prospects)}
+    return people | {row[0]: Person(*row, is_member=False) for row in session.execute(prospects)}
 
 
 def _reach(
@@ -349,7 +354,7 @@ def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
             session.flush()
 
 
-def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]) -> None:
+def clear_confirmed_bounces(session: Session, confirmations: Iterable[ConfirmedAddress]) -> None:
     for each in sorted(confirmations, key=lambda each: each.member_id):
         if owner := _lock_owner(session, each.member_id, each.address_id):
             remove_bounces_of_address(session, owner.email_index, owner.unit)

@@ -1,5 +1,6 @@
 """Tests what mail learns about members and prospects."""
 
+from dataclasses import replace
 from datetime import date
 from uuid import UUID, uuid4
 
@@ -8,6 +9,7 @@ from sqlalchemy import select, update
 
 from infra.database import Database
 from infra.localisation import clock
+from services.membership.joining.applications.settings import get_rule, set_rule
 from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
@@ -89,7 +91,7 @@ def test_people_who_are_gone_are_not_members(any_database: Database, vault: Vaul
     withdrawn, deleted, joined = (create_prospect(database, vault).id for _ in range(3))
     for member_id in (left, erased, create_member(database, vault, prospect_id=joined).id):
         leave(database, member_id, clock.today())
-    leave(database, dead, clock.today(), "deceased")
+    leave(database, dead, clock.today(), "death")
     with database.transaction() as session:
         erase_member(session, vault, locked(session, Member, erased), lambda _: True)
         merge_members(session, vault, merged, target, lambda _: None)
@@ -111,6 +113,27 @@ def test_prospect_who_joined_is_reached_as_member(database: Database, vault: Vau
     (recipient,) = recipients(database, vault, prospect.id).recipients
 
     assert (recipient.person_id, recipient.email) == (prospect.id, "ny@example.se")
+
+
+def test_prospect_who_joined_is_told_the_members_fee(database: Database, vault: Vault) -> None:
+    prospect = create_prospect(database, vault)
+    seed_member(database, vault, prospect_id=prospect.id, paid_until=date(2024, 12, 31))
+    with database.transaction() as session:
+        set_rule(session, replace(get_rule(session), fee_text="200 kr"))
+
+    (recipient,) = recipients(database, vault, prospect.id).recipients
+
+    assert recipient.fee.fee_text == "200 kr"
+
+
+def test_mail_despite_departure_skips_only_the_dead(database: Database, vault: Vault) -> None:
+    current, left, dead = (seed_member(database, vault) for _ in range(3))
+    leave(database, left, clock.today())
+    leave(database, dead, clock.today(), "death")
+
+    response = recipients(database, vault, current, left, dead, despite_departure=True)
+
+    assert [each.person_id for each in response.recipients] == [current, left]
 
 
 def test_board_and_holders_are_selected_by_role(database: Database, vault: Vault) -> None:

@@ -25,8 +25,8 @@ from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.correspondence.recipients import (
-    ConfirmedData,
-    apply_confirmations,
+    ConfirmedAddress,
+    clear_confirmed_bounces,
 )
 from services.membership.register.merges import merge_members
 from services.membership.welcome.call_lists import describe_people
@@ -116,8 +116,10 @@ def test_code_removes_the_flags_of_its_address_only(database: Database, vault: V
         bounce(database, vault, each)
 
     with database.transaction() as session:
-        confirmed = [ConfirmedData(member_id=e.person_id, address_id=e.address_id) for e in proofs]
-        apply_confirmations(session, confirmed)
+        confirmed = [
+            ConfirmedAddress(member_id=e.person_id, address_id=e.address_id) for e in proofs
+        ]
+        clear_confirmed_bounces(session, confirmed)
 
     page = audience(database)
     assert (page.reachable, page.bounced_before) == (sorted(couple), [moved])
@@ -132,7 +134,9 @@ def test_code_leaves_the_flag_of_a_member_in_another_unit(database: Database, va
     bounce(database, vault, invented)
 
     with database.transaction() as session:
-        apply_confirmations(session, [ConfirmedData(member_id=real, address_id=proof.address_id)])
+        clear_confirmed_bounces(
+            session, [ConfirmedAddress(member_id=real, address_id=proof.address_id)]
+        )
 
     assert flags(database, invented) == {"email_bounced"}
 

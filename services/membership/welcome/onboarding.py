@@ -8,7 +8,7 @@ from typing import Annotated, Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all, upsert_all
 from infra.events.event import Event
@@ -352,7 +352,8 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
         if key not in owed or obligation.order() > owed[key].order():
             owed[key] = changed[key] = obligation
     rows = [obligation._asdict() for obligation in changed.values()]
-    upsert_all(session, OwedTraining, rows, *Obligation._fields[2:])
+    columns = [name for name in Obligation._fields if name not in ("member_id", "kind")]
+    upsert_all(session, OwedTraining, rows, *columns)
     due_days: dict[UUID, list[date]] = defaultdict(list)
     for obligation in owed.values():
         days = due_days[obligation.member_id]
@@ -363,27 +364,6 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
         for member, days in due_days.items()
     ]
     upsert_all(session, Journey, next_days, "next_due_on")
-
-
-def store_first_days(
-    session: Session, column: InstrumentedAttribute[date | None], days: Iterable[tuple[UUID, date]]
-) -> None:
-    """Store the earliest day, stored or given, on which each member took an onboarding step.
-
-    `column` is the step's date column, such as `Journey.first_activity_on`.
-    """
-    first_days: dict[UUID, date] = {}
-    for member, day in days:
-        first_days[member] = min(day, first_days.get(member, day))
-    for member in _removed_members(session, first_days):
-        del first_days[member]
-    _lock_journeys(session, first_days)
-    query = select(Journey.member_id, column).where(Journey.member_id.in_(first_days))
-    for member, stored_day in session.execute(query):
-        if stored_day is not None and stored_day <= first_days[member]:
-            del first_days[member]
-    rows = [{"member_id": member, column.key: day} for member, day in first_days.items()]
-    upsert_all(session, Journey, rows, column.key)
 
 
 def export_journey(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
@@ -408,17 +388,9 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     The earliest completion dates are kept. Training that is owed to the duplicate is dropped,
     because the training service cancels it and credits any offers to the remaining member.
     """
-    names = ("kind", "completed_on", "count")
-    query = select(CompletedTraining).where(CompletedTraining.member_id == from_id)
-    completed = [
-        {"member_id": into_id, **{name: getattr(row, name) for name in names}}
-        for row in session.scalars(query)
-    ]
-    increment_all(session, CompletedTraining, completed, "count")
-    for column in COMPLETION_COLUMNS.values():
-        day = session.scalar(select(column).where(Journey.member_id == from_id))
-        if day is not None:
-            store_first_days(session, column, [(into_id, day)])
+    rows = session.scalars(select(CompletedTraining).where(CompletedTraining.member_id == from_id))
+    counts = {(into_id, row.kind, row.completed_on): row.count for row in rows}
+    _count_completions(session, counts, 1)
     erase_journey(session, from_id)
 
 

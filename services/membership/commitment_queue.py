@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, upsert_all
 
 ONE_TIME_YEAR = date.max.year
-"""The year queued for a unit's commitments (duties) that are fulfilled once, not every year."""
+"""The `year` of a commitment (duty) that is fulfilled only once. It is later than any real year."""
 
 
 class FactChange(Base):
@@ -21,7 +21,7 @@ class FactChange(Base):
     year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
 
 
-def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
+def queue_commitment_checks(session: Session, changes: Collection[tuple[str, int]]) -> None:
     """Queue (unit, year) pairs for the job that rechecks which duties (commitments) are fulfilled.
 
     Use ONE_TIME_YEAR for one-time commitments. The queue rows stay locked until the commit, so

@@ -19,7 +19,7 @@ from infra.programme.counters import is_divisible
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from infra.validation.fields import StrictInt, Text, UnitCode
-from services.membership.commitment_queue import ONE_TIME_YEAR, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, queue_commitment_checks
 from services.membership.welcome.onboarding import CourseData
 
 DatedFact = tuple[str, str, date]
@@ -96,7 +96,7 @@ def count_facts(session: Session, facts: Iterable[DatedFact], change: int = 1) -
     advisory_lock(session, AdvisoryLock.ACTIVITY_COUNTS)
     changed = _without_repeats(session, set(counts)) if counts and change > 0 else counts
     increment_all(session, FactCount, rows, "count")
-    note_changes(
+    queue_commitment_checks(
         session, {(unit, year) for unit, _, day in changed for year in (day.year, ONE_TIME_YEAR)}
     )
 

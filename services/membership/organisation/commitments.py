@@ -31,14 +31,10 @@ from infra.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
 from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, queue_commitment_checks
 from services.membership.events import MembershipEvent
 from services.membership.organisation.activity_counts import FactCount
 from services.membership.roles.models import HeldRole
-
-NOT_YEARLY = 0
-"""The value stored in `year` for a commitment (a unit's duty) that is fulfilled only once."""
-
 
 CommitmentKey = Annotated[
     str,
@@ -63,7 +59,7 @@ MAX_CHANGES = 100
 class Commitment(Base):
     """An officer's record that a unit fulfilled a commitment (a duty set by the party).
 
-    `year` is NOT_YEARLY for a commitment that is fulfilled only once.
+    `year` is ONE_TIME_YEAR for a commitment that is fulfilled only once.
     """
 
     __tablename__ = "commitment"
@@ -161,7 +157,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
     Raises Conflict if another day is already recorded (in the same year, for a yearly commitment).
     """
     kind = get_commitment_kind(key)
-    year = day.year if kind.yearly else NOT_YEARLY
+    year = day.year if kind.yearly else ONE_TIME_YEAR
     advisory_lock(session, AdvisoryLock.COMMITMENT_FULFILMENTS, shared=True)
     if session.get(Commitment, (unit, key, year)) is None:
         _check_fulfilment(tree, kind, unit, day)
@@ -180,7 +176,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
 def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
     """Undo a unit's record, if any, that it fulfilled the commitment `key` on `day`."""
     check_not_future("fulfilled_on", day)
-    year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
+    year = day.year if get_commitment_kind(key).yearly else ONE_TIME_YEAR
     advisory_lock(session, AdvisoryLock.COMMITMENT_FULFILMENTS)
     stored = session.get(Commitment, (unit, key, year))
     if stored is None:
@@ -228,7 +224,7 @@ def _fulfilled_days(
     """Return {commitment key: {unit: day first fulfilled}} for units' duties, as `year` ends."""
     query = select(Commitment).where(
         Commitment.unit.in_(units),
-        Commitment.year.in_((year, NOT_YEARLY)),
+        Commitment.year.in_((year, ONE_TIME_YEAR)),
         Commitment.fulfilled_on <= date(year, 12, 31),
     )
     days: dict[str, dict[str, date]] = defaultdict(dict)
@@ -303,12 +299,12 @@ def recheck_commitments(session: Session) -> None:
     facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
     years = {(unit, int(year)) for unit, year in session.execute(facts)}
     units = {*session.scalars(select(HeldRole.unit).distinct()), *(unit for unit, _ in years)}
-    note_changes(session, years | {(unit, ONE_TIME_YEAR) for unit in units})
+    queue_commitment_checks(session, years | {(unit, ONE_TIME_YEAR) for unit in units})
 
 
 def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
     """Return (key, was stored as yearly) for each commitment that a unit has fulfilled."""
-    recorded = select(Commitment.key, Commitment.year != NOT_YEARLY)
+    recorded = select(Commitment.key, Commitment.year != ONE_TIME_YEAR)
     published = select(PublishedCommitment.key, PublishedCommitment.year != ONE_TIME_YEAR)
     return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}
 

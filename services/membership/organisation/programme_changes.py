@@ -17,7 +17,7 @@ from infra.localisation import clock
 from infra.programme.faults import UNITS_FILE, Fault, ProgrammeError
 from infra.programme.model import Programme
 from infra.programme.model import Unit as ListedUnit
-from infra.programme.tree import KINDS, Tree
+from infra.programme.tree import KINDS, Node, Tree
 from infra.programme.vocabulary import LEADERSHIP
 from services.membership.member_details.member import Member
 from services.membership.organisation.commitments import recheck_commitments, stored_as_yearly
@@ -117,25 +117,31 @@ def _read_applied(session: Session) -> AppliedProgramme:
 def _compare(tree: Tree, applied: AppliedProgramme, units: Sequence[ListedUnit]) -> UnitChanges:
     changes = UnitChanges()
     for unit in sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code)):
-        node, before = tree.get(unit.code), applied.units.get(unit.code)
+        node = tree.get(unit.code)
         if unit.merged_into is not None:
             if node is not None and node.open:
                 changes.merges[unit.code] = unit.merged_into
         elif node is None:
             changes.new.append(unit)
-        else:
-            # A row that is new, or no longer merged, replaces the whole unit and reopens it.
-            is_new = before is None or before["merged_into"] is not None
-            values: dict[str, Any] = {name: getattr(unit, name) for name in UNIT_FIELDS}
-            if is_new:
-                values["open"] = True
-            elif before is not None:
-                values = {k: v for k, v in values.items() if node.open and v != before[k]}
-            if values := {k: v for k, v in values.items() if v != getattr(node, k)}:
-                changes.updates[unit.code] = values
+        elif values := _values_to_update(node, unit, applied.units.get(unit.code)):
+            changes.updates[unit.code] = values
     missing = applied.units.keys() - {unit.code for unit in units}
     changes.removed = [code for code in sorted(missing) if (node := tree.get(code)) and node.open]
     return changes
+
+
+def _values_to_update(
+    stored: Node, row: ListedUnit, last_row: dict[str, Any] | None
+) -> dict[str, Any]:
+    wanted: dict[str, Any] = {name: getattr(row, name) for name in UNIT_FIELDS}
+    if last_row is None or last_row["merged_into"] is not None:
+        # A row that is new, or no longer merged, replaces the whole unit and reopens it.
+        wanted["open"] = True
+    elif stored.open:
+        wanted = {name: value for name, value in wanted.items() if value != last_row[name]}
+    else:
+        return {}
+    return {name: value for name, value in wanted.items() if value != getattr(stored, name)}
 
 
 def _open_parents(tree: Tree, changes: UnitChanges) -> dict[str, str | None]:

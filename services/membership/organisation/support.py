@@ -284,7 +284,7 @@ class UnitActivity:
     """
 
     members: int = 0
-    change: int = 0
+    growth: int = 0
     is_established: bool = False
     has_chair: bool = False
     active_on: date | None = None
@@ -309,7 +309,7 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
     own = tree.check_known(unit)
     children = [node for code in tree.children(unit) if (node := tree.get(code)) and node.open]
     nodes = [own, *(node for node in children if node.kind in FOLLOWED_UP_KINDS)]
-    activities = _activities(session, tree, unit, [node.code for node in nodes], today - YEAR)
+    activities = _activities(session, tree, unit, [node.code for node in nodes], today)
     need, *below = (_need(node, activities[node.code], today) for node in nodes)
     return UnitNeedResponse(**vars(need), children=sorted(below, key=_neediest_first))
 
@@ -318,7 +318,7 @@ def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
     silent = inactive and activity.is_established and node.kind in REPORTING_KINDS
     lacks_chair = not activity.has_chair and node.kind in REPORTING_KINDS
-    need = lacks_chair + len(activity.vacancies) + silent + (activity.change < 0)
+    need = lacks_chair + len(activity.vacancies) + silent + (activity.growth < 0)
     return NeedResponse(
         unit=node.code,
         name=node.name,
@@ -328,7 +328,7 @@ def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
         silent=silent,
         heard_on=activity.active_on,
         members=activity.members,
-        members_a_year_ago=activity.members - activity.change,
+        members_a_year_ago=activity.members - activity.growth,
         open_agreements=len(activity.follow_up_days),
         follow_up_on=min(activity.follow_up_days, default=None),
     )
@@ -340,56 +340,56 @@ def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
 
 
 def _activities(
-    session: Session, tree: Tree, top: str, units: list[str], since: date
+    session: Session, tree: Tree, top: str, units: list[str], today: date
 ) -> dict[str, UnitActivity]:
-    """Return the activity of each unit and its descendants after `since`, by unit code.
+    """Return the activity of each unit and its descendants in the past year, by unit code.
 
     All `units` are within the unit `top`.
     """
-    activities = {unit: UnitActivity() for unit in units}
-    by_unit = defaultdict(list)
+    vacancies = vacancies_of_units(session, units)
+    activities = {unit: UnitActivity(vacancies=vacancies.get(unit, [])) for unit in units}
+    counted_in = defaultdict(list)
     for unit, activity in activities.items():
         for code in tree.subtree(unit):
-            by_unit[code].append(activity)
-    for unit, members, change, joined_on in session.execute(_member_counts(tree, top, since)):
-        for activity in by_unit[unit]:
+            counted_in[code].append(activity)
+    member_counts = _member_counts(tree, top, today - YEAR)
+    for unit, members, growth, joined_on in session.execute(member_counts):
+        for activity in counted_in[unit]:
             activity.members += members
-            activity.change += change
+            activity.growth += growth
             activity.add_active_day(joined_on)
-    for unit, has_chair, is_established, *days in _last_signs_of_life(session, by_unit, since):
-        for activity in by_unit[unit]:
-            activity.has_chair |= has_chair and activity is activities.get(unit)
+    for unit, has_chair, is_established, *days in _unit_facts(session, counted_in, today):
+        if unit in activities:
+            activities[unit].has_chair = has_chair
+        for activity in counted_in[unit]:
             activity.is_established |= is_established
             activity.add_active_day(max(filter(None, days), default=None))
-    for unit, roles in vacancies_of_units(session, units).items():
-        activities[unit].vacancies = roles
     is_open = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
     agreements = select(SupportAgreement.unit, SupportAgreement.until).where(
-        SupportAgreement.unit.in_(by_unit), is_open
+        SupportAgreement.unit.in_(counted_in), is_open
     )
     for unit, until in session.execute(agreements):
-        for activity in by_unit[unit]:
+        for activity in counted_in[unit]:
             activity.follow_up_days.append(until)
     return activities
 
 
-def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
+def _unit_facts(session: Session, units: Collection[str], today: date) -> Iterable[Any]:
     """Return one row per unit: (code, has a chair, has had members for over 90 days, *dates).
 
-    Each date is the last day after `since` with one kind of activity, such as a conversation.
+    Each date is the last day in the past year with one kind of activity, such as a conversation.
     """
+    since = today - YEAR
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
     )
     # The upper bound is needed because a role can start in the future.
     appointed = select(func.max(HeldRole.started_on)).where(
-        HeldRole.unit == Unit.code,
-        ~HeldRole.voided,
-        HeldRole.started_on.between(since, since + YEAR),
+        HeldRole.unit == Unit.code, ~HeldRole.voided, HeldRole.started_on.between(since, today)
     )
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
     days += (last_day(fact, since) for fact in ACTIVITY_INDICATORS)
-    is_established = has_members(before=since + YEAR - INACTIVE_AFTER)
+    is_established = has_members(before=today - INACTIVE_AFTER)
     has_chair = exists().where(
         HeldRole.unit == Unit.code, HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None)
     )

@@ -143,7 +143,8 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
     """
     known = session.get(Unit, request.code)
     if known is not None:
-        if _differs(known, request) or request.on not in (None, known.valid_from):
+        is_same = all(getattr(known, name) == getattr(request, name) for name in UNIT_FIELDS)
+        if not (is_same and known.open and request.on in (None, known.valid_from)):
             raise Conflict("unit_code_in_use", "Another unit has this code. Choose another.")
         return known, False
     if request.kind == "party":
@@ -153,8 +154,8 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
     prefix = f"{request.parent}-"
     is_unit_scoped = context.current().unit not in (None, ROOT)
     if request.kind != "branch" and is_unit_scoped and not request.code.startswith(prefix):
-        # Require the parent's code as a prefix, so that a branch cannot take a code that another
-        # unit needs.
+        # Require the parent's code as a prefix, so that a local officer cannot take a code that
+        # another unit needs.
         raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
     day = request.on or clock.today()
     check_not_future("on", day)
@@ -190,13 +191,10 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
         _check_move(tree, unit, request.parent)
     if closing:
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
-        if unit.parent is None:
-            raise Conflict("party_not_closable", "The party cannot be closed.")
-        _check_empty(session, tree, unit.code)
-    latest = on if closing else max(on, unit.valid_from)
-    for valid_from, parent in moves or [Place(latest, unit.parent)]:
-        is_open = unit.open and not closing
-        update_unit(session, unit, valid_from, name=name, parent=parent, open=is_open)
+        _check_closable(session, tree, unit)
+    without_move = Place(on if closing else max(on, unit.valid_from), unit.parent)
+    for valid_from, parent in moves or [without_move]:
+        update_unit(session, unit, valid_from, name=name, parent=parent, open=not closing)
     if closing:
         end_roles_of_unit(session, unit.code, on)
     return unit, True
@@ -224,9 +222,11 @@ def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
     check_open_unit(tree, parent, [PARENT_LEVEL[unit.kind]], "parent")
 
 
-def _check_empty(session: Session, tree: Tree, code: str) -> None:
-    units = sum(tree.check_known(child).open for child in tree.children(code))
-    query = select(func.count()).where(Member.unit == code, Member.status == "member")
+def _check_closable(session: Session, tree: Tree, unit: Unit) -> None:
+    if unit.parent is None:
+        raise Conflict("party_not_closable", "The party cannot be closed.")
+    units = sum(tree.check_known(child).open for child in tree.children(unit.code))
+    query = select(func.count()).where(Member.unit == unit.code, Member.status == "member")
     members = session.scalar(query) or 0
     if members or units:
         conflict = Conflict(
@@ -236,11 +236,6 @@ def _check_empty(session: Session, tree: Tree, code: str) -> None:
         )
         conflict.more["members"] = members
         raise conflict
-
-
-def _differs(unit: Unit, request: UnitRequest) -> bool:
-    same = all(getattr(unit, name) == getattr(request, name) for name in UNIT_FIELDS)
-    return not (same and unit.open)
 
 
 def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day: date) -> None:

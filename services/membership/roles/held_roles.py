@@ -28,7 +28,7 @@ from infra.validation.fields import ChoiceField, NewId, QueryBool, StrictInt, Un
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
 from infra.validation.text_fields import Label
-from services.membership.commitment_queue import ONE_TIME_YEAR, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, queue_commitment_checks
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import WithMailOptOut
@@ -166,15 +166,11 @@ def check_role(request: RoleRequest) -> None:
     """Raise Invalid if a field is missing or not allowed for the role."""
     errors = {}
     for name, roles in FIELDS_OF_ROLES.items():
-        value = getattr(request, name)
-        if value is not None and request.role not in roles:
+        is_sent, is_allowed = getattr(request, name) is not None, request.role in roles
+        is_required = is_allowed and name in REQUIRED_FIELDS and request.task_id is None
+        if is_sent and not is_allowed:
             errors[name] = ["This role does not have the field. Leave it out."]
-        elif (
-            value is None
-            and name in REQUIRED_FIELDS
-            and request.role in roles
-            and request.task_id is None
-        ):
+        elif is_required and not is_sent:
             errors[name] = ["This role requires the field."]
     if errors:
         raise Invalid("Some fields do not fit the role.", errors)
@@ -236,15 +232,21 @@ def start_role(
     veteran: bool = False,
 ) -> tuple[HeldRole, bool]:
     """Give a member a role, which also confirms their membership. Return (role, created)."""
-    requested = HeldRole(**vars(request), single_role=single_role_of(request), voided=False)
-    requested.is_start_known, requested.veteran = is_start_known, veteran or None
     is_elected = request.role in PROGRAMME.roles and PROGRAMME.roles[request.role].elected
-    requested.elected, requested.is_expiry_published = is_elected or None, False
+    requested = HeldRole(
+        **vars(request),
+        single_role=single_role_of(request),
+        elected=is_elected or None,
+        veteran=veteran or None,
+        is_start_known=is_start_known,
+        is_expiry_published=False,
+        voided=False,
+    )
     try:
         held_role, new = create_one(
             session,
             requested,
-            check=lambda: _check_start(session, tree, request, requested),
+            check=lambda: _check_and_complete(session, tree, request, requested),
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict as conflict:
@@ -263,9 +265,9 @@ def start_role(
         outbox.append(session, event)
         record_roles(session, "role_started", held_role)
         # The role takes the place of a title such as "Treasurer", which gave no access.
-        end_roles(session, _other_records(session, held_role), held_role.started_on)
+        end_roles(session, _lock_same_office(session, held_role), held_role.started_on)
         confirm_member(session, session.get_one(Member, held_role.member_id))
-        note_changes(session, [(held_role.unit, ONE_TIME_YEAR)])
+        queue_commitment_checks(session, [(held_role.unit, ONE_TIME_YEAR)])
     return held_role, new
 
 
@@ -277,9 +279,7 @@ def end_role(session: Session, held_role: HeldRole, ended_on: date) -> tuple[Hel
     check_chair_remains(session, [held_role])
     new = held_role.end(ended_on)
     if new:
-        outbox.append(session, _ended(held_role))
-        record_roles(session, "role_ended", held_role)
-        note_changes(session, [(held_role.unit, ONE_TIME_YEAR)])
+        _publish_ends(session, [held_role])
     return held_role, new
 
 
@@ -293,9 +293,15 @@ def end_roles(
     check_chair_remains(session, held_roles)
     for held_role in held_roles:
         held_role.ended_on = max(on, held_role.started_on)
+    _publish_ends(session, held_roles, who_unit)
+
+
+def _publish_ends(
+    session: Session, held_roles: Sequence[HeldRole], who_unit: str | None = None
+) -> None:
     outbox.append(session, *map(_ended, held_roles))
     record_roles(session, "role_ended", *held_roles, who_unit=who_unit)
-    note_changes(session, {(held_role.unit, ONE_TIME_YEAR) for held_role in held_roles})
+    queue_commitment_checks(session, {(held_role.unit, ONE_TIME_YEAR) for held_role in held_roles})
 
 
 def end_roles_of_unit(session: Session, unit: str, on: date) -> None:
@@ -321,7 +327,9 @@ def erase_roles(session: Session, member_id: UUID) -> None:
     session.execute(delete(HeldRole).where(HeldRole.member_id == member_id))
 
 
-def _check_start(session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole) -> None:
+def _check_and_complete(
+    session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole
+) -> None:
     """Validate a new role, and fill in `first`, `days_since_joined` and the default title."""
     check_role(request)
     check_open_unit(tree, request.unit)
@@ -333,14 +341,13 @@ def _check_start(session: Session, tree: Tree, request: RoleRequest, held_role: 
         task = lock_task_of_unit(session, request.task_id, request.unit)
         held_role.title = request.title or task.title
     check_role_is_free(session, held_role)
-    if request.role == "elected_office" and _other_records(session, held_role):
+    if request.role == "elected_office" and _lock_same_office(session, held_role):
         raise Conflict("role_already_held", "The member already holds the role with this name.")
-    earlier = exists().where(HeldRole.member_id == member.id, ~HeldRole.voided)
-    held_role.first = not session.scalar(select(earlier))
+    held_role.first = first_role_day(session, member.id) is None
     held_role.days_since_joined = member.days_since_joined(request.started_on)
 
 
-def _other_records(session: Session, held_role: HeldRole) -> list[HeldRole]:
+def _lock_same_office(session: Session, held_role: HeldRole) -> list[HeldRole]:
     """Return the member's other records of the same office in the unit, as a role or a title."""
     if (role := _programme_role(held_role)) is None:
         return []
@@ -378,23 +385,20 @@ def check_role_is_free(session: Session, held_role: HeldRole) -> None:
     overlapping = exists().where(
         HeldRole.id != held_role.id,
         HeldRole.unit == held_role.unit,
+        ~HeldRole.voided,
         or_(HeldRole.ended_on.is_(None), HeldRole.ended_on > held_role.started_on),
     )
     own = overlapping.where(
-        HeldRole.member_id == held_role.member_id,
-        HeldRole.role == held_role.role,
-        ~HeldRole.voided,
+        HeldRole.member_id == held_role.member_id, HeldRole.role == held_role.role
     )
     if held_role.role in PROGRAMME.roles and session.scalar(select(own)):
         raise Conflict(
             "role_already_held", "The member already holds this role in the unit at that time."
         )
     # Compare the role too, since it may have become `single` after its holder was appointed.
-    is_rival = (HeldRole.single_role == held_role.single_role) | (
-        HeldRole.role == held_role.single_role
-    )
-    rival = overlapping.where(is_rival, ~HeldRole.voided)
-    if held_role.single_role is not None and session.scalar(select(rival)):
+    position = held_role.single_role
+    rival = overlapping.where((HeldRole.single_role == position) | (HeldRole.role == position))
+    if position is not None and session.scalar(select(rival)):
         raise Conflict(
             "role_taken", "Another member holds this role at that time. End that role first."
         )
@@ -492,7 +496,7 @@ def correcting_role(session: Session, held_role: HeldRole) -> Iterator[None]:
         outbox.append(session, started)
         if held_role.ended_on is not None:
             outbox.append(session, _ended(held_role))
-    note_changes(session, [(held_role.unit, ONE_TIME_YEAR)])
+    queue_commitment_checks(session, [(held_role.unit, ONE_TIME_YEAR)])
 
 
 def flag_first_role(session: Session, member_id: UUID) -> None:

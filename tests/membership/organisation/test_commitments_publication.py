@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import delete, select, text
 
 from infra.database import Database
-from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, note_changes
+from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, queue_commitment_checks
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import publish_commitments
@@ -132,17 +132,17 @@ def test_existing_role_fulfils_commitment_after_change_is_recorded(
     assert publish_changes(database) == []
 
     with database.transaction() as session:
-        note_changes(session, [("1280", ONE_TIME_YEAR)])
+        queue_commitment_checks(session, [("1280", ONE_TIME_YEAR)])
     assert publish_changes(database) == [("fulfilled", "union.appoint_leaders", "2025-03-01")]
 
 
 def test_job_leaves_a_unit_that_is_being_changed_for_later(small_postgresql: Database) -> None:
     with small_postgresql.transaction() as session:
         session.execute(delete(FactChange))
-        note_changes(session, [("1280", ONE_TIME_YEAR), ("skane", ONE_TIME_YEAR)])
+        queue_commitment_checks(session, [("1280", ONE_TIME_YEAR), ("skane", ONE_TIME_YEAR)])
 
     with small_postgresql.transaction() as writer:
-        note_changes(writer, [("skane", ONE_TIME_YEAR)])
+        queue_commitment_checks(writer, [("skane", ONE_TIME_YEAR)])
         with small_postgresql.transaction() as job:
             job.execute(text("SET LOCAL lock_timeout = '5s'"))
             assert publish_commitments(job)

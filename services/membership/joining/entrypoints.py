@@ -98,8 +98,8 @@ class JoiningEntrypoints(EntrypointsBase):
         Callers without `membership:read` always get a new prospect, so they cannot find out who is
         already registered.
         """
-        match = "membership:read" in self.caller.scopes
-        prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
+        may_reuse = "membership:read" in self.caller.scopes
+        prospect, new = use_cases.register_prospect(session, tree, body, vault, may_reuse=may_reuse)
         # Log this as an access. Members are left out of the prospect list, so the caller can
         # infer whether this person is a member.
         same = [*find_members_by_contact(session, tree, prospect)]

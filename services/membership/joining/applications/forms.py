@@ -100,7 +100,8 @@ def submit_form(
     )
     advisory_lock(session, AdvisoryLock.APPLICATION_FORMS)
     if stored := lock_by_token(session, request.token):
-        if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
+        has_other_details = stored.personal and details_of(vault, stored) != details
+        if stored.unit != request.unit or has_other_details:
             message = "The token belongs to another form. Send a new token."
             raise Conflict("token_in_use", message, {"token": [message]})
         return stored
@@ -120,10 +121,11 @@ def submit_form(
         notice_version=resolve_version(session, request.notice_version),
         sent_at=clock.now(),
     )
-    application.used_proof = has_proof and application.mailbox_index is not None
+    is_mailed = application.mailbox_index is not None
+    application.used_proof = has_proof and is_mailed
     application.set_status("unconfirmed")
     session.add(application)
-    if application.mailbox_index:
+    if is_mailed:
         outbox.append(session, ApplicationSubmitted(application_id=application.id))
     return application
 

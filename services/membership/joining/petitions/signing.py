@@ -117,14 +117,14 @@ def _store_form(
         signer_index=signer_index,
         email_index=vault.index("email", request.email.casefold()),
         first_name_index=blind_index_of_first_name(vault, request.name),
-        is_mailed=_use_mail(session, vault, mailbox, client),
+        is_mailed=_count_mail_if_under_limit(session, vault, mailbox, client),
         sent_at=clock.now(),
     )
     session.add(signature)
     return signature, True
 
 
-def _use_mail(session: Session, vault: Vault, mailbox: str, client: str) -> bool:
+def _count_mail_if_under_limit(session: Session, vault: Vault, mailbox: str, client: str) -> bool:
     sender = f"{mailbox} {client}"
     if not count_attempt(session, vault, "signer_client", sender, MAX_DAILY_MAILS_PER_CLIENT):
         return False
@@ -155,27 +155,35 @@ def try_signature_code(
     A link confirms only its own form, and a typed code only the form that this browser sent. The
     caller must commit even if the code is wrong, so that the failed attempt is counted.
     """
-    form, code = _find_form(session, request.token), request.code
-    if form and form.signed_on:
-        return AcceptedCode(form.id, None)
-    if request.form_id and (form is None or form.id == request.form_id):
-        form = try_link(session, Signature, request.form_id, code, vault.index, where=AWAITS_CODE)
-        mailed = form
-    elif form and not request.form_id:
-        where = AWAITS_CODE & (Signature.petition_id == form.petition_id)
-        where &= Signature.email_index == form.email_index
-        is_this_form = Signature.id == form.id
-        mailed = try_code(session, Signature, code, vault.index, where=where, is_own=is_this_form)
-    else:
+    browser_form = _find_form(session, request.token)
+    if browser_form and browser_form.signed_on:
+        return AcceptedCode(browser_form.id, confirmed=None)
+    form_with_code = _find_form_with_code(session, vault, request, browser_form)
+    if form_with_code is None:
         return None
-    if form is None or mailed is None:
-        return None
-    if mailed.signer_index != form.signer_index:
+    form = browser_form or form_with_code
+    if form_with_code.signer_index != form.signer_index:
         # A code works once, and `confirm_form` deletes only the forms that have the signer's name.
-        mailed.attempts = MAX_ATTEMPTS
+        form_with_code.attempts = MAX_ATTEMPTS
     name = vault.decrypt_as(SignerData, form.personal)["name"]
-    email = vault.decrypt_as(SignerData, mailed.personal)["email"]
+    email = vault.decrypt_as(SignerData, form_with_code.personal)["email"]
     return AcceptedCode(form.id, create_proof(vault, name, email))
+
+
+def _find_form_with_code(
+    session: Session, vault: Vault, request: SignatureCodeRequest, browser_form: Signature | None
+) -> Signature | None:
+    linked_id, code = request.form_id, request.code
+    if linked_id:
+        if browser_form and browser_form.id != linked_id:
+            return None
+        return try_link(session, Signature, linked_id, code, vault.index, where=AWAITS_CODE)
+    if browser_form is None:
+        return None
+    where = AWAITS_CODE & (Signature.petition_id == browser_form.petition_id)
+    where &= Signature.email_index == browser_form.email_index
+    is_own = Signature.id == browser_form.id
+    return try_code(session, Signature, code, vault.index, where=where, is_own=is_own)
 
 
 def preview_form(
@@ -206,8 +214,8 @@ def confirm_form(
     lock_identities(session)
     # A concurrent repeat of the request may have merged the form into an earlier signature.
     is_form = (Signature.id == form_id) | (Signature.token_digest == digest(token))
-    signed = select(Signature.petition_id).where(is_form)
-    petition = session.scalar(select(Petition).where(Petition.id.in_(signed)).with_for_update())
+    of_form = select(Signature.petition_id).where(is_form)
+    petition = session.scalar(select(Petition).where(Petition.id.in_(of_form)).with_for_update())
     form = session.scalar(select(Signature).where(is_form))
     if petition is None or form is None or form.petition_id != petition.id:
         raise wrong_code()
@@ -219,12 +227,7 @@ def confirm_form(
     same_signer = Signature.signer_index == form.signer_index
     signature = session.scalar(select(Signature).where(same_signer, IS_SIGNED)) or form
     if signature is form:
-        _check_mailbox_has_room(session, form)
-        form.signed_on, form.counted_in = clock.today(), petition.unit
-        count_signature(session, petition, form, 1)
-        if not form.is_mailed:
-            # The code came in the mail for another form, whose link may be another signer's.
-            outbox.append(session, SignatureSubmitted(signature_id=form.id))
+        _turn_into_signature(session, petition, form)
     # After a link, the token of the tab that sent the form must not show that it was confirmed.
     signature.token_digest, signature.email_index = digest(token), form.email_index
     signature.personal = vault.encrypt(details)
@@ -246,7 +249,7 @@ def confirm_form(
     return signature
 
 
-def _check_mailbox_has_room(session: Session, form: Signature) -> None:
+def _turn_into_signature(session: Session, petition: Petition, form: Signature) -> None:
     signed = select(func.count()).where(Signature.mailbox_index == form.mailbox_index, IS_SIGNED)
     if session.scalars(signed).one() >= MAX_SIGNERS_PER_MAILBOX:
         raise Conflict(
@@ -254,6 +257,11 @@ def _check_mailbox_has_room(session: Session, form: Signature) -> None:
             f"{MAX_SIGNERS_PER_MAILBOX} people have signed from this mailbox. "
             "Sign with another e-mail address.",
         )
+    form.signed_on, form.counted_in = clock.today(), petition.unit
+    count_signature(session, petition, form, 1)
+    if not form.is_mailed:
+        # The code came in the mail for another form, whose link may be another signer's.
+        outbox.append(session, SignatureSubmitted(signature_id=form.id))
 
 
 def count_signature(session: Session, petition: Petition, row: Signature, change: int) -> None:

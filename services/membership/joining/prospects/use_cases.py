@@ -45,6 +45,10 @@ from services.membership.member_details.vocabulary import check_words
 ClaimedProspects = dict[UUID, UUID | None]
 """Maps each prospect id to its member id, or None if the prospect has not joined."""
 
+CLEARED_ON_JOINING = dict.fromkeys(
+    ("declined_on", "personal", "email_index", "phone_index", "mailbox_index", "invited_by")
+)
+
 
 def register_prospect(
     session: Session,
@@ -53,14 +57,14 @@ def register_prospect(
     vault: Vault,
     wish: str | None = None,
     *,
-    match: bool = True,
+    may_reuse: bool = True,
     recruiter: str | None = None,
     notice_version: int | None = None,
     language: str | None = None,
 ) -> tuple[Prospect, bool]:
     """Register a prospect (somebody interested in joining). Returns (prospect, created).
 
-    If `match` is true and the unit is already following up the same person, that record is reused.
+    With `may_reuse`, the record is reused if the unit is already following up the same person.
 
     `wish` is what the person asked for on the public form, and is otherwise None. Requests from
     that form never reuse a prospect, because anyone can enter another person's phone number in it.
@@ -68,9 +72,9 @@ def register_prospect(
     """
     requested = _new_prospect(request, vault, language)
     requested.wish, requested.invited_by = wish, recruiter
-    requested.has_unverified_email = wish is not None
+    requested.has_unverified_email = requested.from_public_form
     requested.notice_version = notice_version
-    if match and wish is None and session.get(Prospect, request.id) is None:
+    if may_reuse and not requested.from_public_form and session.get(Prospect, request.id) is None:
         same_person = find_same_person(session, vault, requested)
         if same_person is not None:
             _check_registration(session, tree, request)
@@ -110,7 +114,7 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
     personal = _personal_part(request)
     if language:
         personal["language"] = language
-    return Prospect(
+    prospect = Prospect(
         id=request.id,
         **public,
         status="registered",
@@ -118,15 +122,21 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
         heard_on=registered_on,
         consent_at=request.consent_at.astimezone(UTC),
         asks=0,
-        personal=vault.encrypt(personal),
         digest=vault.digest(
             "prospect",
             sent_values(request) | {name: value for name, value in personal.items() if value},
         ),
-        email_index=request.email and vault.index("email", request.email.casefold()),
-        phone_index=request.phone and vault.index("phone", request.phone),
-        mailbox_index=blind_index_of_mailbox(vault, request.email),
     )
+    _set_personal(vault, prospect, personal)
+    return prospect
+
+
+def _set_personal(vault: Vault, prospect: Prospect, personal: ProspectData) -> None:
+    email, phone = personal.get("email"), personal.get("phone")
+    prospect.personal = vault.encrypt(personal)
+    prospect.email_index = vault.index("email", email.casefold()) if email else None
+    prospect.phone_index = vault.index("phone", phone) if phone else None
+    prospect.mailbox_index = blind_index_of_mailbox(vault, email)
 
 
 def blind_index_of_mailbox(vault: Vault, email: str | None) -> bytes | None:
@@ -225,14 +235,10 @@ def change_prospect(
     stored = _personal(vault, prospect)
     if (personal := stored | cast("ProspectData", provided)) == stored:
         return
-    prospect.personal = vault.encrypt(personal)
-    email, phone = personal.get("email"), personal.get("phone")
-    email_index = vault.index("email", email.casefold()) if email else None
-    if email_index != prospect.email_index:
+    former_email_index = prospect.email_index
+    _set_personal(vault, prospect, personal)
+    if prospect.email_index != former_email_index:
         _ask_to_confirm_again(session, prospect)
-    prospect.email_index = email_index
-    prospect.phone_index = vault.index("phone", phone) if phone else None
-    prospect.mailbox_index = blind_index_of_mailbox(vault, email)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
 
 
@@ -290,39 +296,31 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
 
     This also applies to a prospect who had earlier declined to join, or had been deleted.
     """
-    became_members = select(Member.prospect_id).where(Member.id.in_(members))
-    joins = session.execute(became_members.add_columns(Member.id))
-    copy_bounces(session, {old: new for old, new in joins if old is not None})
-    for model in (InterestToken, ProspectNameWord):
-        session.execute(delete(model).where(model.prospect_id.in_(became_members)))
+    joins = session.execute(select(Member.prospect_id, Member.id).where(Member.id.in_(members)))
+    _hand_over_to_members(session, {old: new for old, new in joins if old is not None})
     session.execute(
         update(Prospect)
         .where(Member.id.in_(members), Member.prospect_id == Prospect.id)
-        .values(
-            status="joined",
-            member_id=Member.id,
-            joined_on=Member.joined_on,
-            declined_on=None,
-            personal=None,
-            email_index=None,
-            phone_index=None,
-            mailbox_index=None,
-            invited_by=None,
-        )
+        .values(status="joined", member_id=Member.id, joined_on=Member.joined_on)
+        .values(CLEARED_ON_JOINING)
         .execution_options(synchronize_session=False)
     )
 
 
 def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
     """Mark as joined a new member's prospect records beyond the first. The caller locks them."""
-    copy_bounces(session, {each.id: member.id for each in prospects})
-    for model in (InterestToken, ProspectNameWord):
-        session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))
+    _hand_over_to_members(session, {each.id: member.id for each in prospects})
     for each in prospects:
         each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on
-        each.declined_on = each.personal = each.email_index = each.phone_index = None
-        each.mailbox_index = each.invited_by = None
+        for name, value in CLEARED_ON_JOINING.items():
+            setattr(each, name, value)
         outbox.append(session, ProspectLinked(prospect_id=each.id, member_id=member.id))
+
+
+def _hand_over_to_members(session: Session, member_of_prospect: dict[UUID, UUID]) -> None:
+    copy_bounces(session, member_of_prospect)
+    for model in (InterestToken, ProspectNameWord):
+        session.execute(delete(model).where(model.prospect_id.in_(member_of_prospect)))
 
 
 def reassign_prospect(session: Session, from_id: UUID, into_id: UUID) -> None:

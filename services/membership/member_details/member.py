@@ -195,7 +195,7 @@ class Member(Joining, Base):
         return self.departure_reason == "unpaid" and (self.paid_until or date.min) >= clock.today()
 
     def is_hidden_from_caller(self, session: Session) -> bool:
-        """Hide from connections every record that could tell pseudonymising from an erasure."""
+        """Connections see neither erased nor pseudonymised records, so cannot tell them apart."""
         if not context.current().is_connection:
             return False
         if self.merged_into:
@@ -220,8 +220,8 @@ class Member(Joining, Base):
 
     def days_since_joined(self, day: date) -> int | None:
         """Return the days from joining to `day`, or None for an imported or inexact join date."""
-        is_followed = self.joined_precision == "day" and not self.imported_since(self.joined)
-        return (day - self.joined_on).days if is_followed else None
+        is_day_reliable = self.joined_precision == "day" and not self.imported_since(self.joined)
+        return (day - self.joined_on).days if is_day_reliable else None
 
     @property
     def reason(self) -> str | None:

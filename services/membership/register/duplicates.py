@@ -34,21 +34,22 @@ from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.identities import (
-    LIKELY_INDEXES,
-    MAX_SHARING,
-    NUMBER_INDEXES,
-)
+from services.membership.member_details.identities import MAX_SHARING
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ShownMemberResponse, describe_personal
 
-INDEXED_REASONS = ("personal_number", "member_number", "email", "phone", "name_and_birth_date")
-INDEX_OF_REASON = dict(zip(INDEXED_REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
+INDEX_OF_REASON = {
+    "personal_number": "personal_number_index",
+    "member_number": "member_number_index",
+    "email": "email_index",
+    "phone": "phone_index",
+    "name_and_birth_date": "name_birth_index",
+}
 
-REASONS = (*INDEXED_REASONS, "name_and_address", "name_and_branch")
+REASONS = (*INDEX_OF_REASON, "name_and_address", "name_and_branch")
 """The details that two possible duplicates can have in common."""
 
 EXPELLED = "exclusion"
@@ -196,15 +197,13 @@ def log_comparison(
     to confirmed members who belong to that very unit, or to the same unit as the other member in
     one of `pairs`.
     """
-    confirmed = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_not(None))
-    units = dict(
-        session.execute(select(Member.id, Member.unit).where(Member.id.in_(members))).all()
-    )
-    local = {each for each, own in units.items() if own == unit}
+    query = select(Member.id, Member.unit, Member.confirmed_at).where(Member.id.in_(members))
+    rows = {row.id: row for row in session.execute(query)}
+    in_same_unit = {each for each, row in rows.items() if row.unit == unit}
     for pair in pairs:
-        if units[pair.first] == units[pair.second]:
-            local |= {pair.first, pair.second}
-    told = local.intersection(session.scalars(confirmed))
+        if rows[pair.first].unit == rows[pair.second].unit:
+            in_same_unit |= {pair.first, pair.second}
+    told = {each for each in in_same_unit if rows[each].confirmed_at}
     log_access(session, who=who, members=told, purpose=purpose, what=what)
     others = set(members) - told
     log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)

@@ -129,16 +129,20 @@ def prepare_new_memberships(
     memberships = [
         NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs
     ]
-    without_id = [member for request, member in memberships if request.id is None]
-    derived = [request for request in requests if request.id is None]
-    for n, earlier_id in find_earlier_ids(session, vault, derived, id_of_new_member).items():
-        without_id[n].id = earlier_id
-    stored = rows_by_id(session, Member, [member.id for member in without_id])
-    for member in without_id:
+    _correct_derived_ids(session, vault, [each for each in memberships if each.request.id is None])
+    return memberships
+
+
+def _correct_derived_ids(session: Session, vault: Vault, memberships: list[NewMembership]) -> None:
+    members = [member for _, member in memberships]
+    requests = [request for request, _ in memberships]
+    for n, earlier_id in find_earlier_ids(session, vault, requests, id_of_new_member).items():
+        members[n].id = earlier_id
+    stored = rows_by_id(session, Member, [member.id for member in members])
+    for member in members:
         if member.id in stored and stored[member.id].digest != member.digest:
             # The derived id belongs to an erased member.
             member.id = new_id()
-    return memberships
 
 
 class NewMembershipRules:

@@ -16,6 +16,7 @@ from services.membership.member_details.formats import is_younger
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.segments.published_numbers import (
+    EVERYBODY,
     Cell,
     NumbersByCell,
     Publication,
@@ -29,7 +30,7 @@ SEGMENT_PARTS = {
     "union_active": 2,
     "union_official": 3,
     "women": 2,
-    **dict.fromkeys(("", "age_known", "age_unknown", "gender_known", "gender_unknown"), 1),
+    **dict.fromkeys((EVERYBODY, "age_known", "age_unknown", "gender_known", "gender_unknown"), 1),
 }
 """The number of categories counted for each segment (a group of members, such as `young`).
 
@@ -118,7 +119,7 @@ class Tally:
         is_young = is_younger(personal, self._young_age, self.today)
         by_age = {"age_known": 0, "young": 0 if is_young else 1}
         return {
-            "": 0,
+            EVERYBODY: 0,
             **({"age_unknown": 0} if is_young is None else by_age),
             "union_active": 1 if union is None else 0,
             "union_official": 2 if union is None else 0 if is_official else 1,

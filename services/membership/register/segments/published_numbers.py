@@ -20,7 +20,7 @@ from services.membership.events import MembershipEvent
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominations import Holders, select_elected
 
-CATEGORIES = {
+SOURCES = {
     "young": ("young", 0),
     "union_active": ("union_active", 0),
     "union_official": ("union_official", 0),
@@ -29,10 +29,21 @@ CATEGORIES = {
 }
 """Maps each published statistic to its source: (member segment, index in its tuple of counts)."""
 
-SEGMENTS = (*CATEGORIES, *(f"{name}_recruited" for name in CATEGORIES))
+SEGMENTS = (*SOURCES, *(f"{name}_recruited" for name in SOURCES))
 
-BASES = {"young": "age_known", "women": "gender_known", "union_active": "", "union_official": ""}
-"""Maps each segment, such as young members, to its percentage's denominator ("" is everybody)."""
+EVERYBODY = ""
+"""The segment that every member is in."""
+
+BASES = {
+    "young": "age_known",
+    "women": "gender_known",
+    "union_active": EVERYBODY,
+    "union_official": EVERYBODY,
+}
+"""Maps each segment, such as young members, to its percentage's denominator."""
+
+POOL = "*"
+"""In place of a district's code: all the districts that are not published separately."""
 
 UNKNOWNS = ("age_unknown", "gender_unknown")
 """The counts of members of unknown age or gender. They reveal nothing, so are updated at once."""
@@ -66,7 +77,7 @@ class Cell(NamedTuple):
     """The key of a count: a group of members and a segment, such as "young".
 
     The `population` field names the group: "recruited" (joined this year), "earlier" (joined in an
-    earlier year) or "holders" (elected officials). An empty segment means the whole group.
+    earlier year) or "holders" (elected officials).
     """
 
     population: str
@@ -147,13 +158,13 @@ class Publication:
         counts = []
         for unit in (ROOT, *sorted(self._alone)):
             for segment in SEGMENTS:
-                name, category = CATEGORIES[segment.removesuffix("_recruited")]
+                name, index = SOURCES[segment.removesuffix("_recruited")]
                 recruited = Cell("recruited", name)
                 earlier = recruited._replace(population="earlier")
                 cells = [recruited] if segment.endswith("_recruited") else [recruited, earlier]
                 numbers = self.sums(unit, *cells)
-                if numbers and numbers[category] >= MIN_PEOPLE:
-                    counts.append((unit, segment, numbers[category]))
+                if numbers and numbers[index] >= MIN_PEOPLE:
+                    counts.append((unit, segment, numbers[index]))
         return counts
 
     def begin_year(self) -> None:
@@ -173,37 +184,31 @@ class Publication:
             if cell.segment in UNKNOWNS:
                 self._numbers[cell] = dict(numbers)
             elif cell.segment in BASES.values():
-                for group in (ROOT, *self._alone):
-                    self._update_splits(group, cell, current)
+                for group in (POOL, *self._alone):
+                    self._update_group(group, cell, current)
 
-    def _update_splits(self, group: str, everybody: Cell, current: NumbersByCell) -> None:
-        """Update a published total (`everybody`) and its segments, such as young members.
-
-        `group` is a district's code, or ROOT for all districts that are not published separately.
-        """
-        before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
-        now = sum(total(self._of_group(group, current[everybody]).values()))
+    def _update_group(self, group: str, base: Cell, current: NumbersByCell) -> None:
+        """Update the total `base` and its segments, for one district or for the POOL."""
+        before = sum(total(self._of_group(group, self._numbers[base]).values()))
+        now = sum(total(self._of_group(group, current[base]).values()))
         # Callers can already see how many members joined, left or lack a value, so the timing of
         # an update reveals nothing new.
         moves = abs(now - before)
         if moves < MIN_MOVES:
             return
-        splits = [cell for cell in current if cell.base == everybody]
-        for cell in (everybody, *splits):
+        splits = [cell for cell in current if cell.base == base]
+        for cell in (base, *splits):
             published = self._numbers[cell]
             old, new = self._of_group(group, published), self._of_group(group, current[cell])
-            if cell == everybody or can_replace(old.values(), total(new.values()), moves):
+            if cell == base or can_replace(old.values(), total(new.values()), moves):
                 self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 
     def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
-        """Select from `numbers` the districts that are published together as `group`.
-
-        `group` is a district's code, or ROOT for all districts that are not published separately.
-        """
+        """Select from `numbers` one separately published district, or those in the POOL."""
         return {
             district: each
             for district, each in numbers.items()
-            if group == (district if district in self._alone else ROOT)
+            if group == (district if district in self._alone else POOL)
         }
 
     def _separate_districts(self, current: NumbersByCell) -> None:
@@ -214,15 +219,18 @@ class Publication:
         """
         sizes: Counter[str] = Counter()
         for population in ("earlier", "recruited"):
-            for district, (count,) in self._of_group(ROOT, current[Cell(population, "")]).items():
+            pooled = self._of_group(POOL, current[Cell(population, EVERYBODY)])
+            for district, (count,) in pooled.items():
                 sizes[district] += count
         pool = set(sizes)
         for district, _ in sizes.most_common():
-            if all(self._can_stand(part, sizes) for part in ({district}, pool - {district})):
+            if all(
+                self._hides_individuals(part, sizes) for part in ({district}, pool - {district})
+            ):
                 self._alone.add(district)
                 pool.remove(district)
 
-    def _can_stand(self, districts: set[str], sizes: Counter[str]) -> bool:
+    def _hides_individuals(self, districts: set[str], sizes: Counter[str]) -> bool:
         """Return whether statistics for just these districts would hide every individual."""
         published = [
             total(each for district, each in numbers.items() if district in districts)

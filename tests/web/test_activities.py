@@ -370,7 +370,7 @@ def test_past_activities_are_found_by_year_and_organiser(page: Page, embedded: S
     choose_list(page, "Genomförda")
     expect(titles.filter(has_text="Höstfest")).to_be_visible()
     page.get_by_label("År", exact=True).select_option("2024")
-    expect(page.get_by_text("2 i listan")).to_be_visible()
+    expect(titles).to_have_count(2)
     expect(titles.filter(has_text="Fika")).to_be_visible()
     check_accessibility(page)
     page.get_by_role("link", name="Bara våra egna").click()

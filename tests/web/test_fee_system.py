@@ -60,7 +60,6 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     expect(row_of(page, "Saknas i senaste filen", "Gun Gran")).to_be_visible()
     expect(main.get_by_role("checkbox")).to_have_count(0)
 
-    expect(main).to_contain_text("Det saknar en ny eller ändrad medlem")
     choose_more(page, "Hämta fil till avgiftssystemet")
     with page.expect_download() as download:
         click(page.get_by_role("dialog"), "Hämta fil till avgiftssystemet")
@@ -79,7 +78,8 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
 
     preview(page, file, [*rows, f"{BRANCH}9;Nour Ny;{year};"])
     apply(page, "Läs in 1 rad")
-    expect(main).to_contain_text("har alla nya medlemmar")
+    expect(page.locator(".dropdown.lists .count").first).to_be_attached()
+    expect(main.get_by_text("Hämta fil till avgiftssystemet")).to_have_count(0)
     personal = ok(joiner.use_code()) and ok(joiner.call("GET", "membership", "/me/export"))
     assert personal["member"]["personal"]["member_number"] == f"{BRANCH}9"
 

@@ -177,7 +177,9 @@ def sign_in_and_lose_role(officer: Page, chair: Page, system: System) -> None:
     expect(menu).to_have_text(entries)
 
     chair.reload()
-    expect(row_of(chair, OWN, "Viktor Verksson")).to_contain_text("Kan logga in")
+    chair.wait_for_load_state("networkidle")
+    expect(row_of(chair, OWN, "Viktor Verksson")).to_be_visible()
+    expect(row_of(chair, OWN, "Viktor Verksson").locator(".ds-tag")).to_have_count(0)
     choose_more(row_of(chair, OWN, "Viktor Verksson"), "Avsluta")
     click(chair.get_by_role("dialog"), "Avsluta uppdraget")
     expect(row_of(chair, OWN, "Verksamhetsansvarig")).to_contain_text("Vakant")

@@ -8,6 +8,8 @@ import { html, nothing, repeat } from "./html.js";
 import { button } from "./layout.js";
 
 const PAGE_ROWS = 50;
+/** A table with at most this many rows is seen at a glance, and does not say how many they are. */
+const SHORT_ROWS = 20;
 
 /**
  * The first column names the row. A column without a label holds the row's buttons.
@@ -149,7 +151,9 @@ export class Table {
       table?.querySelector("tbody")?.rows[shown]?.focus({ preventScroll: true });
     };
     if (!more && shown === total)
-      return html`<div class="table-foot"><p>${t("table.total", { count: shown })}</p></div>`;
+      return shown > SHORT_ROWS
+        ? html`<div class="table-foot"><p>${t("table.total", { count: shown })}</p></div>`
+        : nothing;
     const text =
       total === undefined
         ? t("table.shown_first", { count: shown })

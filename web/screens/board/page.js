@@ -37,7 +37,6 @@ import { t } from "./texts/index.js";
 
 const REFRESH_MS = 3000;
 const COLOURS = /** @type {const} */ ({
-  passkey: "success",
   invited: "info",
   waiting: "neutral",
   no_address: "warning",
@@ -159,18 +158,19 @@ function stateOf(seat, { value }) {
  */
 function holderColumns(session, states) {
   /** @param {Seat} seat */
-  function nameCell({ holder }) {
+  function nameCell(seat) {
+    const { holder } = seat;
     if (!holder) return html`<span class="soft">${t("roles.vacant")}</span>`;
     return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("roles.you")) : nothing}
       ${holder.is_start_known ? html`<small class="detail">${t("roles.since", { day: formatDay(holder.started_on) })}</small>` : nothing}
-      ${termLine(holder.mandate_until)}`;
+      ${termLine(holder.mandate_until)} ${accessLine(seat)}`;
   }
-  /** @param {Seat} seat */
-  function stateCell(seat) {
-    if (seat.holder && !givesRights(seat)) return html`<span class="soft">${t("roles.no_rights")}</span>`;
+  /** Says why a holder cannot sign in as an officer. Most can, and need no label. @param {Seat} seat */
+  function accessLine(seat) {
+    if (!givesRights(seat)) return html`<small class="detail">${t("roles.no_rights")}</small>`;
     const { state, invited_until } = stateOf(seat, states) ?? {};
-    if (!state) return nothing;
-    const shown = seat.holder?.shares_address && state !== "passkey" ? "shared" : state;
+    if (!state || state === "passkey") return nothing;
+    const shown = seat.holder?.shares_address ? "shared" : state;
     const until = invited_until && t("roles.invited_until", { time: formatInstant(invited_until) });
     const needsAddress = shown === "no_address" || shown === "shared";
     const details = needsAddress ? [t("roles.needs_address"), t("roles.enter_address")] : [until];
@@ -197,9 +197,5 @@ function holderColumns(session, states) {
       moreMenu(rare, about),
     ];
   }
-  return [
-    { label: t("roles.who"), cell: nameCell, onPhone: "unlabelled" },
-    { label: t("roles.state"), cell: stateCell },
-    { cell: buttons },
-  ];
+  return [{ label: t("roles.who"), cell: nameCell, onPhone: "unlabelled" }, { cell: buttons }];
 }

@@ -93,7 +93,6 @@ function wordCard(kind, words) {
       .sort(compareTexts);
     const retired = all.filter((each) => each.retired).map((each) => topicName(each.word));
     return html`<ul class="words">${labels.map((label) => html`<li>${tag(label)}</li>`)}</ul>
-      <p class="soft">${t("table.total", { count: labels.length })}</p>
       ${retired.length ? html`<p class="soft">${t("words.topic.retired", { words: retired.join(", ") })}</p>` : nothing}
       ${kind === "topic" ? html`<div>${button(t("words.topic.choose"), () => chooseTopics(all))}</div>` : nothing}`;
   };

@@ -43,8 +43,7 @@ export function reasons(need, kind) {
   if (!need.members && !isFullyKnown(kind)) return nothing;
   if (!need.members) return html`<div class="buttons">${tag(t("goals.state.not_started"), "neutral")}</div>`;
   const tags = reasonsOf(need).map((reason) => tag(reason, "warning"));
-  if (!tags.length && !isFullyKnown(kind)) return nothing;
-  return html`<div class="buttons">${tags.length ? tags : tag(t("units.well"), "success")}</div>`;
+  return tags.length ? html`<div class="buttons">${tags}</div>` : nothing;
 }
 
 /** The day to look at an agreement again. It stands out once it has come. @param {string} day */

@@ -64,9 +64,7 @@ function activitiesCard({ name, activities, actingUnit }) {
   }));
   return card(
     { title: t("activities.title"), actions: button(t("workplaces.plan"), plan, { icon: "calendar-days" }) },
-    entries.length
-      ? html`${rows(entries)}<p class="soft">${t("table.total", { count: entries.length })}</p>`
-      : empty(t("workplaces.no_activities")),
+    entries.length ? rows(entries) : empty(t("workplaces.no_activities")),
   );
 }
 

@@ -230,12 +230,10 @@ export default function fees({ session, unit, query }) {
   const content = () => html`<div class="buttons">${listMenu(t("frame.list"), entries())}${remind}</div>
     ${lapses()}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
-  return () => {
-    const count = counts.value?.lacking;
-    const lacking = count ? t("fees.system.lacks", { count }) : t("fees.system.lacks_nothing");
-    return page(
-      { title, actions, more: feeSystemButtons(unit, count, hasScope(session.scopes, "membership:export")) },
-      html`${card({}, content())}<p class="soft">${counts.value ? lacking : nothing} ${t("members.logged")}</p>`,
+  const mayExport = hasScope(session.scopes, "membership:export");
+  return () =>
+    page(
+      { title, actions, more: feeSystemButtons(unit, counts.value?.lacking, mayExport) },
+      html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`,
     );
-  };
 }

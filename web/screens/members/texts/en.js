@@ -99,12 +99,6 @@ export default {
   "fees.system.has_names":
     "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {role.register} can also download contact details and departures. The {role.leadership} and the members see that you exported it.",
   "fees.system.import": "Import fees",
-  "fees.system.lacks": {
-    one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This notice is shown until an imported file has the change.",
-    other:
-      "Do you use a fee system? It lacks {count} new or changed members. Download the file under “More options”. This notice is shown until an imported file has the changes.",
-  },
-  "fees.system.lacks_nothing": "The fee system has all new members and changes.",
   "fees.unconfirmed": "Unconfirmed",
   "lapses.about": {
     one: "A membership has lapsed when the fee has been unpaid for more than a month.",

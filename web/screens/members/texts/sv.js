@@ -100,12 +100,6 @@ export default {
   "fees.system.has_names":
     "Filen har de nya medlemmar och ändringar som avgiftssystemet inte har fått, med namn, nummer och avgifter. Den som är {role.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {role.leadership} ser att du har exporterat.",
   "fees.system.import": "Läs in avgifter",
-  "fees.system.lacks": {
-    one: "Har ni ett avgiftssystem? Det saknar en ny eller ändrad medlem. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringen.",
-    other:
-      "Har ni ett avgiftssystem? Det saknar {count} nya eller ändrade medlemmar. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringarna.",
-  },
-  "fees.system.lacks_nothing": "Avgiftssystemet har alla nya medlemmar och ändringar.",
   "fees.unconfirmed": "Obekräftad",
   "lapses.about": {
     one: "Ett medlemskap har förfallit när avgiften har varit obetald i mer än en månad.",

@@ -57,6 +57,13 @@ export interface OfficerRoute extends Address {
   ownIcon?: IconName;
   /** Makes the screen a tab of its place, with this label. A place has at most four. */
   tab?: keyof typeof catalogue;
+  /**
+   * A chair, who has every officer's screens, finds this one under "More options".
+   * It is also a tab while `count` or `hasContent` finds something in it.
+   */
+  isOptional?: boolean;
+  /** Loads whether an optional tab without a `count` has something in it. It must not read personal data. */
+  hasContent?: (unit: Unit) => Promise<boolean>;
   /** The kinds of unit that get the tab, unless all do. */
   levels?: string[];
   /** Loads the number beside the tab: the total of the list that the tab opens. */

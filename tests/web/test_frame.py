@@ -24,7 +24,7 @@ from tests.web.conftest import (
     site_of,
     wait_until_loaded,
 )
-from tests.web.menus import open_place, open_tab
+from tests.web.menus import choose_more, list_screens, open_place
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
 PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe", "privacy")]
@@ -170,14 +170,14 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     bar = page.get_by_role("navigation", name="Genvägar").get_by_role("link")
     expect(bar).to_contain_text(["Översikt", "Att ringa", "Medlemmar", "Kalender"])
     open_place(page, "Rådslag")
+    choose_more(page, "Förslag")
+    page.wait_for_url("/consultations/proposals")
     tabs = page.get_by_role("navigation", name="Rådslag").get_by_role("link")
     expect(tabs).to_have_text([re.compile("Rådslag"), re.compile("Förslag")])
 
     page.set_viewport_size(DESK)
     menu = page.get_by_role("navigation", name="Meny")
     expect(menu.get_by_role("link")).to_have_count(10)
-    open_tab(page, "Förslag")
-    page.wait_for_url("/consultations/proposals")
     expect(menu.locator("[aria-current]")).to_contain_text("Rådslag")
     page.get_by_role("button", name="Hjälp", exact=True).click()
     section = page.get_by_role("dialog").get_by_role("heading", level=3).first
@@ -188,7 +188,28 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     page.get_by_role("link", name="Råd från partiet").click()
     expect(page.locator("h1")).to_have_text("Verksamhetsansvarig")
     open_place(page, "Kalender")
-    expect(page.locator("main > .tabs a")).to_have_count(3)
+    expect(page.locator("main > .tabs a")).to_have_count(2)
+
+
+def test_chair_gets_a_tab_once_it_has_something_in_it(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    sign_in(page, embedded, "chair", unit)
+    page.set_viewport_size(DESK)
+    before = list_screens(page)
+    assert len(before) <= 18
+
+    petition = dict.fromkeys(("title", "text", "recipient"), "Buss") | {"last_day": str(today())}
+    association = {"code": f"{unit}-norr", "name": "Norr", "kind": "association", "parent": unit}
+    ok(embedded.call("POST", "membership", "/petitions", {"unit": unit, **petition}))
+    ok(embedded.call("POST", "membership", "/tasks", {"unit": unit, "title": "Koka kaffe"}))
+    ok(embedded.call("POST", "membership", "/units", association))
+    assert set(list_screens(page)) - set(before) == {"/petitions", "/roles/tasks", "/units"}
+
+
+def test_officer_keeps_the_empty_tabs_of_their_own_work(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "registrar", unused_branch())
+    page.goto("/members")
+    expect(page.locator("main > .tabs a")).to_contain_text(["Listor", "Avgifter", "Dubbletter"])
 
 
 def test_page_whose_script_is_lost_offers_to_try_again(page: Page) -> None:

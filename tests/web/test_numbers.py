@@ -1,4 +1,7 @@
-"""Every linked number in the demo opens a list with exactly that total, for each role."""
+"""Every linked number in the demo opens a list with exactly that total, for each role.
+
+The filled demo also shows how many screens a busy branch gets.
+"""
 
 import re
 from collections import Counter
@@ -13,11 +16,12 @@ from playwright.sync_api import Browser, Page, Request
 
 from infra.config import SERVICES
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
-from services.access.demo.roles import DEMO_ROLES
+from services.access.demo.roles import DEMO_BRANCH, DEMO_ROLES
 from tests.samtal.demo.plans import SMALL
 from tests.support import fork_server
 from tests.support.process import TIMEOUT_SECONDS, eventually
 from tests.web.conftest import DESK, wait_until_loaded
+from tests.web.menus import list_screens
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 
@@ -141,3 +145,12 @@ def test_linked_numbers_equal_their_lists(
         results = follow_numbers(context.new_page(), unit, is_thorough=role in LEADERS)
     assert results
     assert [words for words, agrees in results.items() if not agrees] == []
+
+
+def test_chair_of_a_busy_branch_gets_at_most_20_screens(browser: Browser, demo_site: str) -> None:
+    with browser.new_context(base_url=demo_site, locale="sv-SE", viewport=DESK) as context:
+        body = {"role": "chair", "unit": DEMO_BRANCH}
+        context.request.post("/access/demo-roles/sign-in", data=body, fail_on_status_code=True)
+        screens = list_screens(context.new_page())
+    assert "/consultations/proposals" in screens
+    assert len(screens) <= 20, screens

@@ -17,7 +17,7 @@ import { addresses } from "../texts/programme.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
 import { openHelp } from "./help.js";
 /** @import { OpenPlace } from "./places.js" */
-import { openPlaces, placeTabs } from "./places.js";
+import { openPlaces, optionalScreens, placeTabs } from "./places.js";
 
 const SHORTCUTS = 4;
 
@@ -118,6 +118,7 @@ export function officerFrame(session, unit, route, view) {
     // The reader of a link to the goals cannot open the party's advice.
     openHelp: (guide = place?.guide) => openHelp(route.help, session.method ? guide : undefined),
     tabs: () => place && placeTabs(place, route),
+    more: place && route.tab ? optionalScreens(place) : [],
   });
   const account = accountMenu(session);
   return () =>

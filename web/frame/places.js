@@ -2,7 +2,7 @@
 
 import { canOpen } from "../api/session.js";
 import { addressOf, readQuery } from "../parts/address.js";
-import { tabs } from "../parts/layout.js";
+import { button, tabs } from "../parts/layout.js";
 import { load, whenLoaded } from "../parts/loading.js";
 import { PLACES } from "../routes.js";
 import { t } from "../texts/common/index.js";
@@ -10,28 +10,41 @@ import { t } from "../texts/common/index.js";
 
 /**
  * Starts to load the counts that show. Those of other screens load after this one's data, which they would delay.
+ * Only what decides whether a tab shows loads at once, since a late tab would move the screen's content.
  * @param {Session} session
  * @param {Unit} unit
  * @param {OfficerRoute} current
  */
 export function openPlaces(session, unit, current) {
   const screenLoaded = whenLoaded();
+  const isChair = session.scopes.includes("membership:appoint");
+
   /** @param {OfficerRoute} route */
-  const loadCount = ({ count, path }) =>
-    count && load(() => (path === current.path ? count(unit) : screenLoaded.then(() => count(unit))));
+  const isOptional = (route) => isChair && route.isOptional && route !== current;
+
+  /**
+   * @template T
+   * @param {OfficerRoute} route
+   * @param {((unit: Unit) => Promise<T>) | undefined} read
+   */
+  const loadFor = (route, read) =>
+    read && load(() => (route === current || isOptional(route) ? read(unit) : screenLoaded.then(() => read(unit))));
 
   /** @param {OfficerRoute} route */
   const suitsLevel = (route) => route === current || !route.levels || route.levels.includes(unit.kind);
 
   return PLACES.flatMap((place) => {
     const isCurrent = place.routes.includes(current);
+    const showsTabs = isCurrent && current.tab;
     const open = place.routes.filter(
       (route) => route.tab && !route.isAbsent && suitsLevel(route) && canOpen(session, route),
     );
     const shown = open.map((route, index) => ({
       route,
       label: t(route.tab ?? route.title),
-      count: index === 0 || (isCurrent && current.tab) ? loadCount(route) : undefined,
+      isOptional: isOptional(route),
+      count: index === 0 || showsTabs ? loadFor(route, route.count) : undefined,
+      hasContent: showsTabs && isOptional(route) ? loadFor(route, route.hasContent) : undefined,
     }));
     const [first] = shown;
     if (!first) return [];
@@ -48,9 +61,12 @@ export function openPlaces(session, unit, current) {
  * @param {OfficerRoute} current
  */
 export function placeTabs(place, current) {
-  if (!current.tab || place.tabs.length < 2) return null;
+  const shown = place.tabs.filter(
+    ({ isOptional, count, hasContent }) => !isOptional || count?.value || hasContent?.value,
+  );
+  if (!current.tab || shown.length < 2) return null;
   const kept = Object.fromEntries([...readQuery()].filter(([name]) => place.keeps?.includes(name)));
-  const entries = place.tabs.map(({ route, label, count }) => ({
+  const entries = shown.map(({ route, label, count }) => ({
     label,
     address: addressOf(route.path, kept),
     isCurrent: route === current,
@@ -58,3 +74,10 @@ export function placeTabs(place, current) {
   }));
   return tabs(place.title, entries);
 }
+
+/**
+ * Returns the entries for "More options". They stay while their tabs show, so that the menu does not change as counts arrive.
+ * @param {OpenPlace} place
+ */
+export const optionalScreens = (place) =>
+  place.tabs.filter(({ isOptional }) => isOptional).map(({ route, label }) => button(label, addressOf(route.path)));

@@ -7,7 +7,7 @@ import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
 import { moreMenu } from "./menus.js";
 
-/** What the screens of the current place share. @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content}} */
+/** What the screens of the current place share. @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content, more?: Content[]}} */
 let place = {};
 
 /** @param {typeof place} current */
@@ -26,7 +26,7 @@ export function helpButton({ guide, isIconOnly = false } = {}) {
 }
 
 /**
- * A screen, with its place's tabs unless it has a way `back`. `more` are the buttons for rare actions.
+ * A screen, with its place's tabs unless it has a way `back`. `more` are the buttons for rare actions, which follow the place's optional screens.
  * Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
  * @param {{title: string, tabTitle?: string, subtitle?: Content, back?: {label: string, address: string}, actions?: Content, more?: Content[], guide?: string | undefined}} heading
  * @param {Content} content
@@ -39,7 +39,7 @@ export function page({ title, tabTitle = title, subtitle, back, actions, more = 
       <div class="title"><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
       ${helpButton({ guide })}
       ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
-      ${moreMenu(more)}
+      ${moreMenu([...(place.more ?? []), ...more])}
     </div>
     ${back ? nothing : placeTabs()}
     ${content}`;
@@ -108,12 +108,11 @@ export const countLink = (count, address, text = formatNumber(count)) =>
   html`<a href=${address} data-count=${count}>${text}</a>`;
 
 /**
- * Says how many rows a list has. A table does so by itself.
+ * A sentence that says how many rows a list has, for a `countLink` to agree with. A table needs none.
  * @param {number} count
  * @param {Content} text
  */
-export const total = (count, text = t("table.total", { count })) =>
-  html`<p class="soft" data-total=${count}>${text}</p>`;
+export const total = (count, text) => html`<p class="soft" data-total=${count}>${text}</p>`;
 
 /**
  * Links to the lists of one screen.

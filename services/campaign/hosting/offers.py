@@ -31,7 +31,7 @@ from services.campaign.fields import ImpersonalText
 from services.campaign.known_members import CurrentMember, has_left, lock_merges
 
 MAX_WAITING = 3
-MIN_NOTICE = timedelta(hours=1)  # Offers that expired at once would escape MAX_WAITING.
+MIN_NOTICE = timedelta(days=7)  # Only their weekly mail tells the officers about an offer.
 Answer = Literal["accepted", "declined"]
 
 
@@ -120,8 +120,8 @@ def _check_offer(
 ) -> None:
     if not session.scalar(select_templates(tree, member).filter_by(id=request.template_id)):
         raise invalid("template_id", "You cannot host this template. Choose one from your list.")
-    if request.starts_at < clock.now() + MIN_NOTICE:
-        raise invalid("starts_at", "The start must be at least an hour away. Choose a later time.")
+    if clock.day_of(request.starts_at) < clock.today() + MIN_NOTICE:
+        raise invalid("starts_at", "The start must be at least a week away. Choose a later day.")
     check_times(request.starts_at, request.ends_at)
     if (request.place is None) == (request.link is None):
         raise invalid("place", "Give either a public `place` or the `link` of an online meeting.")

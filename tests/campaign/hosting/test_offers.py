@@ -45,7 +45,7 @@ def template(session: Session, **changes: Any) -> UUID:
     return add_template(session, load_tree(session), replace(request, **changes))[0].id
 
 
-def offer(session: Session, member_id: UUID = ANNA, days: int = 3, **changes: Any) -> HostOffer:
+def offer(session: Session, member_id: UUID = ANNA, days: int = 7, **changes: Any) -> HostOffer:
     start = NOW + timedelta(days=days)
     request = HostOfferRequest(
         template_id=template(session),
@@ -79,12 +79,12 @@ def test_branch_gets_an_activity_only_by_accepting(session: Session, *, is_publi
     assert published_names(session) == ["activity_planned", "host_accepted"]
 
 
-def test_offer_needs_a_marked_template_a_coming_time_and_one_venue(session: Session) -> None:
+def test_offer_needs_a_marked_template_a_weeks_notice_and_one_venue(session: Session) -> None:
     faults: list[dict[str, Any]] = [
         {"template_id": template(session, members_may_host=False)},
         {"template_id": template(session, unit="1281")},
         {"days": -1},
-        {"starts_at": NOW + timedelta(minutes=59)},
+        {"days": 6},
         {"ends_at": NOW},
         {"place": None},
         {"link": "https://meet.example/fika"},
@@ -114,7 +114,7 @@ def test_fourth_offer_must_wait_for_an_answer(session: Session) -> None:
     offer(session)
 
 
-@pytest.mark.parametrize(("days", "expiry"), [(3, 3), (60, 30)])
+@pytest.mark.parametrize(("days", "expiry"), [(7, 7), (60, 30)])
 def test_offer_expires_at_its_start_or_after_30_days(
     session: Session, days: int, expiry: int
 ) -> None:

@@ -140,7 +140,7 @@ class CampaignFactory(Factory):
         own = self.api.send(self.api.operation("campaign GET /me/hosting")).json()
         for offer in own["offers"][:-1]:
             self.write("POST", f"/host-offers/{offer['id']}/answer", {"answer": "declined"})
-        start = clock.now() + timedelta(days=3)
+        start = clock.now() + timedelta(days=8)
         return {
             "id": str(uuid4()),
             "template_id": self.template_id,

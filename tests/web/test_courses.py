@@ -99,6 +99,8 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     choose_more(page, "Ändra")
     page.get_by_label("Dag", exact=True).fill(str(today()))
     page.get_by_label("Från", exact=True).fill("00:00")
+    expect(page.get_by_label("Till", exact=True)).to_have_value("03:00")
+    page.get_by_label("Till", exact=True).fill("21:00")
     press_last(page, "Spara")
     press_last(page, "Bocka av")
     press_last(page, "Spara")

@@ -16,7 +16,12 @@ import { html, nothing } from "./html.js";
 /** @typedef {{value: string, label: Content, hint?: Content}} Choice */
 /** @typedef {{value?: string | number | null | undefined, onChange?: (value: string) => void}} Valued */
 
+/** @typedef {[name: string, label: string, options: FieldOptions & Valued]} TimeField */
+
 let formCount = 0;
+
+/** @param {string} time Such as `18:00`. */
+const msOf = (time) => Date.parse(`1970-01-01T${time}Z`);
 
 /** @param {Valued["onChange"]} onChange */
 const listener = (onChange) => (/** @type {Event & {target: HTMLInputElement}} */ event) =>
@@ -29,6 +34,8 @@ export class Fields {
   declared = new Map();
   /** @type {Map<string, Content>} */
   errors = new Map();
+  /** The last whole start time that was entered in `hours`. */
+  #start = "";
 
   /** @param {string} name */
   idOf = (name) => `${this.#prefix}-${name}`;
@@ -94,6 +101,27 @@ export class Fields {
         ?required=${!options.isOptional} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}
         @input=${listener(options.onChange)}>
       ${field.error}</div>`;
+  }
+
+  /**
+   * A start and an end as times of day. The end moves with the start, so that the length stays the same.
+   * @param {TimeField} start
+   * @param {TimeField} end
+   */
+  hours([name, label, options], [endName, endLabel, endOptions]) {
+    /** @param {string} start */
+    const onChange = (start) => {
+      const end = /** @type {HTMLInputElement} */ (document.getElementById(this.idOf(endName)));
+      const movedMs = msOf(end.value) + msOf(start) - msOf(this.#start || String(options.value));
+      this.#start = start || this.#start || String(options.value);
+      if (!Number.isNaN(movedMs)) end.value = new Date(movedMs).toISOString().slice(11, 16);
+      options.onChange?.(start);
+      endOptions.onChange?.(end.value);
+    };
+    return html`<div class="columns">
+      ${this.input(name, label, { ...options, type: "time", onChange })}
+      ${this.input(endName, endLabel, { ...endOptions, type: "time" })}
+    </div>`;
   }
 
   /**

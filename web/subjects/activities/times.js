@@ -59,11 +59,12 @@ export class Times {
   view(fields) {
     const day = { type: "date", min: "2015-01-02", max: "2099-12-01", apiNames: ["starts_at"], value: this.day };
     const days = { type: "number", min: 1, max: this.maxDays, value: this.days || "" };
-    const end = { type: "time", apiNames: ["ends_at"], invalid: t("activities.invalid_end"), value: this.to };
-    const hours = () => html`<div class="columns">
-      ${fields.input("from", t("activities.from"), { type: "time", value: this.from, onChange: (from) => this.#set({ from }) })}
-      ${fields.input("to", t("activities.to"), { ...end, onChange: (to) => this.#set({ to }) })}
-    </div>`;
+    const end = { apiNames: ["ends_at"], invalid: t("activities.invalid_end"), value: this.to };
+    const hours = () =>
+      fields.hours(
+        ["from", t("activities.from"), { value: this.from, onChange: (from) => this.#set({ from }) }],
+        ["to", t("activities.to"), { ...end, onChange: (to) => this.#set({ to }) }],
+      );
     return html`
       <div class="columns">
         ${fields.input("day", t("activities.day"), { ...day, onChange: (day) => this.#set({ day }) })}

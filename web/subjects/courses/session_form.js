@@ -33,11 +33,11 @@ async function readPlaces() {
 function timeFields(fields, { starts_on, starts_at, ends_at }) {
   const lastDay = ends_at && dayOf(ends_at) !== starts_on ? dayOf(ends_at) : null;
   const day = { type: "date", value: starts_on, apiNames: ["starts_at", "starts_on", "unit"] };
-  return html`${fields.input("day", t("courses.day"), day)}
-  <div class="columns">
-    ${fields.input("from", t("courses.from"), { type: "time", value: starts_at ? timeOf(starts_at) : "18:00" })}
-    ${fields.input("until", t("courses.until"), { type: "time", value: ends_at ? timeOf(ends_at) : "21:00" })}
-  </div>
+  const hours = fields.hours(
+    ["from", t("courses.from"), { value: starts_at ? timeOf(starts_at) : "18:00" }],
+    ["until", t("courses.until"), { value: ends_at ? timeOf(ends_at) : "21:00" }],
+  );
+  return html`${fields.input("day", t("courses.day"), day)}${hours}
   ${fields.input("ends_at", t("courses.last_day"), { type: "date", value: lastDay, isOptional: true, invalid: t("courses.too_long") })}`;
 }
 

@@ -609,7 +609,7 @@ const OUTSIDE_PLACES = [
   {
     path: "/me",
     title: "me.home",
-    help: "members#see-your-next-step",
+    help: "members#start-at-home",
     scope: "me",
     ownIcon: "house",
     screen: () => import("./screens/me/page.js"),

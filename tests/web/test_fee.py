@@ -50,7 +50,7 @@ def join_and_pay(page: Page, system: System) -> None:
     expect(page.get_by_text("Vi har ingen betalning registrerad")).to_be_visible()
     expect(page.get_by_text("Ditt medlemskap bekräftas när")).to_have_count(0)
     expect(pay).to_have_attribute("href", LINK)
-    expect(page.get_by_text("Nästa steg")).to_be_visible()
+    expect(page.get_by_role("link", name="Börja: Lär känna partiet")).to_be_visible()
     expect(page.locator("main [data-variant=primary]")).to_have_text(["Betala avgiften"])
     check_accessibility(page)
     page.set_viewport_size({"width": 1280, "height": 800})

@@ -1,14 +1,17 @@
-"""A member's first page fits on a phone's screen."""
+"""A member's first page, and the conversation report that starts there."""
 
 from datetime import timedelta
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
+from tests.web.controls import expect_notice, press
+from tests.web.steps.conversations import report_from_home
+from tests.web.steps.goal_board import conversations_on_board
 
 BRANCH = unused_branch()
 
@@ -18,7 +21,7 @@ SMALLEST_TEXT = """() => Math.min(...[...document.querySelectorAll("body *")]
 
 
 def fill_branch(system: System, member: Member) -> None:
-    """Give the member a mentor, a course to take, and more activities than the page shows."""
+    """Give the member a mentor, a course, a template, and more activities than the page shows."""
 
     def create(service: str, path: str, **body: object) -> str:
         return str(ok(system.call("POST", service, path, body))["id"])
@@ -43,6 +46,8 @@ def fill_branch(system: System, member: Member) -> None:
         start = now() + timedelta(days=days)
         times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}
         create("campaign", "/activities", **here, **times, kind="theme_meeting", title=title)
+    template = {"kind": "social", "title": "Fika och politik", "members_may_host": True}
+    create("campaign", "/templates", unit=BRANCH, **template)
     ok(member.call("PUT", "training", "/me/introduction", {"is_completed": True}))
     system.settle()
 
@@ -55,13 +60,54 @@ def test_home_fits_on_one_phone_screen_with_readable_text(page: Page, embedded: 
     page.goto("/me")
     expect(page.get_by_role("button", name="Anmäl mig")).to_be_visible()
     expect(page.get_by_role("link", name="Ring: Åsa Holm")).to_be_visible()
-    expect(page.get_by_role("listitem")).to_have_count(4)
+    expect(page.get_by_role("link", name="Ordna", exact=True)).to_be_visible()
+    expect(page.get_by_role("listitem")).to_have_count(6)
     expect(page.locator(".cover b")).to_contain_text("1 ny")
     wait_until_loaded(page)
 
     assert page.evaluate("document.documentElement.scrollHeight") == 844
     assert page.evaluate(SMALLEST_TEXT) == 16
-    expect(page.locator("[data-variant=primary]")).to_have_count(1)
+    expect(page.locator("[data-variant=primary]")).to_have_text(["Jag har haft ett samtal"])
     check_accessibility(page)
     page.emulate_media(color_scheme="dark")
     check_accessibility(page)
+
+
+def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedded: System) -> None:
+    def lose_response(route: Route) -> None:
+        route.fetch()
+        route.abort()
+
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    sign_in(page, embedded, "member", unit)
+    embedded.settle()
+    report_from_home(page)
+    assert conversations_on_board(embedded, unit) == 1
+    press(page, "Ångra")
+    expect_notice(page, "Ångrat")
+    assert conversations_on_board(embedded, unit) == 0
+
+    page.route("**/campaign/me/conversations", lose_response)
+    press(page, "Jag har haft ett samtal")
+    press(dialog, "Räkna det")
+    expect(dialog.locator(".ds-error-summary")).to_be_visible()
+    expect(page.get_by_text("Ditt samtal räknas för")).to_have_count(0)
+    page.unroute("**/campaign/me/conversations")
+    press(dialog, "Avbryt")
+    press(page, "Jag har haft ett samtal")
+    dialog.get_by_role("button", name="Räkna det").dblclick()
+    expect_notice(page, "Ditt samtal räknas för")
+    assert conversations_on_board(embedded, unit) == 1
+
+
+def test_loyal_member_is_not_greeted_as_a_newcomer(page: Page, embedded: System) -> None:
+    year = today().year
+    sign_in(page, embedded, "member", unused_branch(), paid_until=f"{year - 1}-12-31")
+    page.goto("/me")
+    wait_until_loaded(page)
+    expect(page.locator("[data-variant=primary]")).to_have_text(["Jag har haft ett samtal"])
+    expect(page.get_by_text("Lär känna partiet")).to_have_count(0)
+    page.get_by_role("button", name=f"Din avgift för {year}").click()
+    expect(page.get_by_role("dialog")).to_contain_text(f"ingen betalning registrerad för {year}")
+    page.goto("/me/calendar")
+    expect(page.get_by_role("link", name="Läs introduktionen")).to_be_visible()

@@ -20,6 +20,7 @@ from tests.web.conftest import (
     new_page,
     share_cookies,
     sign_in,
+    wait_until_loaded,
 )
 from tests.web.controls import click, expect_notice, follow, submit
 from tests.web.steps.days import on_day, sign_in_again
@@ -38,8 +39,9 @@ def add_templates(system: System) -> None:
 def offer_to_host(phone: Page, day: date, place: str) -> None:
     follow(phone, "Ordna")
     phone.get_by_label(COFFEE).check()
-    for label, value in (("Dag", day), ("Från", "10:00"), ("Till", "11:00"), ("Plats", place)):
+    for label, value in (("Dag", day), ("Från", "10:30"), ("Plats", place)):
         phone.get_by_label(label, exact=True).fill(str(value))
+    expect(phone.get_by_label("Till", exact=True)).to_have_value("11:30")
     check_accessibility(phone)
     click(phone, "Fråga")
     expect_notice(phone, "Du får svaret med e-post.")
@@ -61,6 +63,8 @@ def invite_people(phone: Page, system: System, host: Member) -> str:
     mail = "".join(texts_sent_to(system, host.email))
     assert (mail.count("Svaret är ja"), mail.count("mötet blir inte av")) == (1, 1)
     phone.goto("/me")
+    wait_until_loaded(phone)
+    expect(phone.get_by_text(COFFEE)).to_have_count(1)
     follow(phone, "Se mötet")
     expect(phone.get_by_role("button", name="Läs upplägget")).to_be_visible()
     check_accessibility(phone)
@@ -78,7 +82,7 @@ def sign_up(guest: Page, link: str) -> None:
 
 @pytest.mark.story(25)
 def test_member_hosts_a_coffee(browser: Browser, tmp_path: Path) -> None:
-    day = today() + timedelta(days=2)
+    day = today() + timedelta(days=8)
     with closing(fork_server.start(SERVICES, tmp_path)) as running:
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         with (

@@ -60,16 +60,17 @@ def plan_week(system: System) -> dict[str, str]:
 
 
 def take_first_steps(page: Page) -> None:
-    page.get_by_role("link", name="Börja introduktionen").click()
+    page.get_by_role("link", name="Börja: Lär känna partiet").click()
     expect(page.get_by_role("heading", name="Vad vi vill")).to_be_visible()
     press_action(page, "Jag är klar")
     page.get_by_role("link", name="Till nästa steg").click()
-    step = page.locator(".card").filter(has_text="Nästa steg")
+    press_action(page, "Anmäl mig: Medlemsutbildning")
+    step = page.get_by_role("dialog")
     expect(step).to_contain_text("6 lediga platser")
     check_accessibility(page)
     press_action(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
-    step.get_by_role("link", name="Se lediga sysslor").click()
+    page.get_by_role("link", name="Välj: Ta en syssla").click()
     press_action(page, f"Jag tar det: {TASK}")
     press_action(page, "Ångra")
     press_action(page, f"Jag tar det: {TASK}")

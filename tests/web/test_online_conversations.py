@@ -13,7 +13,7 @@ from tests.web.steps.goal_board import conversations_on_board
 BRANCH = unused_branch()
 
 
-def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: System) -> None:
+def test_online_conversation_counts_for_its_campaign(page: Page, embedded: System) -> None:
     body = {
         "unit": BRANCH,
         "name": "Simhallen",
@@ -35,13 +35,19 @@ def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: S
     embedded.settle()
 
     page.goto("/me/help")
-    card = page.locator(".card").filter(has_text="På nätet: Simhallen")
-    expect(card.get_by_role("button", name="Dela texten")).to_have_count(2)
-    card.get_by_text("Argument att använda").click()
-    expect(card.get_by_text("Alla barn ska kunna simma.")).to_be_visible()
+    press(page, "Läs: Simhallen")
+    dialog = page.get_by_role("dialog")
+    expect(dialog.get_by_role("button", name="Dela texten")).to_have_count(2)
+    expect(dialog.get_by_text("Alla barn ska kunna simma.")).to_be_visible()
+    check_accessibility(page)
+    press(dialog, "Stäng")
     for count in (1, 2):
-        press(page, "Jag har haft ett samtal: Simhallen")
+        press(page, "Jag har haft ett samtal")
+        dialog.get_by_label("På nätet").check()
+        dialog.get_by_label("Gällde det en kampanj?").select_option(label="Simhallen")
+        submit_form(page)
         expect(page.get_by_text(f"Du har rapporterat {count} samtal i år.")).to_be_visible()
+        expect(page.locator(".notice")).to_contain_text("Ditt samtal räknas för")
     check_accessibility(page)
     press(page, "Ångra")
     expect(page.get_by_text("Du har rapporterat 1 samtal i år.")).to_be_visible()

@@ -1,12 +1,9 @@
 /** The canvasses that go on in a member's branch. */
 
 /** @import { Explain } from "../../parts/errors.js" */
-/** @import { Card } from "./cards.js" */
-import { get, post } from "../../api/client.js";
-import { nothing } from "../../parts/html.js";
+import { post } from "../../api/client.js";
 import { icon } from "../../parts/icon.js";
-import { button, card, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
+import { button } from "../../parts/layout.js";
 import { act, reportFailure } from "../../parts/notice.js";
 import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
 import { t } from "./texts/index.js";
@@ -37,17 +34,11 @@ function row(canvass) {
   const { unit_name, until } = canvass;
   const about = t("own_canvass.until", { time: dayOf(until) === today() ? formatTime(until) : formatInstant(until) });
   const end = button(t("own_canvass.join"), () => join(canvass), { about: unit_name });
-  return { lead: icon("door-open"), title: unit_name, about, end };
+  return { lead: icon("door-open"), title: t("own_canvass.title", { unit: unit_name }), about, end };
 }
 
-/** @returns {Card} */
-export function canvassCard() {
-  const canvasses = load(() => get("/access/me/canvasses", {}));
-  /** A canvass can have several links, which end at the same time. @param {{items: Canvass[]}} list */
-  function view({ items }) {
-    const fullFirst = [...items].sort((a, b) => Number(b.is_full) - Number(a.is_full));
-    const distinct = [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()];
-    return distinct.length ? card({ title: t("own_canvass.title") }, rows(distinct.map(row))) : nothing;
-  }
-  return () => part(canvasses, view);
+/** A canvass can have several links, which end at the same time, and gets one row. @param {Canvass[]} links */
+export function canvassRows(links) {
+  const fullFirst = [...links].sort((a, b) => Number(b.is_full) - Number(a.is_full));
+  return [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()].map(row);
 }

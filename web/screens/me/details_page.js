@@ -13,6 +13,7 @@ import { harassmentCard } from "./harassment.js";
 import { membershipCard } from "./membership.js";
 import { changesCard, readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
+import { willingnessCard } from "./tasks.js";
 import { t } from "./texts/index.js";
 import { unionCard } from "./union.js";
 
@@ -36,6 +37,7 @@ export default function ownDetails({ session }) {
     choicesCard(session.roles.length > 0),
   ];
   const second = [
+    willingnessCard(),
     ...(programme.features.trade_unions ? [unionCard()] : []),
     passkeysCard(session),
     sessionsCard(),

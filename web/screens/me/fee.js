@@ -1,25 +1,45 @@
-/** Asks a member for the fee. At a desk, a code takes the payment link to their phone. */
+/** Asks a member for this year's fee. At a desk, a code takes the payment link to their phone. */
 
+import { openDialog } from "../../parts/dialog.js";
 import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
 import { button, card } from "../../parts/layout.js";
 import { codePicture } from "../../parts/share.js";
+import { thisYear } from "../../texts/formats.js";
 import { t } from "./texts/index.js";
 
+/** @typedef {{fee_text?: string | null, payment_url?: string | null}} Fee */
+
+const title = () => t("me.fee", { year: String(thisYear()) });
+
+/** @type {(fee: Fee, heading?: unknown) => unknown} */
+const payment = ({ fee_text, payment_url }, heading) => html`<div class="fee"><div>
+  ${heading}
+  ${fee_text ? html`<p><b>${fee_text}</b></p>` : nothing}
+  <p class="soft">${t("me.no_payment", { year: String(thisYear()) })}</p>
+  ${payment_url ? html`<div class="main-action">${button(t("me.pay"), payment_url, { variant: "primary" })}</div>` : nothing}
+</div>${payment_url ? codePicture(payment_url) : nothing}</div>`;
+
+/** For a newcomer who has never paid. @param {Fee} fee */
+export const paymentCard = (fee) => card({}, payment(fee, html`<h2>${title()}</h2>`));
+
 /**
+ * The row that asks any other member, if they owe the fee.
  * @param {Membership["MeResponse"] | undefined} me
- * @param {{fee_text?: string | null, payment_url?: string | null}} fee
+ * @param {Fee} fee
  */
-export function paymentCard(me, { fee_text, payment_url } = {}) {
-  if (!me?.is_asked_to_pay) return nothing;
+export function feeRows(me, fee = {}) {
+  if (!me?.is_asked_to_pay) return [];
   // Nothing suggests that this party has a fee.
-  if (!fee_text && !payment_url && !me.paid_until) return nothing;
-  return card(
-    {},
-    html`<div class="fee"><div>
-      <h2>${t("me.first_fee")}</h2>
-      ${fee_text ? html`<p><b>${fee_text}</b></p>` : nothing}
-      <p class="soft">${t("me.no_payment")}</p>
-      ${payment_url ? html`<div class="main-action">${button(t("me.pay"), payment_url, { variant: "primary" })}</div>` : nothing}
-    </div>${payment_url ? codePicture(payment_url) : nothing}</div>`,
-  );
+  if (!fee.fee_text && !fee.payment_url && !me.paid_until) return [];
+  const open = () => openDialog(title(), () => payment(fee));
+  const end = button(t(fee.payment_url ? "me.pay_short" : "me.news.read"), open, { about: title() });
+  return [
+    {
+      lead: icon("wallet"),
+      title: title(),
+      about: fee.fee_text && html`<span class="topic">${fee.fee_text}</span>`,
+      end,
+    },
+  ];
 }

@@ -16,16 +16,19 @@ import { addDays, instantOf, today } from "../../texts/formats.js";
 import { loadHosting, showPlan } from "./hosting.js";
 import { t } from "./texts/index.js";
 
-await loadStyles(new URL("host.css", import.meta.url));
+await loadStyles(new URL("forms.css", import.meta.url));
+
+const NOTICE_DAYS = 7;
 
 /** @param {Fields} fields */
 function timeFields(fields) {
-  const day = { type: "date", min: today(), max: addDays(today(), 365), invalid: t("hosting.invalid_day") };
-  return html`${fields.input("starts_at", t("activities.day"), day)}
-    <div class="columns">
-      ${fields.input("from", t("activities.from"), { type: "time", value: "14:00" })}
-      ${fields.input("ends_at", t("activities.to"), { type: "time", value: "15:00", invalid: t("hosting.invalid_end") })}
-    </div>`;
+  const [min, max] = [addDays(today(), NOTICE_DAYS), addDays(today(), 365)];
+  const day = { type: "date", min, max, hint: t("hosting.day_hint"), invalid: t("hosting.day_hint") };
+  const hours = fields.hours(
+    ["from", t("activities.from"), { value: "14:00" }],
+    ["ends_at", t("activities.to"), { value: "15:00", invalid: t("hosting.invalid_end") }],
+  );
+  return html`${fields.input("starts_at", t("activities.day"), day)}${hours}`;
 }
 
 /** @type {(fields: Fields, isOnline: boolean) => unknown} */
@@ -57,7 +60,7 @@ export default function hostPage() {
       label: html`${coverTile(title, "messages-square")}${title}`,
     }));
     return html`
-      ${fields.choices("template_id", t("hosting.what"), choices, { value: template?.id, onChange: (templateId) => choose({ templateId }) })}
+      <div class="tiles">${fields.choices("template_id", t("hosting.what"), choices, { value: template?.id, onChange: (templateId) => choose({ templateId }) })}</div>
       <div class="buttons">${button(t("hosting.read_plan"), () => template && showPlan(template), { icon: "list-checks" })}</div>`;
   }
 

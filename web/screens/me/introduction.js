@@ -14,11 +14,12 @@ import { t } from "./texts/index.js";
 
 export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
 
-/** Leads back to the introduction once the member has completed it. Until then, it is their next step. */
+/** Leads to the introduction, which the first page suggests only to new members who have not completed it. */
 export function introductionCard() {
   const own = programme.obligations.digital_introduction && loadIntroduction();
-  const again = html`<p><a href="/me/introduction">${t("me.read_again")}</a></p>`;
-  return () => (own?.value?.completed_on ? card({ title: t("me.introduction") }, again) : nothing);
+  const link = html`<p><a href="/me/introduction">${t("me.read_introduction")}</a></p>`;
+  return () =>
+    own?.value?.is_open || own?.value?.completed_on ? card({ title: t("me.introduction") }, link) : nothing;
 }
 
 /** @param {boolean} isCompleted */

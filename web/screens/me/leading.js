@@ -95,10 +95,10 @@ function entry(activity, dates) {
 
 /**
  * Shows the next date of each series that needs an answer or a leader, and those that can be corrected.
+ * @param {{value: Activity[] | undefined}} activities
  * @returns {Card}
  */
-export function leadingCard() {
-  const activities = load(readLedActivities);
+export function leadingCard(activities) {
   return () => {
     const open = (activities.value ?? []).filter((each) =>
       each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,

@@ -4,7 +4,6 @@ import { get, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
-import { button, card } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "./texts/index.js";
 
@@ -14,13 +13,13 @@ async function readUnits() {
   return items.map(({ code, name }) => ({ value: code, label: name }));
 }
 
-function nominate() {
+export function nominate() {
   const id = newId();
   const units = loadOnce(readUnits);
   return openForm({
     title: t("nominate.action"),
     submit: t("nominate.send"),
-    fields: (f) => html`
+    fields: (f) => html`<p>${t("nominate.about")}</p>
       ${f.input("name", t("nominate.name"), { maxLength: 100, hint: t("nominate.name_hint") })}
       ${f.input("role", t("roles.role"), { maxLength: 80, hint: t("nominate.role_hint") })}
       ${part(units, (choices) => f.select("unit", t("roles.unit"), choices, { value: choices[0]?.value }))}
@@ -33,9 +32,3 @@ function nominate() {
     },
   });
 }
-
-export const nominateCard = () => () =>
-  card(
-    { title: t("nominate.title"), actions: button(t("nominate.action"), nominate, { icon: "plus" }) },
-    html`<p class="soft">${t("nominate.about")}</p>`,
-  );

@@ -1,4 +1,4 @@
-/** A member's first page, which fits on a phone's screen: the next step, what is coming, and whom to ask. */
+/** A member's first page, made for a phone: one main button, a list of what they can do now, and whom to ask. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
@@ -13,18 +13,19 @@ import { loadActivities, shortRow } from "./activities.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { closestContactCard } from "./contacts.js";
-import { paymentCard } from "./fee.js";
+import { feeRows, paymentCard } from "./fee.js";
 import { askFriendRow } from "./friends.js";
 import { hostRows, loadHosting } from "./hosting.js";
 import { newAnswerRows, pastWeek } from "./impact.js";
-import { leadingCard } from "./leading.js";
-import { nextStepCard } from "./next_step.js";
+import { leadingCard, readLedActivities } from "./leading.js";
+import { isNew, nextStepRows } from "./next_step.js";
+import { reportButton } from "./report.js";
 import { t } from "./texts/index.js";
 import { unconfirmedNotice } from "./unconfirmed.js";
 
 await loadStyles(new URL("home.css", import.meta.url));
 
-/** The rows above the one for sharing. The other tabs have the whole lists. */
+/** The rows for consultations, answers and activities. The other tabs have the whole lists. */
 const COMING_ROWS = 2;
 
 /** @param {Campaign["OwnQuestionResponse"]} consultation */
@@ -34,23 +35,31 @@ const questionRow = ({ id, question }) => ({
   end: button(t("answer.title"), `/me/consultations/${id}`, { about: question }),
 });
 
-/** A consultation that waits for an answer, a board's new answer, the next activities, and something to share. @returns {Card} */
-function comingCard() {
+/**
+ * Returns the function that draws the list. After its `first` rows come a consultation that waits for an answer,
+ * a board's new answer, the next activities, the invitation to host, and something to share.
+ * @param {{value: Campaign["LedActivity"][] | undefined}} led These activities have a card of their own.
+ */
+function listCard(led) {
   const [activities, askFriend] = [loadActivities(), askFriendRow()];
   const answerRows = newAnswerRows();
   const hosting = loadHosting();
   const consultations = load(() => get("/campaign/me/consultations", {}));
-  return () => {
+  return (/** @type {Parameters<typeof rows>[0]} */ first) => {
     const waiting = consultations.value?.items.find(
       (each) => each.status === "open" && !each.has_answered && !each.has_imposed_address,
     );
     const answered = answerRows(consultations.value?.items ?? []);
-    const coming = [...(waiting ? [questionRow(waiting)] : []), ...answered, ...(activities.value ?? []).map(shortRow)];
+    const ledIds = (led.value ?? [])
+      .filter((each) => each.status === "planned" && each.leader_answer !== "declined")
+      .map((each) => each.id);
+    const others = (activities.value ?? []).filter((each) => !ledIds.includes(each.id));
+    const coming = [...(waiting ? [questionRow(waiting)] : []), ...answered, ...others.map(shortRow)];
     const host = hostRows(hosting.value);
     const none = part(activities, (all) =>
       all.length || host.length ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`,
     );
-    return card({}, html`${rows([...[...coming, ...host].slice(0, COMING_ROWS), askFriend()])}${none}`);
+    return card({}, html`${rows([...first, ...coming.slice(0, COMING_ROWS), ...host, askFriend()])}${none}`);
   };
 }
 
@@ -63,11 +72,15 @@ export default function home({ session }) {
   });
   const week = pastWeek();
   const fee = load(() => get("/membership/joining/fee", {}));
-  const hasPayButton = () => own.value?.is_asked_to_pay && fee.value?.payment_url;
-  /** @type {Card[]} */
-  const first = [() => paymentCard(own.value, fee.value), leadingCard(), nextStepCard(() => !hasPayButton())];
-  /** @type {Card[]} */
-  const second = [comingCard(), closestContactCard()];
+  const led = load(readLedActivities);
+  const [leading, list, nextStep, contact] = [leadingCard(led), listCard(led), nextStepRows(), closestContactCard()];
+  /** @type {Card} */
+  function actions() {
+    const me = own.value;
+    const firstFee = me?.is_asked_to_pay && !me.paid_until && isNew(me) && fee.value?.payment_url && fee.value;
+    const first = [...(firstFee ? [] : feeRows(me, fee.value)), ...nextStep(me)];
+    return html`${firstFee ? paymentCard(firstFee) : nothing}${reportButton(own, !firstFee)}${leading()}${list(first)}`;
+  }
   return () => {
     const me = own.value;
     const name = me?.name?.split(" ")[0];
@@ -79,7 +92,7 @@ export default function home({ session }) {
     };
     return coverPage(
       { ...heading, seed: "home", icon: "users", picture: picture.value },
-      html`${lockedRoles(session)}${bounceNotice(me, session)}${notice}<div class="home">${columns(first, second)}</div>`,
+      html`${lockedRoles(session)}${bounceNotice(me, session)}${notice}<div class="home">${columns([actions], [contact])}</div>`,
     );
   };
 }

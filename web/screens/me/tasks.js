@@ -2,13 +2,16 @@
 
 import { get, post, put } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, rows, tag } from "../../parts/layout.js";
+import { button, card, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { askLine } from "../../subjects/members/contacts.js";
 import { formatDay } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+import { guideLinks } from "./guides.js";
+import { nominate } from "./nominate.js";
 import { t } from "./texts/index.js";
 
 export const loadTasks = () => load(() => get("/membership/me/tasks", {}));
@@ -68,17 +71,19 @@ const openRows = (tasks) =>
     end: button(t("me.take_task"), () => take(task), { about: task.title }),
   }));
 
-/** @param {import("./cards.js").Card} guides Stands below the tasks that the member holds. */
-export function tasksCard(guides) {
-  const tasks = load(readWithAddresses);
+export function tasksCard() {
+  const [tasks, guides] = [load(readWithAddresses), guideLinks()];
   /** @param {Tasks} own */
-  const openTasks = (own) => (own.open.length ? rows(openRows(own)) : empty(t("me.no_tasks")));
-  return () => {
-    const [held, count] = [tasks.value ? heldRows(tasks.value) : [], tasks.value?.open.length];
+  function view(own) {
+    const [held, open] = [heldRows(own), openRows(own)];
+    const none = html`<p class="soft">${t("me.no_tasks")} <a href="/me/details">${t("me.offer_help")}</a></p>`;
     return html`<div class="stack own-tasks">
-      ${held.length ? card({ title: t("me.held_tasks", { count: held.length }) }, rows(held)) : nothing}${guides()}
-      ${card({ title: count ? t("me.open_tasks", { count }) : t("me.tasks") }, part(tasks, openTasks))}</div>`;
-  };
+      ${held.length ? html`<h3>${t("me.held_tasks", { count: held.length })}</h3>${rows(held)}` : nothing}${guides(own.roles)}
+      ${open.length ? html`<h3>${t("me.open_tasks", { count: open.length })}</h3>${rows(open)}` : none}</div>`;
+  }
+  const all = programme.guides.length ? button(t("me.all_guides"), "/guides") : nothing;
+  const buttons = () => html`<div class="buttons">${button(t("nominate.action"), nominate)}${all}</div>`;
+  return () => card({ title: t("me.tasks") }, html`${part(tasks, view)}${buttons()}`);
 }
 
 export function willingnessCard() {

@@ -174,7 +174,6 @@ export default {
   "goals.name.member_activity": "At a member activity",
   "goals.name.own_network": "In one's own network",
   "goals.name.phone": "By phone",
-  "guides.about": "What the roles involve, and how to run a campaign",
   "guides.text": "Text",
 
   "import.skip": "Do not import",

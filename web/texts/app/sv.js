@@ -171,7 +171,6 @@ export default {
   "goals.name.member_activity": "På medlemsaktivitet",
   "goals.name.own_network": "I eget nätverk",
   "goals.name.phone": "Per telefon",
-  "guides.about": "Vad uppdragen innebär, och hur man gör en kampanj",
   "guides.text": "Text",
 
   "import.skip": "Läs inte in",

@@ -32,6 +32,7 @@ export default {
   "contact.saved": "The contact address is saved.",
   "contact.set": "Set an address",
   "contact.title": "Contact address",
+  "guides.about": "What the roles involve, and how to run a campaign",
   "guides.change": "Change the guide",
   "guides.change_about": "Every member sees the text as soon as you save.",
   "guides.changed_on": "Changed {day}",

@@ -32,6 +32,7 @@ export default {
   "contact.saved": "Kontaktadressen är sparad.",
   "contact.set": "Ange adress",
   "contact.title": "Kontaktadress",
+  "guides.about": "Vad uppdragen innebär, och hur man gör en kampanj",
   "guides.change": "Ändra guiden",
   "guides.change_about": "Alla medlemmar ser texten så fort du sparar.",
   "guides.changed_on": "Ändrad {day}",

@@ -105,7 +105,8 @@ export default {
   "campaigns.goal_saved": "The goal is saved.",
   "campaigns.about": "About the campaign",
   "online.title": "Online",
-  "online.about": "Members see the texts under Help out while the campaign runs, and report their conversations there.",
+  "online.about":
+    "Members see the texts under Help out while the campaign runs, and can choose the campaign when they report a conversation online.",
   "online.write": "Write texts",
   "online.texts": "Texts to share",
   "online.hint": "At most five, with an empty line between them.",

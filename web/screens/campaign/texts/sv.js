@@ -104,7 +104,7 @@ export default {
   "campaigns.about": "Om kampanjen",
   "online.title": "På nätet",
   "online.about":
-    "Medlemmarna ser texterna under Hjälp till så länge kampanjen pågår, och rapporterar sina samtal där.",
+    "Medlemmarna ser texterna under Hjälp till så länge kampanjen pågår, och kan välja kampanjen när de rapporterar ett samtal på nätet.",
   "online.write": "Skriv texter",
   "online.texts": "Texter att dela",
   "online.hint": "Högst fem, med en tom rad emellan.",

@@ -1,0 +1,148 @@
+/** The form in which a member reports a conversation. Every field has a default, so one tap sends it. */
+
+/** @import { IconName } from "../../types.js" */
+/** @import { Fields, Values } from "../../parts/fields.js" */
+import { get, getAll, post } from "../../api/client.js";
+import { newId, Unreachable } from "../../api/requests.js";
+import { loadStyles, redraw } from "../../parts/drawing.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { button } from "../../parts/layout.js";
+import { loadOnce } from "../../parts/loading.js";
+import { topicOptions } from "../../subjects/topics.js";
+import { addDays, today } from "../../texts/formats.js";
+import { t } from "./texts/index.js";
+
+await loadStyles(new URL("forms.css", import.meta.url));
+
+/** @typedef {Campaign["OwnConversation"]["arena"]} Arena */
+
+/** @type {[Arena, IconName][]} */
+const ARENAS = [
+  ["own_network", "users"],
+  ["workplace", "briefcase"],
+  ["online", "smartphone"],
+  ["neighbourhood", "house"],
+  ["door", "door-open"],
+  ["phone", "phone"],
+  ["member_activity", "calendar-days"],
+];
+const ARENAS_AT_FIRST = 4;
+const OPEN_DAYS = 14;
+const MAX_PER_DAY = 100;
+const NO_CHOICE = { value: "", label: "–" };
+
+/** A report without a response may have been saved, so the next form sends the same id. @type {string | null} */
+let unansweredId = null;
+
+/** @param {string} id */
+export function postVoid(id) {
+  unansweredId = null;
+  return post("/campaign/me/conversations/{conversation_id}/void", { path: { conversation_id: id }, body: {} });
+}
+
+/** @type {(id: string, day: string, values: Values) => Promise<{count: number}>} */
+async function send(id, day, values) {
+  const body = {
+    id,
+    arena: /** @type {Arena} */ (values.text("arena")),
+    held_on: values.optional("held_on") ?? day,
+    count: values.number("count"),
+    topics: values.all("topics").filter(Boolean),
+    campaign_id: values.optional("campaign_id"),
+  };
+  unansweredId = null;
+  try {
+    return await post("/campaign/me/conversations", { body });
+  } catch (error) {
+    if (error instanceof Unreachable) unansweredId = id;
+    throw error;
+  }
+}
+
+/** @param {Fields} fields */
+function countField(fields) {
+  const invalid = t("own_conversations.too_many", { limit: MAX_PER_DAY });
+  const input = () => /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("count")));
+  const look = { isIconOnly: true, isRepeatable: true };
+  return html`<div class="how-many">
+    ${button(t("own_conversations.fewer"), () => input().stepDown(), { ...look, icon: "minus" })}
+    ${fields.input("count", t("own_conversations.how_many"), { type: "number", value: 1, min: 1, max: MAX_PER_DAY, invalid })}
+    ${button(t("own_conversations.more"), () => input().stepUp(), { ...look, icon: "plus" })}
+  </div>`;
+}
+
+/** @type {(fields: Fields, campaigns: Campaign["OwnCampaign"][]) => unknown} */
+function onlineFields(fields, campaigns) {
+  const choices = [NO_CHOICE, ...campaigns.map(({ id, name }) => ({ value: id, label: name }))];
+  const options = { isOptional: true, invalid: t("own_conversations.other_campaign") };
+  return html`<p class="soft">${t("online.what_counts")}</p>
+    ${campaigns.length ? fields.select("campaign_id", t("own_conversations.campaign"), choices, options) : nothing}`;
+}
+
+/** @param {string} unit The name of the unit that the report counts for. */
+function openReport(unit) {
+  const [id, day] = [unansweredId ?? newId(), today()];
+  const topics = loadOnce(async () => {
+    const all = await getAll("/campaign/me/conversation-topics", {});
+    return topicOptions(all.filter((each) => !each.alias_of && !each.retired).map((each) => each.word));
+  });
+  const campaigns = loadOnce(() => get("/campaign/me/campaigns", {}));
+  let isOnline = false;
+  let isWhole = false;
+
+  /** @param {Fields} fields */
+  function arenaField(fields) {
+    const choices = (isWhole ? ARENAS : ARENAS.slice(0, ARENAS_AT_FIRST)).map(([value, name]) => ({
+      value,
+      label: html`${icon(name)}${t(`own_conversations.arena.${value}`)}`,
+    }));
+    const onChange = (/** @type {string} */ arena) => {
+      isOnline = arena === "online";
+      redraw();
+    };
+    return html`<div class="tiles">
+      ${fields.choices("arena", t("own_conversations.where"), choices, { value: "own_network", onChange })}</div>`;
+  }
+
+  /** @param {Fields} fields */
+  function dayField(fields) {
+    const days = { type: "date", value: day, min: addDays(day, -OPEN_DAYS), max: day };
+    if (isWhole) return fields.input("held_on", t("own_conversations.day"), days);
+    const showAll = () => {
+      isWhole = true;
+      redraw();
+      document.getElementById(fields.idOf("arena"))?.focus();
+    };
+    return button(t("own_conversations.elsewhere"), showAll, { variant: "tertiary" });
+  }
+
+  const topic = { isOptional: true, hint: t("own_conversations.topic_hint") };
+  return openForm({
+    title: t("own_conversations.report"),
+    submit: t("own_conversations.send"),
+    explain: ({ code }) => (code === "id_in_use" ? t("form.already_saved") : undefined),
+    // The topics' field does not wait for its choices, since the button below it must not move under a finger.
+    fields: (fields) => html`${arenaField(fields)}
+      ${isOnline ? onlineFields(fields, campaigns.value?.items ?? []) : nothing}
+      ${countField(fields)}
+      ${fields.select("topics", t("own_conversations.topic"), [NO_CHOICE, ...(topics.value ?? [])], topic)}
+      ${dayField(fields)}`,
+    async save(values) {
+      const { count } = await send(id, day, values);
+      return { done: t("own_conversations.reported", { count, unit }), undo: () => postVoid(id) };
+    },
+  });
+}
+
+/**
+ * The button that opens the form. Only confirmed members can report, but it also works while the register is down.
+ * @param {{value: Membership["MeResponse"] | undefined, error: unknown}} own
+ */
+export function reportButton({ value: me, error }, isMain = true) {
+  if (!(me ? me.confirmed_at : error)) return nothing;
+  const open = () => openReport(me?.unit_name ?? t("own_conversations.unknown_unit"));
+  const variant = isMain ? "primary" : "secondary";
+  return html`<div class="main-action">${button(t("own_conversations.report"), open, { variant, icon: "messages-square" })}</div>`;
+}

@@ -120,6 +120,14 @@ def test_quick_clicks_in_two_tabs_complete_the_course_for_other_members(
         expect_counters(tab, "courses_completed", before, 8)
 
 
+def test_page_opens_with_at_most_three_events_of_a_kind(page: Page, embedded: System) -> None:
+    for _ in range(4):
+        Member(embedded, DEMO_BRANCH)
+    embedded.settle()
+    page.goto("/demo/events")
+    expect(page.locator(".latest li", has_text="member_joined")).to_have_count(3)
+
+
 def test_event_is_not_shown_as_counted_until_metrics_says_so(page: Page, embedded: System) -> None:
     before = read_counters(embedded, "conversations")
     old_lag = ok(embedded.call("GET", "metrics", "/freshness"))
@@ -130,11 +138,13 @@ def test_event_is_not_shown_as_counted_until_metrics_says_so(page: Page, embedde
     expect(page.get_by_role("alert")).to_contain_text("No answer from metrics")
     status = page.get_by_role("status")
     expect(status).to_have_text("Published, but not yet counted")
+    expect(page.locator(".latest")).not_to_contain_text("not yet counted")
 
     # A counter that moves is no proof, because another event could have moved it.
     page.unroute("**/metrics/*")
     expect_counters(page, "conversations", before, 1)
     expect(status).to_have_text("Published, but not yet counted")
+    expect(page.locator(".latest li").first).to_contain_text("not yet counted")
     page.unroute("**/metrics/freshness")
     expect(status).to_contain_text("Seen on the goal board")
 

@@ -31,6 +31,7 @@ export const LANES = /** @type {const} */ ([
  * @property {string} [id] The request's id, which is missing if the event was caused elsewhere.
  * @property {{path: string, body: object}} [request]
  * @property {boolean} [isRepeated] Whether the service has recognised the request as a repetition.
+ * @property {boolean} [isWaiting] Whether metrics has answered, and had not handled the event.
  * @property {Campaign["FeedEvent"]} [event]
  * @property {number} [sentAt]
  * @property {number} [publishedAt]

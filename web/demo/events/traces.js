@@ -31,7 +31,8 @@ function timeOrDay(time) {
 
 /** @param {Published} trace */
 function row(trace) {
-  const { event, lane, step } = trace;
+  const { event, lane, step, isWaiting } = trace;
+  const uncounted = isWaiting ? t("events.uncounted") : nothing;
   const select = () => {
     state.selected = trace;
     redraw();
@@ -39,7 +40,7 @@ function row(trace) {
   return html`<li><button class="entry" aria-pressed=${trace === state.selected} @click=${select}>
     <time class="soft" datetime=${event.time}>${timeOrDay(event.time)}</time>
     <code>${lane.event}</code>
-    <span class="soft">${step === "counted" ? state.unitNames.get(event.data.unit) : t("events.uncounted")}</span>
+    <span class="soft">${step === "counted" ? state.unitNames.get(event.data.unit) : uncounted}</span>
   </button></li>`;
 }
 

@@ -97,7 +97,11 @@ async function readFeed(lane) {
   cursor.after = page.next;
   for (const event of page.items) addEvent(lane, event, event.position > cursor.start);
   state.latest.sort((first, second) => Date.parse(second.event.time) - Date.parse(first.event.time));
-  state.latest.splice(LISTED_EVENTS);
+  // The demo is filled one kind of event at a time, so its last kind would fill the whole list.
+  const { start } = cursor;
+  const history = state.latest.filter((trace) => trace.lane === lane && trace.event.position <= start);
+  const surplus = history.slice(LISTED_EVENTS / LANES.length);
+  state.latest = state.latest.filter((trace) => !surplus.includes(trace)).slice(0, LISTED_EVENTS);
 }
 
 /** @type {(lane: Lane, event: Campaign["FeedEvent"], isNew: boolean) => void} */
@@ -148,6 +152,7 @@ async function confirmCounted() {
   const [waiting, askedAt] = [uncounted(), performance.now()];
   const lag = await withToken((token) => get("/metrics/freshness", { token }));
   const counted = waiting.filter((trace) => isHandled(trace, lag, askedAt));
+  for (const trace of waiting) trace.isWaiting = !counted.includes(trace);
   if (!counted.length) return;
   await readBoards();
   confirmedBoards = state.boards;

@@ -12,16 +12,16 @@ import { button } from "./layout.js";
 import { reloadAll, reloadChanged } from "./loading.js";
 
 /**
- * What a change did, and how to take it back. `address` is the page of what it made.
+ * What a change did, and how to take it back. `address` is the page of what it made, and `next` a button for the next step.
  * `rowId` keeps a paged list at that row. Give it only if the change affects no other row, and does not move it up.
- * @typedef {{done: string, address?: string, rowId?: string, undo?: () => Promise<unknown>}} Outcome
+ * @typedef {{done: string, address?: string, next?: Content, rowId?: string, undo?: () => Promise<unknown>}} Outcome
  */
 
 const CARRIED = "notice";
 const SLOW_MS = 1500;
 const SLOW_RELOAD_MS = 300;
 
-/** @type {{text: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
+/** @type {{text: Content, next?: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 let isBusy = false;
@@ -40,7 +40,9 @@ export async function report(outcome) {
   await reloadChanged(outcome?.rowId);
   clearTimeout(slow);
   const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
-  current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo, rowId: outcome.rowId } : null;
+  current = outcome
+    ? { text: html`${outcome.done}${link}`, next: outcome.next, undo: outcome.undo, rowId: outcome.rowId }
+    : null;
   redraw();
   keepFocus();
 }
@@ -136,10 +138,11 @@ function dismiss() {
 /** @param {Dialog} [dialog] Without it, the page's notice. */
 export function notice(dialog) {
   if (dialog !== (isOpen(origin) ? origin : undefined)) return nothing;
-  const { text, undo, isUpdating, colour = "success" } = current ?? {};
+  const { text, next, undo, isUpdating, colour = "success" } = current ?? {};
   return html`
     <div class="notice ${isUpdating ? "updating" : ""}" role="status" data-color=${colour}>
       ${text ? html`<p>${text}</p>` : nothing}
+      ${next ?? nothing}
       ${undo ? button(t("action.undo"), () => takeBack(undo), { icon: "undo-2" }) : nothing}
       ${text && !isUpdating ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
     </div>`;

@@ -48,13 +48,16 @@ let paidUntil = `${addDays(today(), 61).slice(0, 4)}-12-31`;
  * @param {Fee} member
  * @param {string | null} day
  */
-async function save({ id, name, paid_until: before, revision }, day) {
+async function save(member, day) {
+  const { id, name, paid_until: before, revision } = member;
   /** The revision lets an earlier day, or an undo, lower the fee. @param {Membership["FeeRequest"]} body */
   const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
   const saved = await set({ paid_until: day, revision });
   const done = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
   const undo = () => set({ paid_until: before, revision: saved.revision });
-  return { done: saved.awaits_reinstatement ? t("fees.awaits", { name }) : done, undo, rowId: id };
+  if (!saved.awaits_reinstatement) return { done, undo, rowId: id };
+  const next = button(t("fees.reinstate"), () => act(() => reinstate(member)), { variant: "primary" });
+  return { done: t("fees.awaits", { name }), next, undo, rowId: id };
 }
 
 /**

@@ -95,7 +95,7 @@ class DebtorPage(AudiencePage):
     """A page of the members whose fee is overdue, with the day on which a reminder became due.
 
     `stale` counts those who are left out because their branch has not recorded fees lately.
-    `to_end` are the lapsed members whose memberships can be ended, also among the stale.
+    `to_end` are the lapsed members whose memberships can be ended. It and `due_on` have the stale.
     """
 
     due_on: dict[str, date]

@@ -10,6 +10,41 @@ from infra.contracts.call import Call
 from infra.programme.tree import Tree
 from infra.validation.fields import Text, UnitCode
 
+SCOPES_OF_ACTIONS: Mapping[str, str] = {
+    "check_expelled": "membership:personal",
+    "confirm_board": "membership:appoint",
+    "call_newcomers": "membership:welcome",
+    "decide_applications": "membership:write",
+    "answer_hosts": "campaign:activities",
+    "reinstate_members": "membership:fees",
+    "report_activities": "campaign:activities",
+    "record_completions": "training:write",
+    "record_fees": "membership:fees",
+    "remind_of_fee": "membership:fees",
+    "end_lapses": "membership:write",
+    "print_report": "metrics:targets",
+    "set_targets": "metrics:targets",
+    "hold_meeting": "membership:appoint",
+    "enter_board": "membership:appoint",
+    "answer_consultation": "membership:organise mail:send",
+    "invite_to_course": "training:write",
+    "plan_course": "training:write",
+    "offer_course": "training:write",
+    "call_prospects": "membership:welcome",
+    "handle_proposals": "membership:organise mail:send",
+    "plan_activity": "campaign:activities",
+    "call_members": "membership:welcome",
+    "fill_role": "membership:appoint",
+    "read_nominations": "membership:nominations",
+    "confirm_boards_below": "membership:appoint",
+    "support_branches": "metrics:targets",
+    "knock": "campaign:write",
+    "talk": "campaign:write",
+    "plan": "campaign:activities",
+    "teach": "training:write",
+}
+"""The scopes of the screen on which each thing is done."""
+
 
 def year_turn_ends_on(today: date) -> date:
     """Return the last day on which this year's overview lists the steps of the year's turn."""
@@ -20,8 +55,8 @@ def year_turn_ends_on(today: date) -> date:
 class WeekRequest:
     """A request for the data for `unit`'s weekly mail. `children` adds its open child units.
 
-    With `skip_branch_work`, the services leave out the people who await a call or a course, and
-    the goals' paces.
+    With `skip_branch_work`, the services leave out the goals' paces, the free seats, and the
+    chores for which a unit below has an officer.
     """
 
     unit: UnitCode
@@ -45,9 +80,8 @@ class Group:
 class PeopleFacts:
     """The people and vacant roles in a unit that need attention, for its weekly mail.
 
-    `newcomers` and `prospects` are waiting for a call, `owed` must be offered the course for new
-    members, and `willing` have volunteered for a small task. Each of these groups includes
-    subunits, and is None if it is empty. `willing` is only counted when a role is vacant.
+    `chores` has the people who wait for an officer, also in subunits, by the kind of thing to do.
+    `willing` have volunteered for a small task, and are only counted when a role is vacant.
 
     `like_expelled` counts the pairs of a current and an expelled member on the unit's duplicates
     list. It is 0 if the request includes child units, because such a pair is never overdue.
@@ -60,13 +94,9 @@ class PeopleFacts:
     """
 
     unit: UnitCode
-    newcomers: Group | None = None
-    prospects: Group | None = None
-    owed: Group | None = None
+    chores: dict[str, Group] = field(default_factory=dict)
     willing: Group | None = None
     like_expelled: int = 0
-    lapsed: Group | None = None
-    """The members who have not paid their fee within the lapse period."""
     vacancies: list[str]
     vacated_on: date | None = None
     expired_terms: Group | None = None
@@ -79,12 +109,15 @@ class PeopleFacts:
 class PeopleOfUnits:
     """The facts of each requested unit, starting with the unit that the request names.
 
-    The other fields are about that unit. The last two are set only at the turn of the year.
+    The other fields are about that unit. The last two are set only at the turn of the year, and
+    `records_fees` never above the branches, whose lapses would otherwise look done.
     """
 
     items: list[PeopleFacts]
     waiting: dict[str, int] = field(default_factory=dict)
     """How many records wait for an officer, by the kind of thing to do."""
+    passed_up: dict[str, list[UnitCode]] = field(default_factory=dict)
+    """The branches that have a chore but no officer for it, by the kind of thing to do."""
     records_fees: bool = False
     first_term_ends_on: date | None = None
 

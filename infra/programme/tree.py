@@ -75,10 +75,12 @@ class Tree:
         """Return the sorted codes of the unit's direct children."""
         return list(self._children.get(code, ()))
 
-    def subtree(self, code: str) -> list[str]:
+    def subtree(self, code: str, without: Collection[str] = ()) -> list[str]:
+        """Return the unit and its descendants, except descendants in `without` and theirs."""
         codes = [code]
         for child in self.children(code):
-            codes.extend(self.subtree(child))
+            if child not in without:
+                codes.extend(self.subtree(child, without))
         return codes
 
     def population(self, code: str) -> int | None:

@@ -1,7 +1,7 @@
 """Mail's RPC calls to the other services."""
 
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
@@ -145,6 +145,12 @@ class Lookups:
             now = time.monotonic()
             self.backoff_until[call.service] = now + (now - started)
             raise
+
+
+def debtor_pages(lookups: Lookups, units: list[str]) -> Iterator[recipients.DebtorPage]:
+    yield (page := lookups.debtor_page(AudienceRequest(units=units)))
+    while page.next:
+        yield (page := lookups.debtor_page(AudienceRequest(units=units, after=page.next)))
 
 
 def gather_week(

@@ -260,6 +260,5 @@ class Party:
             "set_targets": today.month in (11, 12, 1) and has_turn and not is_divided,
             "confirm_board": unit in expired,
             "confirm_boards_below": expired.intersection(children),
-            "end_lapses": self.lapsed(unit),
         }
         return {task for task, due in is_due.items() if due}

@@ -71,15 +71,12 @@ years_without_target = [{EXEMPT_YEAR}]
 
 """
 TARGETS_OF_A_BRANCH = {"recruited": 3, "chats": 20, "members": 9, "left": 2}
-YEARLY_TASKS = {
-    *("print_report", "set_targets", "end_lapses"),
-    *("confirm_board", "confirm_boards_below"),
-}
+YEARLY_TASKS = {"print_report", "set_targets", "confirm_board", "confirm_boards_below"}
 
 
 def topic_of(mail: Message) -> str:
-    """Return the subject, or the text of a membership notice, since those share one subject."""
-    if mail["Subject"] != "Your membership has changed":
+    """Return the subject, or the text of a membership notice, since a subject may recur."""
+    if not mail["Subject"].startswith("Your membership has "):
         return mail["Subject"]
     return next(
         str(part.get_payload()) for part in mail.walk() if part.get_content_type() == "text/plain"
@@ -304,17 +301,32 @@ class Life:
                 self.compare(f"annual report of {unit}", {n: left[n] for n in expected}, expected)
                 step = {"unit": unit, "step": "print_report", "is_skipped": True}
                 self.call("PUT", "mail", "/week/steps", **step)
-            case "end_lapses":
-                self.end_lapses(unit)
+
+    def compare_lapse_advice(self, unit: str) -> None:
+        """Nobody is ever reminded here, so ending must wait unless only officers have lapsed."""
+        party, week = self.party, self.call("GET", "mail", f"/week?unit={unit}")
+        lines = week["year_turn"] + week["things"]
+        states = {each["state"] or "open" for each in lines if each["kind"] == "end_lapses"}
+        expected = set()
+        # Every branch has a convenor, so no lapses go to the units above.
+        if lapsed := unit in party.branches and party.lapsed(unit):
+            waiting = {"later"} if party.today.month <= 4 else set()
+            expected = {"open"} if all(map(party.holds_role, lapsed)) else waiting
+        self.compare(f"advice on lapses in {unit}", states - {"done"}, expected)
+        self.seen |= states
 
     def read_tasks(self, *, does_them: bool) -> None:
+        for unit in self.party.units:
+            self.compare_lapse_advice(unit)
+        if does_them:
+            self.end_lapses(PARTY)
         for unit in self.party.units:
             week = self.call("GET", "mail", f"/week?unit={unit}")
             listed = [each for each in week["things"] if not each["state"]]
             steps = [each for each in week["year_turn"] if each["state"] == "open"]
             # The model follows the report and the targets only until the end of January.
             is_january = self.party.today.month == 1
-            listed += [each for each in steps if is_january or each["kind"] == "end_lapses"]
+            listed += steps if is_january else []
             things = [each for each in listed if each["kind"] in YEARLY_TASKS]
             kinds = {each["kind"] for each in things}
             self.compare(f"tasks of {unit}", kinds, self.party.tasks(unit))
@@ -441,6 +453,7 @@ def test_goal_boards_agree_with_a_plain_model_for_three_years(
     statuses = {"met", "on_pace", "behind", "missed", "too_early", "no_target"}
     assert life.seen >= {
         "lapsed",
+        "later",
         "provisional",
         "carried_from",
         "erased",

@@ -99,7 +99,7 @@ class FakeLookups:
     def debtor_page(self, request: AudienceRequest) -> DebtorPage:
         page = self.audience_page(request)
         due_on = dict.fromkeys(map(str, page.ids), self.reminder_due_on)
-        return DebtorPage(**vars(page), due_on=due_on, stale=0, to_end=[], fee=Fee())
+        return DebtorPage(**vars(page), due_on=due_on, stale=0, to_end=page.ids, fee=Fee())
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
         units = {self.merged_into.get(each, each) for each in audience["units"]}

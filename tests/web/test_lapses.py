@@ -1,4 +1,4 @@
-"""The registrar is told of lapsed memberships, ends them in one action, and undoes that."""
+"""The registrar ends lapsed memberships in one action despite a warning, and undoes that."""
 
 import re
 
@@ -21,9 +21,12 @@ def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: S
     sign_in(page, embedded, "registrar", BRANCH)
     page.goto("/")
     # The registrar has never paid either.
-    page.get_by_role("link", name="3 medlemskap har förfallit").click()
+    expect(page.get_by_role("button", name="Påminn 3 medlemmar om avgiften")).to_be_visible()
+    expect(main).not_to_contain_text("har förfallit")
+    page.goto("/fees?list=lapsed")
 
     click(page, "Avsluta förfallna medlemskap")
+    expect(dialog).to_contain_text("Det är för tidigt: 2 av dem")
     expect(dialog).to_contain_text(f"2 under {year}.")
     expect(dialog).to_contain_text("En förtroendevald hoppas över: Kim Öst")
     check_accessibility(page)

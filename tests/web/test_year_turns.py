@@ -20,6 +20,7 @@ from tests.web.conftest import check_accessibility, expect_on_board
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.steps.days import on_day, sign_in_again
+from tests.web.steps.mailbox import wait_for_mail
 from tests.web.steps.members import choose_search_result
 
 OLD_YEAR = clock.today().year
@@ -135,6 +136,15 @@ def enter_new_board(page: Page, branch: Branch) -> None:
     invitation_sent_to(branch.system, successor.email)
 
 
+def remind_of_fee(branch: Branch) -> None:
+    """Nobody is reminded unless their branch has lately recorded a payment."""
+    system, fee = branch.system, {"paid_until": f"{NEW_YEAR + 1}-12-31"}
+    ok(system.call("PATCH", "membership", f"/members/{branch.chair.member_id}", fee))
+    ok(system.call("POST", "mail", "/fee-reminders", {"unit": BRANCH}))
+    for leaver in branch.leavers:
+        wait_for_mail(system, leaver.email, "vi har ingen betalning registrerad")
+
+
 def end_lapsed_memberships(page: Page, branch: Branch) -> None:
     sign_in_again(page, branch.registrar)
     page.goto("/")
@@ -142,6 +152,8 @@ def end_lapsed_memberships(page: Page, branch: Branch) -> None:
     click(page, "Avsluta förfallna medlemskap")
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text(f"2 under {OLD_YEAR}")
+    expect(dialog).to_contain_text("mejlades 15 nov")
+    expect(dialog).not_to_contain_text("för tidigt")
     click(dialog, "Avsluta medlemskapen")
     expect(page.get_by_text("Inget medlemskap har förfallit.")).to_be_visible()
     page.goto("/members?list=left")
@@ -175,6 +187,8 @@ def test_year_turns(browser: Browser, tmp_path: Path) -> None:
     with on_day(browser, system, date(NEW_YEAR, 3, 18)) as page:
         print_voting_roll(page, branch)
         enter_new_board(page, branch)
+    with on_day(browser, system, date(NEW_YEAR, 11, 15)):
+        remind_of_fee(branch)
     with on_day(browser, system, date(NEW_YEAR + 1, 2, 1)) as page:
         end_lapsed_memberships(page, branch)
     with on_day(browser, system, date(NEW_YEAR + 3, 2, 1)) as page:

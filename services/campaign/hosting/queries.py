@@ -46,17 +46,10 @@ def get_hosting(session: Session, tree: Tree, unit: str, boards: Collection[str]
     """Return what waits for a unit, and for those below it where nobody may plan activities."""
     seats = select(BoardSeat.unit).where(BoardSeat.role.in_(PLANNING_ROLES))
     seats = seats.where(BoardSeat.started_on <= clock.today(), BoardSeat.ended_on.is_(None))
-    units = _with_unstaffed(tree, unit, set(session.scalars(seats.distinct())))
+    units = tree.subtree(unit, without=set(session.scalars(seats.distinct())))
     waiting = session.scalars(offers.select_waiting().where(HostOffer.unit.in_(units)))
     own = select(func.count()).where(Activity.unit == unit, is_visible_to_boards(boards))
     return Hosting(
         offers=[offers.describe_offer(session, each) for each in waiting],
         unreported=session.scalars(own.where(stage_conditions()["unreported"])).one(),
     )
-
-
-def _with_unstaffed(tree: Tree, unit: str, staffed: set[str]) -> list[str]:
-    units = [unit]
-    for child in set(tree.children(unit)) - staffed:
-        units += _with_unstaffed(tree, child, staffed)
-    return units

@@ -1,5 +1,6 @@
 """Previews and builds a reminder of the fee. Its sender chooses neither text nor recipients."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
@@ -8,18 +9,18 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import DEFAULT_LANGUAGE
-from infra.contracts.recipients import AudienceRequest, DebtorPage
+from infra.contracts.recipients import DebtorPage
 from infra.core.ids import new_id
 from infra.database import Database
 from infra.database.idempotent_create import digest
 from infra.localisation import clock
 from infra.validation.fields import MAX_LINE_LENGTH, NewId, Text, UnitCode
 from services.mail.choices.preferences import unsubscribed
-from services.mail.lookups import Lookups
+from services.mail.choices.reminder_limit import INTERVAL, count_unwarned, last_reminded
+from services.mail.lookups import Lookups, debtor_pages
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message, new_message
-from services.mail.sending.reminder_limit import INTERVAL, last_reminded
 from services.mail.texts.templates import render, template_for, with_payment_link
 from services.mail.this_week.rules import Thing
 
@@ -40,6 +41,7 @@ class FeeReminderPreview:
 
     Of the lapsed members whose memberships can be ended, `lapsed_unreminded` have been sent no
     e-mail reminder, and the latest one to any of the others was sent on `lapsed_reminded_on`.
+    `lapsed_unwarned` have not yet had 30 days to answer a last reminder, so do not end them.
     """
 
     subject: Annotated[str, Text(max_length=10_000)]
@@ -51,15 +53,14 @@ class FeeReminderPreview:
     stale: int = 0
     is_due: bool = False
     lapsed_unreminded: int = 0
+    lapsed_unwarned: int = 0
     lapsed_reminded_on: date | None = None
 
 
 def preview_reminder(
     database: Database, lookups: Lookups, unit: str, unit_name: str = ""
 ) -> FeeReminderPreview:
-    pages = [lookups.debtor_page(AudienceRequest(units=[unit]))]
-    while after := pages[-1].next:
-        pages.append(lookups.debtor_page(AudienceRequest(units=[unit], after=after)))
+    pages = list(debtor_pages(lookups, [unit]))
     with database.read_only() as session:
         template = template_for(session, "fee_reminder", DEFAULT_LANGUAGE)
         subject, text = render(template, vars(pages[0].fee) | {"unit": unit_name})
@@ -67,21 +68,24 @@ def preview_reminder(
         preview = FeeReminderPreview(subject=subject, text=text)
         for page in pages:
             _count_page(session, preview, page)
+            preview.lapsed_unwarned += count_unwarned(session, page)
     return preview
 
 
-def suggest_reminder(database: Database, lookups: Lookups, unit: str) -> list[Thing]:
+def suggest_reminder(
+    database: Database, lookups: Lookups, unit: str, branches: Sequence[str] = ()
+) -> list[Thing]:
     """Suggest a reminder if one is due on the first page of debtors. With more, give no count."""
-    page = lookups.debtor_page(AudienceRequest(units=[unit]))
+    page = next(debtor_pages(lookups, [*branches] or [unit]))
     preview = FeeReminderPreview(subject="", text="")
-    just_ordered = select(Message.id).filter_by(kind="fee_reminder", is_prepared=False, unit=unit)
+    just_ordered = select(Message.id).filter_by(kind="fee_reminder", is_prepared=False)
     with database.read_only() as session:
-        if not session.scalar(just_ordered):
+        if not session.scalar(just_ordered.where(Message.unit.in_([unit, *branches]))):
             _count_page(session, preview, page)
     count = 0 if page.next else preview.recipients + preview.letters
     if preview.is_due:
-        return [Thing(kind="remind_of_fee", count=count)]
-    return [Thing(kind="record_fees")] if page.stale else []
+        return [Thing(kind="remind_of_fee", count=count, branches=[*branches])]
+    return [Thing(kind="record_fees", branches=[*branches])] if page.stale else []
 
 
 def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:

@@ -19,6 +19,7 @@ from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import unsubscribed
+from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Reason
 from services.mail.messages.deliveries import (
@@ -30,7 +31,6 @@ from services.mail.messages.deliveries import (
 )
 from services.mail.messages.kinds import QUESTIONS
 from services.mail.messages.models import Message, restored_at
-from services.mail.sending.reminder_limit import lock_reminded
 from services.mail.sending.screening import EXPIRED, outcome_for_all
 from services.mail.texts.contents import is_outdated, skip_cancelled_date
 from services.mail.texts.phrases import PHRASES

@@ -14,11 +14,11 @@ from infra.database.job_records import is_not_skipped, take_unless_failed
 from infra.localisation import clock
 from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed
+from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.kinds import QUESTIONS
 from services.mail.messages.models import Message, morning_of
-from services.mail.sending.reminder_limit import lock_reminded
 from services.mail.sending.stopping import pause_if_unauthorised
 
 MAX_MESSAGES = 20

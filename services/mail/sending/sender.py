@@ -22,6 +22,7 @@ from infra.observability import outages
 from infra.security.encryption import Cipher
 from infra.security.link_tokens import digest, new_token
 from services.mail.choices.preferences import resubscribed, unsubscribed
+from services.mail.choices.reminder_limit import claim_reminder
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import claim_copy
@@ -30,7 +31,6 @@ from services.mail.messages.models import Message, restored_at
 from services.mail.sending import quota, relay
 from services.mail.sending.composing import Composer
 from services.mail.sending.refusals import Refusal
-from services.mail.sending.reminder_limit import claim_reminder
 from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
     ConnectionExhausted,

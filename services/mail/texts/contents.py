@@ -157,7 +157,7 @@ class ContentReader:
         """Return the Monday mail's content for each officer who has something to do."""
         if message.due_at + WEEK_MAX_WAIT < clock.now():
             return {}
-        week = read_week(self.lookups, self.tree, unit)
+        week = read_week(self.database, self.lookups, self.tree, unit)
         if week.missing:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
         if week.not_started:

@@ -20,8 +20,8 @@ PAGES = {
     "check_expelled": "/members/duplicates?list=expelled&",
     "print_report": "/annual-report?year={year}&",
     "set_targets": "/goals/targets?year={year}&",
-    "call_newcomers": "/calls?list=newcomers&",
-    "call_prospects": "/calls?list=prospects&",
+    "call_newcomers": "/calls?",
+    "call_prospects": "/calls?",
     "confirm_board": "/roles/new-board?",
     "end_lapses": "/fees?list=lapsed&",
     "answer_consultation": "/consultations?",
@@ -41,6 +41,7 @@ def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: st
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
+        title += texts["others"]["one" if thing.others == 1 else "title"] if thing.others else ""
         lines = [f"{number}. {title}", _reason(thing, texts)]
         lines = [line.format_map(_values(thing, phrases)) for line in lines]
         page = PAGES.get(thing.remedy or name, "/?").format(year=thing.year)
@@ -64,7 +65,7 @@ def _values(thing: Thing, phrases: Phrases) -> dict[str, object]:
     def day(value: date | None) -> str:
         return phrases.format_day(value).split(" ", 1)[1] if value else ""
 
-    values = {"count": thing.count, "day": day(thing.day), "year": thing.year}
+    values = vars(thing) | {"day": day(thing.day)}
     values["role"] = phrases.roles.get(thing.role or "", "")
     if thing.seats:
         values |= {"place": thing.seats.place or phrases.online, "on": day(thing.seats.starts_on)}

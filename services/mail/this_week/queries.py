@@ -6,11 +6,12 @@ from typing import Any
 
 from infra.contracts import weeks
 from infra.contracts.weeks import Calendar, Calendars, WeekRequest
+from infra.database import Database
 from infra.domain.organisation.role_scopes import scopes_of_roles
-from infra.domain.organisation.roles import LEADERS
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from services.mail.lookups import Lookups, WeekCall, gather_week
+from services.mail.choices.reminder_limit import count_unwarned
+from services.mail.lookups import Lookups, WeekCall, debtor_pages, gather_week
 from services.mail.this_week.rules import (
     MAILED_ABOVE_BRANCHES,
     MAILED_IN_BRANCHES,
@@ -21,6 +22,8 @@ from services.mail.this_week.rules import (
     UndoneResponse,
     WeekResponse,
     by_urgency,
+    chore,
+    join_calls,
     may_do,
     things_to_do,
 )
@@ -33,39 +36,38 @@ WEEK_CALLS: Mapping[Source, WeekCall] = {
     "metrics": weeks.GET_METRICS_WEEK,
 }
 ABOVE_BRANCHES = ("party", "district")
-BRANCH_WORK = (
-    "call_newcomers",
-    "call_prospects",
-    "call_members",
-    "offer_course",
-    "catch_up",
-    "remind_of_fee",
-    "reinstate_members",
-)
 
 Responses = dict[Source, Any]
 """Each service's response, or None if it was unavailable."""
 
 
-def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = ()) -> WeekResponse:
-    """Return all of a unit's things and yearly steps, from which `list_for_reader` chooses.
-
-    Counting the work of all branches is slow, so a district's or the party's week includes it only
-    if the reader has a role other than a leader's, such as welcome officer.
-    """
-    is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
-    request = WeekRequest(unit=unit, skip_branch_work=not is_local and not _specialities(roles))
+def read_week(database: Database, lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
+    """Return all of a unit's things and yearly steps, from which `list_for_reader` chooses."""
+    is_above = tree.check_known(unit).kind in ABOVE_BRANCHES
+    request = WeekRequest(unit=unit, skip_branch_work=is_above)
     responses = _fetch_all(lookups, request, list(WEEK_CALLS))
     facts = _facts(tree, unit, responses)
+    if lapses := chore(facts, "end_lapses"):
+        is_too_early = _is_too_early_to_end(database, lookups, lapses.branches or [unit])
+        facts = replace(facts, is_too_early_to_end=is_too_early)
     missing = _missing(responses)
     steps: list[Thing] = []
     if not missing and not facts.not_started:
         steps = list_steps(
             facts, responses["membership"], responses["campaign"], responses["metrics"]
         )
+    things = join_calls(things_to_do(facts))
     return WeekResponse(
-        things=things_to_do(facts), year_turn=steps, not_started=facts.not_started, missing=missing
+        things=things, year_turn=steps, not_started=facts.not_started, missing=missing
     )
+
+
+def _is_too_early_to_end(database: Database, lookups: Lookups, units: list[str]) -> bool:
+    for page in debtor_pages(lookups, units):
+        with database.read_only() as session:
+            if count_unwarned(session, page):
+                return True
+    return False
 
 
 def list_for_reader(
@@ -79,22 +81,11 @@ def list_for_reader(
     return replace(week, things=by_urgency(things), year_turn=steps, skipped=skipped)
 
 
-def is_shown(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
-    """Whether the overview shows a thing to an officer with these roles.
-
-    Above the branches, the branches' own work is shown only to the officers who specialise in it,
-    such as a district's welcome officer, so that the leaders see their own level's actions.
-    """
-    if unit_kind in ABOVE_BRANCHES and thing.kind in BRANCH_WORK:
-        roles = _specialities(roles)
-    return may_do(thing, scopes_of_roles(roles))
-
-
 def is_mailed(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
     """Whether Monday's mail has a thing. Last year's activities belong to the annual report."""
     kinds = MAILED_ABOVE_BRANCHES if unit_kind in ABOVE_BRANCHES else MAILED_IN_BRANCHES
     precedes_report = thing.kind == "report_activities" and thing.state is not None
-    return (thing.kind in kinds or precedes_report) and is_shown(unit_kind, roles, thing)
+    return (thing.kind in kinds or precedes_report) and may_do(thing, scopes_of_roles(roles))
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
@@ -110,10 +101,6 @@ def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
         things = things_to_do(_facts(tree, code, responses))
         items.append(UndoneOfUnit(unit=code, things=[each for each in things if each.is_undone]))
     return UndoneResponse(items=items, missing=_missing(responses))
-
-
-def _specialities(roles: Collection[str]) -> list[str]:
-    return [role for role in roles if role not in LEADERS]
 
 
 def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:
@@ -152,6 +139,7 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         targets_year=goals and goals.targets_year,
         unreported=calendars and calendars.unreported,
         unreported_sessions=training and training.unreported,
+        passed_up=people.passed_up if people else {},
         waiting=(people.waiting if people else {}) | (calendars.waiting if calendars else {}),
     )
 

@@ -8,6 +8,7 @@ from typing import Literal, get_args
 from uuid import UUID
 
 from infra.contracts.weeks import (
+    SCOPES_OF_ACTIONS,
     WEEKLY_COUNTERS,
     Calendar,
     GoalPace,
@@ -65,12 +66,16 @@ class Thing:
     for `catch_up` it is how many are needed each week to reach `goal`. `day` is the action's key
     date, such as a deadline, and `year` is the year of the report or the targets.
 
+    `others` counts the rest of the call list, which has only one line. A chore that a district or
+    the party gets because some branches have no officer for it names these in `branches`.
+
     `is_undone` means overdue: the action has waited for more than a week, or is past its deadline.
     Only a step of the turn of the year has a `state`, which is `later` if it cannot be done yet.
     """
 
     kind: Kind
     count: int = 0
+    others: int = 0
     day: date | None = None
     year: int | None = None
     role: str | None = None
@@ -124,40 +129,8 @@ BEHIND_SHARE = 0.9
 MIN_WEEKS_TO_CATCH_UP = 4
 """Catching up on a goal is suggested only if at least this many weeks of the year remain."""
 
-SCOPES_OF_ACTIONS: Mapping[Kind | Remedy, str] = {
-    "check_expelled": "membership:personal",
-    "confirm_board": "membership:appoint",
-    "call_newcomers": "membership:welcome",
-    "decide_applications": "membership:write",
-    "answer_hosts": "campaign:activities",
-    "reinstate_members": "membership:fees",
-    "report_activities": "campaign:activities",
-    "record_completions": "training:write",
-    "record_fees": "membership:fees",
-    "remind_of_fee": "membership:fees",
-    "end_lapses": "membership:write",
-    "print_report": "metrics:targets",
-    "set_targets": "metrics:targets",
-    "hold_meeting": "membership:appoint",
-    "enter_board": "membership:appoint",
-    "answer_consultation": "membership:organise mail:send",
-    "invite_to_course": "training:write",
-    "plan_course": "training:write",
-    "offer_course": "training:write",
-    "call_prospects": "membership:welcome",
-    "handle_proposals": "membership:organise mail:send",
-    "plan_activity": "campaign:activities",
-    "call_members": "membership:welcome",
-    "fill_role": "membership:appoint",
-    "read_nominations": "membership:nominations",
-    "confirm_boards_below": "membership:appoint",
-    "support_branches": "metrics:targets",
-    "knock": "campaign:write",
-    "talk": "campaign:write",
-    "plan": "campaign:activities",
-    "teach": "training:write",
-}
-"""The scopes of the screen on which each thing is done."""
+CALLS: Collection[Kind] = ("call_newcomers", "call_prospects", "call_members")
+CHORES: Collection[Kind] = (*CALLS, "decide_applications", "reinstate_members", "remind_of_fee")
 
 SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": "plan_course"}
 """The things that would be repeated by the advice on how to catch up on a goal."""
@@ -202,6 +175,8 @@ class Facts:
     unreported_sessions: UnreportedSessions | None = None
     waiting: Mapping[str, int] = field(default_factory=dict)
     """The counts for the kinds that need no rule, because they are listed whenever any wait."""
+    passed_up: Mapping[str, list[str]] = field(default_factory=dict)
+    is_too_early_to_end: bool = False
 
     @property
     def not_started(self) -> bool:
@@ -233,35 +208,23 @@ def set_targets(facts: Facts) -> Thing | None:
     return Thing(kind="set_targets", year=facts.targets_year) if facts.targets_year else None
 
 
-def call_newcomers(facts: Facts) -> Thing | None:
-    """Suggest calling the new members who wait for their welcome call."""
-    if not facts.people or not (waiting := facts.people.newcomers):
+def chore(facts: Facts, kind: Kind) -> Thing | None:
+    """Suggest seeing to the people who wait for an officer, for example for a call."""
+    if not facts.people or not (waiting := facts.people.chores.get(kind)):
         return None
-    is_undone = waiting.first_on + WEEK < facts.today
-    return Thing(
-        kind="call_newcomers", count=waiting.count, day=waiting.first_on, is_undone=is_undone
-    )
-
-
-def call_prospects(facts: Facts) -> Thing | None:
-    """Suggest calling the prospects (people interested in joining) whom nobody has called."""
-    if not facts.people or not (waiting := facts.people.prospects):
-        return None
-    is_undone = waiting.first_on + WEEK < facts.today
-    return Thing(
-        kind="call_prospects", count=waiting.count, day=waiting.first_on, is_undone=is_undone
-    )
+    day, branches = waiting.first_on, facts.passed_up.get(kind, [])
+    is_undone = day + WEEK < facts.today
+    return Thing(kind=kind, count=waiting.count, day=day, branches=branches, is_undone=is_undone)
 
 
 def offer_course(facts: Facts) -> Thing | None:
     """Suggest offering new members the basic course, if it has seats nearby or is due soon."""
-    if not facts.people or not (owed := facts.people.owed):
+    if not (thing := chore(facts, "offer_course")) or not (due_on := thing.day):
         return None
-    is_late = owed.first_on < facts.today
-    thing = Thing(kind="offer_course", count=owed.count, day=owed.first_on, is_undone=is_late)
+    thing = replace(thing, is_undone=due_on < facts.today)
     if facts.nearest and facts.nearest.seats:
         return replace(thing, kind="invite_to_course", seats=facts.nearest.seats)
-    if owed.first_on > facts.today + COURSE_NOTICE:
+    if due_on > facts.today + COURSE_NOTICE:
         return None
     return replace(thing, kind="plan_course") if facts.nearest else thing
 
@@ -291,13 +254,6 @@ def confirm_boards_below(facts: Facts) -> Thing | None:
     if not facts.people or not (units := facts.people.expired_boards):
         return None
     return Thing(kind="confirm_boards_below", count=len(units), branches=units)
-
-
-def end_lapses(facts: Facts) -> Thing | None:
-    """Suggest ending the memberships whose fee is still unpaid after the lapse period."""
-    if not facts.people or not (lapsed := facts.people.lapsed):
-        return None
-    return Thing(kind="end_lapses", count=lapsed.count)
 
 
 def answer_consultation(facts: Facts) -> Thing | None:
@@ -350,12 +306,9 @@ RULES = (
     report_activities,
     record_completions,
     set_targets,
-    call_newcomers,
     answer_consultation,
     offer_course,
-    call_prospects,
     handle_proposals,
-    end_lapses,
     plan_activity,
     fill_role,
     confirm_boards_below,
@@ -366,12 +319,24 @@ RULES = (
 
 def things_to_do(facts: Facts) -> list[Thing]:
     """Return a unit's things to do. A unit without members only hears of those who wait for it."""
-    rules = (call_prospects,) if facts.not_started else RULES
-    things = [thing for rule in rules if (thing := rule(facts))]
+    things = [] if facts.not_started else [thing for rule in RULES if (thing := rule(facts))]
+    things += [thing for kind in CHORES if (thing := chore(facts, kind))]
+    if not facts.is_too_early_to_end and (lapses := chore(facts, "end_lapses")):
+        things.append(lapses)
     counted = filter(facts.waiting.get, get_args(Kind))
     things += [Thing(kind=kind, count=facts.waiting[kind]) for kind in counted]
     kinds = {each.kind for each in things}
     return by_urgency(each for each in things if SAME_ACTIONS.get(each.remedy) not in kinds)
+
+
+def join_calls(things: Sequence[Thing]) -> list[Thing]:
+    """Let the most urgent of the lines that open the call list stand for them all."""
+    if not (calls := [each for each in things if each.kind in CALLS]):
+        return list(things)
+    others = sum(each.count for each in calls[1:])
+    branches = sorted({code for each in calls for code in each.branches})
+    line = replace(calls[0], others=others, branches=branches)
+    return [line, *(each for each in things if each not in calls)]
 
 
 def by_urgency(things: Iterable[Thing]) -> list[Thing]:

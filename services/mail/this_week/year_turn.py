@@ -11,7 +11,7 @@ from services.mail.this_week.rules import (
     Kind,
     State,
     Thing,
-    end_lapses,
+    chore,
     record_completions,
     report_activities,
 )
@@ -40,8 +40,8 @@ def list_steps(
             steps.append(replace(ended, state="open"))
         elif goals.has_last_report:
             steps.append(Thing(kind=kind, state="done"))
-    if lapses := end_lapses(facts):
-        steps.append(replace(lapses, state="open"))
+    if lapses := chore(facts, "end_lapses"):
+        steps.append(replace(lapses, state="later" if facts.is_too_early_to_end else "open"))
     elif people.records_fees:
         steps.append(Thing(kind="end_lapses", state="done"))
     if goals.has_last_report:

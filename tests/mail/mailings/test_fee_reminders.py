@@ -10,13 +10,14 @@ import pytest
 
 from infra.contracts.recipients import Fee
 from infra.localisation import clock
-from services.mail.choices.preferences import MergedPerson
+from services.mail.choices.preferences import MergedPerson, save_choices
 from services.mail.mailings.fee_reminders import (
     FeeReminderRequest,
     new_reminder,
     preview_reminder,
     suggest_reminder,
 )
+from services.mail.messages.kinds import KINDS
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.templates import TemplateRequest, replace_template
 from tests.mail.client import MailSystem
@@ -95,6 +96,32 @@ def test_reminder_is_suggested_once_for_each_due_day(
     assert not suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")
     mail_harness.lookups.reminder_due_on = clock.today()
     assert suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")[0].count == 1
+
+
+def count_unwarned(mail_harness: MailHarness) -> int:
+    return preview_reminder(mail_harness.database, mail_harness.lookups, "1280").lapsed_unwarned
+
+
+def test_lapsed_members_get_30_days_after_the_first_reminder_that_is_due(
+    mail_harness: MailHarness, travel: Callable[..., None]
+) -> None:
+    for _ in range(3):
+        mail_harness.person()
+    assert count_unwarned(mail_harness) == 3
+    for days, unwarned in ((0, 3), (29, 3), (1, 0)):
+        travel(days=days)
+        order_reminder(mail_harness)
+        mail_harness.send()
+        assert count_unwarned(mail_harness) == unwarned
+    mail_harness.lookups.reminder_due_on = clock.today()
+    assert count_unwarned(mail_harness) == 3
+
+
+def test_nobody_waits_for_a_lapsed_member_who_refuses_reminders(mail_harness: MailHarness) -> None:
+    member = mail_harness.person()
+    with mail_harness.database.transaction() as session:
+        save_choices(session, member.person_id, {KINDS["fee_reminder"].choice: False})
+    assert count_unwarned(mail_harness) == 0
 
 
 def test_suggestion_does_not_count_beyond_the_first_page(mail_harness: MailHarness) -> None:

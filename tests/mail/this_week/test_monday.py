@@ -45,8 +45,8 @@ class Sources(FakeLookups):
     def ask(self, call: Call[Any, Any], request: weeks.WeekRequest) -> object:
         if call.service == self.down:
             raise Unavailable
-        waiting = None if self.is_done else weeks.Group(count=3, first_on=DAY)
-        people = self.facts or weeks.PeopleFacts(unit="1280", newcomers=waiting, vacancies=[])
+        chores = {} if self.is_done else {"call_newcomers": weeks.Group(count=3, first_on=DAY)}
+        people = self.facts or weeks.PeopleFacts(unit="1280", chores=chores, vacancies=[])
         planned = weeks.Calendar(unit="1280", last_on=None, next_on=clock.today())
         return {
             "membership": weeks.PeopleOfUnits(items=[people]),
@@ -85,7 +85,7 @@ def test_officer_gets_one_mail_with_own_links(
     [swedish], [english] = smtp.received(chair.email), smtp.received(planner.email)
     assert "1. Ring 3 nya medlemmar\n" in swedish.text
     assert "sedan 21 december 2026" in swedish.text
-    assert "/calls?list=newcomers&unit=1280" in swedish.text
+    assert "/calls?unit=1280" in swedish.text
     assert "1. Set the next activity\n" in english.text
     assert "new members" not in english.text
     assert "/calls" not in english.text
@@ -99,7 +99,7 @@ def test_party_chair_is_mailed_only_about_the_years_chores(
     chair = mail_harness.person(language="en")
     sources.roles = [weeks.Officer(unit="SE", member_id=chair.person_id, role="chair")]
     sources.facts = weeks.PeopleFacts(
-        unit="SE", newcomers=weeks.Group(count=3, first_on=DAY), vacancies=[]
+        unit="SE", chores={"call_newcomers": weeks.Group(count=3, first_on=DAY)}, vacancies=[]
     )
     travel(days=(date(2027, 1, 4) - clock.today()).days)
     new_year = weeks.GoalPaces(items=[], targets_year=2027, has_last_report=True)
@@ -115,12 +115,24 @@ def test_party_chair_is_mailed_only_about_the_years_chores(
     assert "3. " not in mail.text
 
 
+def test_calls_are_one_line(mail_harness: MailHarness, sources: Sources, smtp: SmtpServer) -> None:
+    calls = ("call_newcomers", "call_prospects", "call_members")
+    chores = dict.fromkeys(calls, weeks.Group(count=3, first_on=DAY))
+    sources.facts = weeks.PeopleFacts(unit="1280", chores=chores, vacancies=[])
+    chair = appoint(mail_harness, sources, "chair", language="en")
+    write(mail_harness, sources)
+    mail_harness.send()
+    [mail] = smtp.received(chair.email)
+    assert "1. Call 3 new members and 6 others\n" in mail.text
+    assert mail.text.count("/calls?") == 1
+
+
 def test_branch_without_members_gets_no_mail(
     mail_harness: MailHarness, sources: Sources, smtp: SmtpServer
 ) -> None:
     prospects = weeks.Group(count=1, first_on=DAY)
     sources.facts = weeks.PeopleFacts(
-        unit="1280", prospects=prospects, vacancies=[], without_members=["1280"]
+        unit="1280", chores={"call_prospects": prospects}, vacancies=[], without_members=["1280"]
     )
     chair = appoint(mail_harness, sources, "chair")
     write(mail_harness, sources)
@@ -197,7 +209,7 @@ def test_passed_deadline_is_not_worded_as_a_coming_one(language, words: str, sea
     today = date(2027, 1, 4)
     for deadline in (date(2026, 1, 11), today):
         owed = weeks.Group(count=4, first_on=deadline)
-        people = weeks.PeopleFacts(unit="1280", owed=owed, vacancies=[])
+        people = weeks.PeopleFacts(unit="1280", chores={"offer_course": owed}, vacancies=[])
         facts = Facts(today=today, people=people, nearest=weeks.TrainingWeek(seats=seats))
         text = format_things(things_to_do(facts), PHRASES[language], "", "1280")
         assert (words in text) == (deadline < today)

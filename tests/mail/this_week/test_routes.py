@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from infra.localisation.clock import now, rfc3339
+from infra.localisation.clock import now, rfc3339, today
 from services.access.roles.scopes import scopes_of
 from tests.access.client import ok
 from tests.conftest import System
@@ -60,3 +60,15 @@ def test_ended_activity_is_listed_only_for_those_who_can_report_it(embedded: Sys
     assert things(embedded, unit, unit)["report_activities"]["count"] == 1
     token = embedded.token("membership:read", unit=unit)
     assert ok(embedded.call("GET", "mail", f"/week?unit={unit}", token=token))["things"] == []
+
+
+def test_lapses_wait_for_a_reminder_and_calls_are_one_line(embedded: System) -> None:
+    unit = unused_branch()
+    create_member(embedded, unit, 2, paid_until=str(today()))
+    create_member(embedded, unit, 900, paid_until=str(today() - timedelta(days=500)))
+    listed = things(embedded, unit, unit)
+    assert "end_lapses" not in listed
+    assert listed["remind_of_fee"]["count"] == 1
+    [calls] = [each for kind, each in listed.items() if kind.startswith("call_")]
+    counts = ok(embedded.call("GET", "membership", f"/call-list/counts?unit={unit}"))
+    assert calls["count"] + calls["others"] == counts["all"] == 2

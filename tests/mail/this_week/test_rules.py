@@ -4,6 +4,7 @@ from typing import Any, get_args
 import pytest
 
 from infra.contracts.weeks import (
+    SCOPES_OF_ACTIONS,
     Calendar,
     GoalPace,
     Group,
@@ -13,8 +14,7 @@ from infra.contracts.weeks import (
     TrainingWeek,
 )
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
-from services.mail.this_week import rules
-from services.mail.this_week.rules import Facts, Kind, Thing, may_do, things_to_do
+from services.mail.this_week.rules import Facts, Kind, Thing, join_calls, may_do, things_to_do
 
 TODAY = date(2026, 9, 28)
 SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)
@@ -43,7 +43,9 @@ def kinds(**facts: Any) -> list[tuple[str, bool]]:
 @pytest.mark.parametrize("who", ["newcomers", "prospects"])
 @pytest.mark.parametrize(("since", "is_undone"), [(-7, False), (-8, True)])
 def test_call_is_undone_after_a_week(who: str, since: int, is_undone: bool) -> None:
-    assert kinds(people=people(**{who: group(since)})) == [(f"call_{who}", is_undone)]
+    assert kinds(people=people(chores={f"call_{who}": group(since)})) == [
+        (f"call_{who}", is_undone)
+    ]
 
 
 @pytest.mark.parametrize(
@@ -57,7 +59,7 @@ def test_call_is_undone_after_a_week(who: str, since: int, is_undone: bool) -> N
     ],
 )
 def test_course_follows_seats_and_deadline(due: int, nearest: object, expected: object) -> None:
-    assert kinds(people=people(owed=group(due)), nearest=nearest) == expected
+    assert kinds(people=people(chores={"offer_course": group(due)}), nearest=nearest) == expected
 
 
 def test_vacancy_needs_willing_members_and_waits_from_later_day() -> None:
@@ -81,7 +83,8 @@ def test_district_counts_its_quiet_branches() -> None:
 
 
 def test_branch_without_members_gets_no_advice_but_calls() -> None:
-    empty, quiet = people(without_members=["0581"], prospects=group(-1)), calendar(None, None)
+    empty = people(without_members=["0581"], chores={"call_prospects": group(-1)})
+    quiet = calendar(None, None)
     goal = GoalPace(key="joins", counts="recruited", value=0, target=90, expected=67)
     assert kinds(people=empty, calendar=quiet, goals=[goal]) == [("call_prospects", False)]
     assert kinds(people=people(unit="district", without_members=["0581"]), branches=[quiet]) == []
@@ -144,8 +147,13 @@ def test_chair_is_asked_about_expired_terms() -> None:
     ],
 )
 def test_each_role_gets_the_counts_that_it_can_act_on(role: str, own: list[str]) -> None:
-    counted = ("read_nominations", "reinstate_members", "decide_applications", "call_members")
-    facts = Facts(today=TODAY, unreported=group(-1), waiting=dict.fromkeys(counted, 2))
+    chores = dict.fromkeys(("reinstate_members", "decide_applications", "call_members"), group(0))
+    facts = Facts(
+        today=TODAY,
+        people=people(chores=chores),
+        unreported=group(-1),
+        waiting={"read_nominations": 2},
+    )
     assert [each.kind for each in things_to_do(facts) if may_do(each, SCOPES_OF_ROLES[role])] == own
 
 
@@ -178,5 +186,13 @@ def test_proposals_are_undone_after_the_period_for_an_answer(weeks: int, is_undo
 
 
 def test_every_action_has_scopes_that_a_chair_holds() -> None:
-    assert {*rules.SCOPES_OF_ACTIONS, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}
-    assert set(" ".join(rules.SCOPES_OF_ACTIONS.values()).split()) <= SCOPES_OF_ROLES["chair"]
+    assert {*SCOPES_OF_ACTIONS, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}
+    assert set(" ".join(SCOPES_OF_ACTIONS.values()).split()) <= SCOPES_OF_ROLES["chair"]
+
+
+def test_most_urgent_calls_stand_for_the_whole_call_list() -> None:
+    chores = dict.fromkeys(("call_members", "call_prospects", "reinstate_members"), group(0))
+    passed_up = {"call_members": ["0580"], "call_prospects": ["0581"]}
+    facts = Facts(today=TODAY, people=people(chores=chores), passed_up=passed_up)
+    lines = {each.kind: (each.others, each.branches) for each in join_calls(things_to_do(facts))}
+    assert lines == {"call_prospects": (3, ["0580", "0581"]), "reinstate_members": (0, [])}

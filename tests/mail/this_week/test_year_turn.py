@@ -12,10 +12,11 @@ from sqlalchemy.orm import Session
 from infra.contracts import weeks
 from infra.contracts.call import CallFailed
 from infra.core.errors import Invalid
+from infra.database import Database
 from infra.transport.rpc.client import Rpc
 from services.mail.lookups import Lookups
-from services.mail.this_week.queries import is_mailed, is_shown, list_for_reader, read_week
-from services.mail.this_week.rules import Facts, Thing, WeekResponse
+from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
+from services.mail.this_week.rules import Facts, Thing, WeekResponse, things_to_do
 from services.mail.this_week.skipped_steps import StepChoice, list_skipped, save_step_choice
 from services.mail.this_week.year_turn import list_steps
 from tests.mail.harness import TREE
@@ -32,7 +33,9 @@ def steps(
     sessions: weeks.UnreportedSessions | None = None,
     **people: Any,
 ) -> dict[str, bool]:
-    facts = weeks.PeopleFacts(unit="0581", vacancies=[], lapsed=lapsed)
+    facts = weeks.PeopleFacts(
+        unit="0581", vacancies=[], chores={"end_lapses": lapsed} if lapsed else {}
+    )
     listed = list_steps(
         Facts(today=today, people=facts, unreported=unreported, unreported_sessions=sessions),
         weeks.PeopleOfUnits(items=[facts], **people),
@@ -99,40 +102,25 @@ def test_activities_courses_and_lapses_come_before_the_report() -> None:
     assert list(listed.items()) == [(kind, False) for kind in order]
 
 
-@pytest.mark.parametrize(
-    ("unit_kind", "roles", "sees_calls"),
-    [
-        ("branch", ["chair"], True),
-        ("branch", ["treasurer"], False),
-        ("party", ["chair"], False),
-        ("district", ["treasurer"], False),
-        ("district", ["chair", "welcome_officer"], True),
-    ],
-)
-def test_only_specialists_above_the_branches_see_the_branches_work(
-    unit_kind: str, roles: list[str], sees_calls: bool
-) -> None:
-    assert is_shown(unit_kind, roles, Thing(kind="call_newcomers")) == sees_calls
-    assert is_shown(unit_kind, roles, Thing(kind="support_branches")) == ("chair" in roles)
+@pytest.mark.parametrize(("is_too_early", "state"), [(False, "open"), (True, "later")])
+def test_lapses_are_not_suggested_too_early(is_too_early: bool, state: str) -> None:
+    chores = {"end_lapses": weeks.Group(count=3, first_on=TODAY)}
+    people = weeks.PeopleFacts(unit="0581", vacancies=[], chores=chores)
+    facts = Facts(today=TODAY, people=people, is_too_early_to_end=is_too_early)
+    others = weeks.Calendars(items=[]), weeks.GoalPaces(items=[])
+    [step] = list_steps(facts, weeks.PeopleOfUnits(items=[people], records_fees=True), *others)
+    assert (step.state, bool(things_to_do(facts))) == (state, not is_too_early)
 
 
-@pytest.mark.parametrize(
-    ("unit", "roles", "skips"),
-    [
-        ("1280", ["chair"], False),
-        ("SE", ["chair", "welcome_officer"], False),
-        ("SE", ["chair"], True),
-    ],
-)
-def test_leader_above_branches_skips_their_work(unit: str, roles: list[str], skips: bool) -> None:
+@pytest.mark.parametrize(("unit", "skips"), [("1280", False), ("SE", True)])
+def test_unit_above_branches_skips_their_work(database: Database, unit: str, skips: bool) -> None:
     refusing = Mock(side_effect=Invalid)
     with pytest.raises(CallFailed):
-        read_week(Lookups(Rpc(refusing, lambda: "token")), TREE, unit, roles)
+        read_week(database, Lookups(Rpc(refusing, lambda: "token")), TREE, unit)
     sent = [call.kwargs["body"] for call in refusing.call_args_list if call.args[0] == "membership"]
     assert sent == [{"unit": unit, "children": False, "skip_branch_work": skips}]
 
 
-@pytest.mark.parametrize("is_listed", [is_shown, is_mailed])
 @pytest.mark.parametrize(
     ("role", "skipped", "listed"),
     [
@@ -144,13 +132,13 @@ def test_leader_above_branches_skips_their_work(unit: str, roles: list[str], ski
     ],
 )
 def test_reader_gets_their_next_open_step_once(
-    is_listed, role: str, skipped: list[str], listed: list[str]
+    role: str, skipped: list[str], listed: list[str]
 ) -> None:
     things = [Thing(kind="report_activities"), Thing(kind="end_lapses")]
     turn = [Thing(kind=each.kind, state="open") for each in things]
     turn += [Thing(kind="print_report", state="done"), Thing(kind="enter_board", state="later")]
     week = WeekResponse(things=things, year_turn=turn, not_started=False, missing=[])
-    own = list_for_reader(week, skipped, partial(is_listed, "branch", [role]))
+    own = list_for_reader(week, skipped, partial(is_mailed, "branch", [role]))
     assert [each.kind for each in own.things] == listed
 
 

@@ -58,8 +58,12 @@ const dayText = (day) =>
 
 /** @param {Thing} thing */
 export function titleOf(thing) {
-  const { kind, count = 0, role, remedy } = thing;
-  if (!count && (kind === "report_activities" || kind === "record_completions" || kind === "end_lapses"))
+  const { kind, count = 0, others, role, remedy, state } = thing;
+  if (others) return t("week.and_others", { title: titleOf({ ...thing, others: 0 }), count: others });
+  if (
+    (!count || state === "later") &&
+    (kind === "report_activities" || kind === "record_completions" || kind === "end_lapses")
+  )
     return t(`year_turn.${kind}`);
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
@@ -75,13 +79,14 @@ function courseReason({ kind, day, seats }) {
   return `${deadline} ${seats.free ? t("week.why.seats", { ...words, count: seats.free }) : t("week.why.room", words)}`;
 }
 
+/** @param {string[]} codes */
+const namesOf = (codes) =>
+  [...codes.slice(0, MAX_NAMED_UNITS).map(unitName), ...(codes.length > MAX_NAMED_UNITS ? ["…"] : [])].join(", ");
+
 /** The reason for a thing that the chair is asked to confirm. @param {Thing} thing */
 function confirmationReason({ day, count = 0, branches = [] }) {
   if (day) return t("week.why.expired", { count, day: dayText(day) });
-  const names = branches.slice(0, MAX_NAMED_UNITS).map((code) => unitName(code));
-  return t("week.why.expired_below", {
-    units: [...names, ...(branches.length > names.length ? ["…"] : [])].join(", "),
-  });
+  return t("week.why.expired_below", { units: namesOf(branches) });
 }
 
 /** @param {Thing} thing */
@@ -94,10 +99,12 @@ function paceReason({ goal, count = 0 }) {
 
 /** @param {Thing} thing */
 function reasonOf(thing) {
-  const { kind, count = 0, day } = thing;
-  const words = { count, day: day ? dayText(day) : "" };
+  const { kind, count = 0, others = 0, day, branches = [] } = thing;
+  const words = { count: count + others, day: day ? dayText(day) : "" };
   const isPast = day && day < today();
   if (kind === "confirm_board" || kind === "confirm_boards_below") return confirmationReason(thing);
+  if (kind === "end_lapses" && thing.state === "later") return t("week.why.remind_first");
+  if (branches.length && kind !== "support_branches") return t("week.why.passed_up", { units: namesOf(branches) });
   if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(thing);
   if (kind === "catch_up") return paceReason(thing);
   if (thing.sessions) {
@@ -112,22 +119,27 @@ function reasonOf(thing) {
   return t(`week.why.${kind}`, words);
 }
 
+/** Opens the first branch that a thing is about, unless there are too many to take one at a time. @param {Thing} thing */
+const placeOf = ({ branches = [] }) =>
+  branches.length && branches.length <= MAX_NAMED_UNITS ? { unit: branches[0] } : {};
+
 /** The address of the list that a thing has counted. @param {Thing} thing */
-function listOf({ kind }) {
+function listOf(thing) {
+  const [{ kind }, place] = [thing, placeOf(thing)];
   if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
-  if (kind === "call_newcomers") return addressOf("/calls", { list: "newcomers" });
-  if (kind === "call_prospects") return addressOf("/calls", { list: "prospects" });
-  if (kind === "end_lapses") return addressOf("/fees", { list: "lapsed" });
-  if (kind === "reinstate_members") return addressOf("/fees", { list: "to_reinstate" });
-  if (kind === "decide_applications") return addressOf("/applications");
+  if (kind.startsWith("call_")) return addressOf("/calls", place);
+  if (kind === "end_lapses") return addressOf("/fees", { ...place, list: "lapsed" });
+  if (kind === "reinstate_members") return addressOf("/fees", { ...place, list: "to_reinstate" });
+  if (kind === "decide_applications") return addressOf("/applications", place);
   if (kind === "read_nominations") return addressOf("/roles/nominations");
   if (kind === "handle_proposals") return addressOf("/consultations/proposals");
   if (kind === "support_branches") return addressOf("/", { list: "unplanned" });
-  return kind === "offer_course" ? addressOf("/courses") : null;
+  return kind === "offer_course" ? addressOf("/courses", place) : null;
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, role, branches, activity_id, sessions, year }, unit) {
+function actionOf(thing, unit) {
+  const [{ kind, remedy, role, branches, activity_id, sessions, year }, place] = [thing, placeOf(thing)];
   if (sessions) return async () => (await import("../courses/completions.js")).openCompletions(sessions.session_id);
   if (kind === "report_activities") return addressOf("/activities", { list: "unreported", own: 1 });
   if (activity_id) return addressOf(`/activities/${activity_id}`);
@@ -137,12 +149,13 @@ function actionOf({ kind, remedy, role, branches, activity_id, sessions, year },
   if (kind === "print_report") return addressOf("/annual-report", { year });
   if (kind === "set_targets") return addressOf("/goals/targets", { year });
   if (kind === "answer_hosts") return addressOf("/activities");
-  if (kind === "record_fees") return addressOf("/fees");
-  if (kind === "call_members") return addressOf("/calls");
+  if (kind === "record_fees") return addressOf("/fees", place);
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");
   if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
-  if (kind === "remind_of_fee") return async () => (await import("../mail/fee_reminder.js")).openReminder(unit);
+  if (kind === "remind_of_fee")
+    return async () =>
+      (await import("../mail/fee_reminder.js")).openReminder({ ...unit, code: place.unit ?? unit.code });
   if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
   if (kind === "fill_role") return async () => (await actions()).chooseWilling(unit, role);
   return () => openActivityForm(unit, kind === "hold_meeting");
@@ -160,11 +173,13 @@ async function openActivityForm(unit, isAnnualMeeting) {
 
 /** @type {(thing: Thing, unit: Unit, isMain: boolean) => Content} */
 export function opener(thing, unit, isMain) {
+  const { kind, count = 0, others = 0, branches = [] } = thing;
   const list = listOf(thing);
-  return button(t(`week.action.${thing.kind}`), list ?? actionOf(thing, unit), {
+  const isWholeList = list && (branches.length < 2 || kind === "support_branches");
+  return button(t(`week.action.${kind}`), list ?? actionOf(thing, unit), {
     variant: isMain ? "primary" : "secondary",
     about: titleOf(thing),
-    count: list ? thing.count : undefined,
+    count: isWholeList ? count + others : undefined,
   });
 }
 

@@ -5,10 +5,11 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Select, case, func, or_, select
+from sqlalchemy import ColumnElement, Select, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.weeks import (
+    SCOPES_OF_ACTIONS,
     Group,
     Officer,
     Officers,
@@ -18,6 +19,7 @@ from infra.contracts.weeks import (
     year_turn_ends_on,
 )
 from infra.database.queries import is_within
+from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
@@ -28,17 +30,18 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.fee_status import (
     fees_recorded_on,
     has_lapsed,
-    last_paid_day,
+    is_overdue,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.register.duplicates import PairsQuery, count_duplicates
 from services.membership.register.lists.fees import select_to_reinstate
+from services.membership.roles.holders import IS_HELD
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.nominees import Nomination, select_nominations
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
-from services.membership.welcome.call_lists import list_statement
+from services.membership.welcome.call_lists import ListName, list_statement
 from services.membership.welcome.onboarding import OwedTraining
 
 IS_PARTY_ROLE = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
@@ -48,12 +51,8 @@ IS_PARTY_ROLE = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
     units = request.units(tree)
     vacancies = vacancies_of_units(session, units)
-    statements = _statements(tree, request)
-    if not vacancies:
-        del statements["willing"]  # They are only suggested for a vacant role.
-    if request.skip_branch_work:
-        del statements["newcomers"], statements["prospects"], statements["owed"]
-    groups = {name: _by_unit(session, each) for name, each in statements.items()}
+    chores = _chores(session, tree, request)
+    willing = _by_unit(session, _willing(tree, request.unit)) if vacancies else {}
     ends = select(HeldRole.unit, HeldRole.role, func.max(HeldRole.ended_on)).where(
         HeldRole.unit.in_(vacancies), HeldRole.role.in_(REQUIRED_ROLES), ~HeldRole.voided
     )
@@ -67,11 +66,13 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     items = []
     for unit in units:
         below, vacant = tree.subtree(unit), vacancies.get(unit, [])
-        sums = {name: _sum(map(by_unit.get, below)) for name, by_unit in groups.items()}
+        sums = {kind: _sum(map(by_unit.get, below)) for kind, by_unit in chores.items()}
         vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
         items.append(
             PeopleFacts(
                 unit=unit,
+                chores={kind: group for kind, group in sums.items() if group},
+                willing=_sum(map(willing.get, below)),
                 like_expelled=like_expelled,
                 vacancies=vacant,
                 vacated_on=vacated_on,
@@ -79,30 +80,37 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
                 expired_boards=[code for code in tree.children(unit) if code in expired],
                 without_members=[code for code in below if code not in started],
                 just_started=[code for code in below if code in started and code not in not_new],
-                **sums,
             )
         )
-    waiting = {} if request.children else _count_waiting(session, tree, request)
-    return replace(_with_year_turn(session, tree, items), waiting=waiting)
+    people = _with_year_turn(session, tree, items)
+    if request.skip_branch_work:
+        passed_up = {kind: _branches(tree, by_unit) for kind, by_unit in chores.items()}
+        people = replace(people, passed_up=passed_up, records_fees=False)
+    return replace(people, waiting={"read_nominations": _count_nominations(session, request.unit)})
 
 
-def _count_waiting(session: Session, tree: Tree, request: WeekRequest) -> dict[str, int]:
-    def count(statement: Select[*tuple[Any, ...]]) -> int:
-        return session.scalar(select(func.count()).select_from(statement.subquery())) or 0
+def _chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, dict[str, Group]]:
+    """Count the chores by kind and unit. Above the branches, count those nobody below can do."""
+    statements = _statements(tree, request)
+    if request.skip_branch_work:
+        held = session.execute(select(HeldRole.unit, HeldRole.role).where(IS_HELD).distinct()).all()
+        for kind, query in statements.items():
+            scope = SCOPES_OF_ACTIONS[kind]
+            staffed = {unit for unit, role in held if scope in SCOPES_OF_ROLES[role]}
+            unstaffed = tree.subtree(request.unit, without=staffed)
+            statements[kind] = query.where(query.selected_columns.unit.in_(unstaffed))
+    return {kind: _by_unit(session, query) for kind, query in statements.items()}
 
-    applications = select(Application.id).where(is_within(Application.unit, tree, request.unit))
-    # Nominations are kept for a year and cannot be ticked off, so only a new one lists them.
-    nominations = select_nominations(request.unit)
-    has_new = count(nominations.where(Nomination.made_on > clock.today() - timedelta(days=30)))
-    waiting = {
-        "decide_applications": count(applications.where(Application.status == "waiting")),
-        "read_nominations": count(nominations) if has_new else 0,
-    }
-    if not request.skip_branch_work:
-        offers = count(list_statement(tree, request.unit, "offers"))
-        waiting["call_members"] = offers + count(list_statement(tree, request.unit, "fees"))
-        waiting["reinstate_members"] = count(select_to_reinstate(tree, request.unit))
-    return waiting
+
+def _branches(tree: Tree, units: Iterable[str]) -> list[str]:
+    above = {code for unit in units for code in tree.path(unit)}
+    return sorted(code for code in above if tree.check_known(code).kind == "branch")
+
+
+def _count_nominations(session: Session, unit: str) -> int:
+    """Nominations are kept for a year and cannot be ticked off, so only a new one lists them."""
+    days = session.scalars(select_nominations(unit).with_only_columns(Nomination.made_on)).all()
+    return len(days) if days and max(days) > clock.today() - timedelta(days=30) else 0
 
 
 def _with_year_turn(session: Session, tree: Tree, items: list[PeopleFacts]) -> PeopleOfUnits:
@@ -151,43 +159,59 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
 
 
 def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:
-    """Return queries for the people who await a phone call, a course offer or a volunteer task.
+    """Return a query for (unit, count, earliest date) for each kind of chore.
 
-    Each query selects (unit, count, earliest date).
+    A request for child units is about what is overdue, so it gets only the chores that can be.
     """
+    unit, today = request.unit, clock.today()
 
-    def members(day: Any) -> Select[str, int, Any]:
-        return (
-            select(Member.unit, func.count(), func.min(day))
-            .select_from(Member)
-            .where(is_within(Member.unit, tree, request.unit))
-            .where(Member.is_current())
-            .group_by(Member.unit)
-        )
+    def is_on(name: ListName) -> ColumnElement[bool]:
+        return Member.id.in_(select(list_statement(tree, unit, name).subquery().c.id))
 
-    newcomers = select(list_statement(tree, request.unit, "newcomers").subquery().c.id)
     is_unanswered = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
     # A prospect who is due for a repeat call is listed, but counts as waiting only from today.
-    heard_on = case((is_unanswered, Prospect.heard_on), else_=clock.today())
+    heard_on = case((is_unanswered, Prospect.heard_on), else_=today)
     is_owed = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
-    return {
-        "newcomers": members(Member.joined_on).where(Member.id.in_(newcomers)),
-        "prospects": list_statement(tree, request.unit, "prospects")
-        .with_only_columns(Prospect.unit, func.count(), func.min(heard_on))
-        .group_by(Prospect.unit),
-        "owed": members(OwedTraining.due_on)
+    dated = {
+        "call_newcomers": _members(tree, unit, Member.joined_on).where(is_on("newcomers")),
+        "call_prospects": _group(list_statement(tree, unit, "prospects"), Prospect.unit, heard_on),
+        "offer_course": _members(tree, unit, OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)
         .where(OwedTraining.kind == "member_education", is_owed)
         .where(OwedTraining.kind.in_(PROGRAMME.obligations))
         # This redundant filter lets SQLite start with the few members who are owed training.
         .where(Member.id.in_(select(OwedTraining.member_id).where(is_owed).correlate(None))),
-        "lapsed": members(last_paid_day()).where(has_lapsed()),
-        "willing": members(TaskConsent.consent_at)
-        .join(TaskConsent, TaskConsent.member_id == Member.id)
-        .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks))),
     }
+    if request.children:
+        return dated
+    applications = select(Application).where(is_within(Application.unit, tree, unit))
+    applications = applications.where(Application.status == "waiting")
+    return dated | {
+        "decide_applications": _group(applications, Application.unit, today),
+        "reinstate_members": _group(select_to_reinstate(tree, unit), Member.unit, today),
+        "call_members": _members(tree, unit, today).where(is_on("offers") | is_on("fees")),
+        "remind_of_fee": _members(tree, unit, today).where(is_overdue()),
+        "end_lapses": _members(tree, unit, today).where(has_lapsed()),
+    }
+
+
+def _willing(tree: Tree, unit: str) -> Select[str, int, Any]:
+    return (
+        _members(tree, unit, TaskConsent.consent_at)
+        .join(TaskConsent, TaskConsent.member_id == Member.id)
+        .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)))
+    )
+
+
+def _members(tree: Tree, unit: str, day: Any) -> Select[str, int, Any]:
+    members = select().select_from(Member).where(is_within(Member.unit, tree, unit))
+    return _group(members.where(Member.is_current()), Member.unit, day)
+
+
+def _group(query: Select[*tuple[Any, ...]], unit: Any, day: Any) -> Select[str, int, Any]:
+    return query.with_only_columns(unit, func.count(), func.min(day)).group_by(unit)
 
 
 def _by_unit(session: Session, statement: Select[str, int, Any]) -> dict[str, Group]:

@@ -111,8 +111,7 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
     preview = do.preview()
     assert (preview.to_end, preview.never_paid, preview.officers, preview.unknown) == (6, 3, 1, 1)
     assert {each.year: each.count for each in preview.years} == {2024: 2, 2025: 3, 2026: 1}
-    assert week.lapsed is not None
-    assert week.lapsed.count == 7
+    assert week.chores["end_lapses"].count == 7
     do.start(EndingRequest(unit="SE", count=6))
     do.finish()
 

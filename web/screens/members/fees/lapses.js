@@ -46,9 +46,13 @@ function skipped(unit, list, count) {
 function lastReminder(unit) {
   const reminders = loadOnce(() => previewReminder(unit));
   return () =>
-    part(reminders, ({ lapsed_reminded_on: day, lapsed_unreminded: count }) => {
-      const warning = html`<p class="ds-alert" data-color="warning">${t("lapses.unreminded", { count })}</p>`;
-      return html`${day ? html`<p>${t("lapses.reminded", { day: formatDay(day) })}</p>` : nothing}${count ? warning : nothing}`;
+    part(reminders, ({ lapsed_reminded_on: day, lapsed_unreminded, lapsed_unwarned: count }) => {
+      const warning = html`<p class="ds-alert" data-color="warning">${t("lapses.unwarned", { count })}</p>`;
+      const facts = [
+        day && t("lapses.reminded", { day: formatDay(day) }),
+        lapsed_unreminded && t("lapses.unreminded", { count: lapsed_unreminded }),
+      ];
+      return html`${count ? warning : nothing}<p>${facts.filter(Boolean).join(" ")}</p>`;
     });
 }
 

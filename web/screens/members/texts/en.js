@@ -117,6 +117,11 @@ export default {
     "Those who remain hold a role, so they are skipped. Ask them to pay, or ask the {role.leadership} to end the role first.",
   "lapses.reminded": "The latest reminder to any of them was mailed on {day}.",
   "lapses.unreminded": "{count} of them got no reminder by e-mail.",
+  "lapses.unwarned": {
+    one: "It is too early: one of them has not had 30 days to pay after a last reminder. Send the reminder if you have not, and wait.",
+    other:
+      "It is too early: {count} of them have not had 30 days to pay after a last reminder. Send the reminder if you have not, and wait.",
+  },
   "lapses.stale":
     "No payment has been recorded since {day}, so some of these members may have paid. Record the latest payments first.",
   "lapses.none_recorded":

@@ -119,6 +119,11 @@ export default {
     "De som står kvar har ett uppdrag och hoppas därför över. Be dem att betala, eller be {role.leadership} att först avsluta uppdraget.",
   "lapses.reminded": "Den senaste påminnelsen till någon av dem mejlades {day}.",
   "lapses.unreminded": "{count} av dem har inte fått någon påminnelse med mejl.",
+  "lapses.unwarned": {
+    one: "Det är för tidigt: en av dem har inte haft 30 dagar på sig att betala efter en sista påminnelse. Skicka påminnelsen om ni inte redan har gjort det, och vänta.",
+    other:
+      "Det är för tidigt: {count} av dem har inte haft 30 dagar på sig att betala efter en sista påminnelse. Skicka påminnelsen om ni inte redan har gjort det, och vänta.",
+  },
   "lapses.stale":
     "Ingen betalning har registrerats sedan {day}, så några av medlemmarna kan ha betalat. Registrera de senaste betalningarna först.",
   "lapses.none_recorded":

@@ -7,16 +7,19 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
+from infra.contracts.recipients import DebtorPage
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.localisation import clock
-from services.mail.choices.preferences import MergedPerson
+from services.mail.choices.preferences import MergedPerson, unsubscribed
 from services.mail.messages.deliveries import ADDRESS_FAULTS, BEGUN, Delivery, settle_waiting
+from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 
 INTERVAL = timedelta(days=30)
 MAY_HAVE_BEEN_SENT = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
 IS_ORDERED = MAY_HAVE_BEEN_SENT | (Delivery.state == "waiting")
+_AT = func.coalesce(Delivery.sent_at, Delivery.due_at)
 
 
 def last_reminded(
@@ -24,10 +27,20 @@ def last_reminded(
 ) -> dict[UUID, datetime]:
     """Return the time of each member's last reminder, including those to merged duplicates."""
     ends = follow_merges(session, MergedPerson, with_duplicates(session, MergedPerson, ids))
-    at = func.coalesce(Delivery.sent_at, Delivery.due_at)
-    query = select(Delivery.person_id, at).join(Message).where(Message.kind == "fee_reminder")
-    rows = session.execute(query.where(Delivery.person_id.in_(ends), counts).order_by(at))
+    query = select(Delivery.person_id, _AT).join(Message).where(Message.kind == "fee_reminder")
+    rows = session.execute(query.where(Delivery.person_id.in_(ends), counts).order_by(_AT))
     return {ends[person_id].last_id: time for person_id, time in rows if person_id}
+
+
+def count_unwarned(session: Session, page: DebtorPage) -> int:
+    """Count the lapsed who can be reminded, but have not had 30 days to answer a last reminder.
+
+    Further reminders do not restart the wait, or a diligent treasurer would prolong it for ever.
+    """
+    times = last_reminded(session, page.to_end, IS_ORDERED & (clock.now() - INTERVAL >= _AT))
+    warned = {each for each, at in times.items() if clock.day_of(at) >= page.due_on[str(each)]}
+    opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, page.reachable)
+    return len(set(page.to_end) - warned - opted_out)
 
 
 def lock_reminded(

@@ -56,7 +56,7 @@ const actions = () => import("./actions.js");
 const dayText = (day) =>
   day.startsWith(String(thisYear())) ? formatDate(day, { day: "numeric", month: "long" }) : formatDay(day);
 
-/** @param {Thing} thing */
+/** @type {(thing: Thing) => string} */
 export function titleOf(thing) {
   const { kind, count = 0, others, role, remedy, state } = thing;
   if (others) return t("week.and_others", { title: titleOf({ ...thing, others: 0 }), count: others });

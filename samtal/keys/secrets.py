@@ -83,6 +83,37 @@ class Seed:
         return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 
+@dataclass(frozen=True, repr=False)
+class Logins:
+    """Builds the URL, with its password, by which a user reaches PostgreSQL or RabbitMQ.
+
+    `tls` is an external database's `sslmode=…`, and `api` an external broker's management API.
+    """
+
+    seed: Seed
+    database: str
+    broker_nodes: Sequence[str]
+    is_demo: bool = False
+    tls: str = ""
+    api: SplitResult | None = None
+
+    def database_url(self, role: str, options: str = "") -> str:
+        login = f"{role}:{self.seed.password('database', role)}"
+        name = DEMO_DATABASE if self.is_demo else "{service}"
+        query = "&".join(filter(None, (self.tls, options)))
+        return f"postgresql://{login}@{self.database}/{name}?{query}".rstrip("?")
+
+    def amqp_uri(self, user: str) -> str:
+        scheme = "amqps" if self.api and self.api.scheme == "https" else "amqp"
+        login = f"{user}:{self.seed.password('broker', user)}"
+        return ";".join(f"{scheme}://{login}@{node}/samtal" for node in self.broker_nodes)
+
+    def broker_api(self, user: str) -> str:
+        api = self.api or urlsplit(f"http://{self.broker_nodes[0].rsplit(':', 1)[0]}:15672")
+        login = f"{user}:{self.seed.password('broker', user)}"
+        return f"{api.scheme}://{login}@{servers.address(api)}{api.path}"
+
+
 @click.command("secrets")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
@@ -113,7 +144,7 @@ def command(
         tls = ""
         if database_admin:
             database, tls = servers.address(database_admin), database_admin.query
-        made = contents(keys, server, database, broker, is_demo=demo, tls=tls, api=broker_admin)
+        made = contents(keys, Logins(server, database, broker, demo, tls, broker_admin))
         for container, files in made.items():
             _write_folder(folder / container, files)
         if broker_admin:
@@ -165,7 +196,7 @@ def _checked_broker(
         port = 5671 if admin.scheme == "https" else 5672
         nodes = nodes or (f"{admin.hostname}:{port}",)
         servers.check_broker(admin, nodes, is_new=is_new)
-    return admin, nodes
+    return admin, nodes or ("rabbitmq:5672",)
 
 
 def _is_new_server(admin: SplitResult | None, record: Path, folder: Path) -> bool:
@@ -247,64 +278,52 @@ def _write(path: Path, text: str, mode: int) -> None:
     Path(draft.name).replace(path)
 
 
-def contents(
-    keys: KeyFile,
-    server: Seed,
-    database: str,
-    broker: Sequence[str],
-    *,
-    is_demo: bool = False,
-    tls: str = "",
-    api: SplitResult | None = None,
-) -> dict[str, dict[str, str]]:
-    """Return the text of each file, by container and file name.
-
-    `tls` is an external database's `sslmode=…`, and `api` an external broker's management API.
-    """
-    broker = broker or ["rabbitmq:5672"]
-    api = api or urlsplit(f"http://{broker[0].rsplit(':', 1)[0]}:15672")
-    amqp = "amqps" if api.scheme == "https" else "amqp"
-    database_name = DEMO_DATABASE if is_demo else "{service}"
-    signing_key, data_key = server.private_key("operator"), ",".join(keys.data_keys)
-    service_keys = {name: server.private_key(f"service:{name}") for name in SERVICES}
-    operator = users.operator()
-    passwords = {name: server.password("broker", name) for name in (operator.name, *SERVICES)}
-
-    def credentials(role: str, user: str) -> dict[str, str]:
-        login = f"{role}:{server.password('database', role)}"
-        return {
-            "database_url": f"postgresql://{login}@{database}/{database_name}?{tls}".rstrip("?"),
-            "amqp_uri": ";".join(f"{amqp}://{user}:{passwords[user]}@{at}/samtal" for at in broker),
-            "public_keys.json": key_set(signing_key, service_keys),
-        }
-
+def contents(keys: KeyFile, logins: Logins) -> dict[str, dict[str, str]]:
+    """Return the text of each file, by container and file name."""
+    signing_key, data_key = logins.seed.private_key("operator"), ",".join(keys.data_keys)
+    service_keys = {name: logins.seed.private_key(f"service:{name}") for name in SERVICES}
+    public_keys, operator = key_set(signing_key, service_keys), users.operator().name
     files = {
-        name: {**credentials(name, name), "service_key": service_keys[name]} for name in SERVICES
+        name: {
+            "database_url": logins.database_url(name),
+            "amqp_uri": logins.amqp_uri(name),
+            "public_keys.json": public_keys,
+            "service_key": service_keys[name],
+        }
+        for name in SERVICES
     }
     files["membership"]["data_key"] = files["campaign"]["data_key"] = data_key
     mail_key = Seed(keys.secret).derive("data key of mail")
     files["mail"]["data_key"] = urlsafe_b64encode(mail_key).decode()
     files["access"]["signing_key"] = signing_key
     files["access"]["webhook_key"] = ",".join(derive_webhook_keys(keys.data_keys))
-    api_address = servers.address(api) + api.path
     files["operator"] = {
-        **credentials("operator", operator.name),
-        "broker_api": f"{api.scheme}://{operator.name}:{passwords[operator.name]}@{api_address}",
+        # The operator switches to the service's role, so the service owns what migrations create.
+        "database_url": logins.database_url("operator", "options=-c%20role%3D{service}"),
+        "amqp_uri": logins.amqp_uri(operator),
+        "public_keys.json": public_keys,
+        "broker_api": logins.broker_api(operator),
         "signing_key": signing_key,
         "data_key": data_key,
         "samtal.env": keys.text(),
     }
-    # The operator switches to the service's role, so the service owns what migrations create.
-    files["operator"]["database_url"] += ("&" if tls else "?") + "options=-c%20role%3D{service}"
-    script = [r"\set ON_ERROR_STOP on", r"\set VERBOSITY terse"]
-    files["postgres"] = {
-        "admin_password": server.password("database", "postgres"),
-        "databases.sql": "\n".join(script + _create_databases(server, is_demo)),
-    }
-    broker_users = [operator, *map(users.service, SERVICES)]
-    definitions = users.definitions("samtal", broker_users, passwords)
-    files["rabbitmq"] = {"definitions.json": json.dumps(definitions)}
+    files["postgres"] = _postgres_files(logins.seed, logins.is_demo)
+    files["rabbitmq"] = _rabbitmq_files(logins.seed)
     return files
+
+
+def _postgres_files(seed: Seed, is_demo: bool) -> dict[str, str]:
+    script = [r"\set ON_ERROR_STOP on", r"\set VERBOSITY terse", *_create_databases(seed, is_demo)]
+    return {
+        "admin_password": seed.password("database", "postgres"),
+        "databases.sql": "\n".join(script),
+    }
+
+
+def _rabbitmq_files(seed: Seed) -> dict[str, str]:
+    everybody = [users.operator(), *map(users.service, SERVICES)]
+    passwords = {user.name: seed.password("broker", user.name) for user in everybody}
+    return {"definitions.json": json.dumps(users.definitions("samtal", everybody, passwords))}
 
 
 def _create_databases(seed: Seed, is_demo: bool) -> list[str]:

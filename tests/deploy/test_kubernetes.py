@@ -11,7 +11,7 @@ import yaml
 from cryptography.fernet import Fernet
 
 from infra.config import DEFAULT_PORTS, SERVICES
-from samtal.keys.secrets import KeyFile, Seed, contents
+from samtal.keys.secrets import KeyFile, Logins, Seed, contents
 from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "infra/deploy/kubernetes"
@@ -70,7 +70,7 @@ def test_each_pod_has_same_secrets_as_in_compose(name: str) -> None:
     ]
     assert f"secrets-{secret}:/run/secrets:ro" in COMPOSE[name]["volumes"]
     keys = KeyFile("secret", (Fernet.generate_key().decode(),))
-    folder = contents(keys, Seed("server"), "database:5432", ["broker:5672"])[secret]
+    folder = contents(keys, Logins(Seed("server"), "database:5432", ["broker:5672"]))[secret]
     assert {Path(path).name for path in files.values()} <= folder.keys()
     has_relay = {"secretRef": {"name": "relay"}} in container["envFrom"]
     assert has_relay == bool(COMPOSE[name]["environment"]["SAMTAL_SMTP_URL"])
@@ -80,9 +80,8 @@ def test_each_pod_has_same_secrets_as_in_compose(name: str) -> None:
 def test_migration_has_settings_to_try_its_database(tmp_path: Path) -> None:
     [container] = pod_of("mail")["initContainers"]
     keys = KeyFile("secret", (Fernet.generate_key().decode(),))
-    for name, text in contents(keys, Seed("server"), "127.0.0.1:1", ["broker:5672"])[
-        "mail"
-    ].items():
+    logins = Logins(Seed("server"), "127.0.0.1:1", ["broker:5672"])
+    for name, text in contents(keys, logins)["mail"].items():
         (tmp_path / name).write_text(text)
     own = {each["name"]: each.get("value", "mail") for each in container["env"]}
     settings = RESOURCES["ConfigMap platform"]["data"] | own | {"SAMTAL_HOME": str(tmp_path)}

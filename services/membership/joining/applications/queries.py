@@ -1,6 +1,7 @@
 """Reads applications for the mail service, for registrars and for a person's data export."""
 
 from collections.abc import Mapping
+from enum import Enum, auto
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -24,22 +25,37 @@ from services.membership.joining.applications.schemas import (
     LikelyMember,
 )
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.identities import (
-    caller_unit,
-    is_trusted_in,
-)
+from services.membership.member_details.identities import caller_unit, is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+
+
+class LetterKind(Enum):
+    """Why an applicant is mailed."""
+
+    CODE = auto()
+    """The form awaits its code. Somebody who is a member already is told that instead."""
+    RESULT = auto()
+    """A proof confirmed the form, so the browser was not told what became of it."""
+    DECLINED = auto()
+
+
+def _letter_kind(session: Session, application: Application) -> LetterKind:
+    """Return the mail that an application needs now. Raises NotFound if it needs none."""
+    if application.status == "unconfirmed":
+        if session.scalar(select(Application.is_open()).where(Application.id == application.id)):
+            return LetterKind.CODE
+    elif application.used_proof:
+        return LetterKind.RESULT
+    elif application.status == "declined":
+        return LetterKind.DECLINED
+    raise NotFound("The application needs no mail any more.")
 
 
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
     """Return an applicant's e-mail address, and their confirmation code or their form's result."""
     application = get_row(session, Application, application_id)
-    has_code = session.scalar(select(Application.is_open()).where(Application.id == application_id))
-    is_open = application.status == "unconfirmed" and has_code
-    needs_result = application.used_proof and application.status != "unconfirmed"
-    if not (is_open or needs_result or application.status == "declined"):
-        raise NotFound("The application needs no mail any more.")
+    kind = _letter_kind(session, application)
     details = details_of(vault, application)
     known = find_member(session, tree, vault, application, caller_unit())
     relation = known.relation if known else None
@@ -52,13 +68,13 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
         address_id=application.id,
         language=details["language"],
     )
-    code = application.code(vault.index) if is_open and relation != "member" else None
+    has_code = kind is LetterKind.CODE and relation != "member"
     return ApplicantLetter(
         recipient=recipient,
-        code=code,
+        code=application.code(vault.index) if has_code else None,
         is_shared=relation == "same_address",
         has_joined=session.get(Member, application.id) is not None,
-        is_waiting=needs_result and application.status != "joined",
+        is_waiting=kind is LetterKind.RESULT and application.status != "joined",
     )
 
 

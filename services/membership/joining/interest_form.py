@@ -181,12 +181,9 @@ def register_interest(
     """Register the person as a prospect of the unit. The call is idempotent.
 
     A prospect is matched by an earlier form with the same name, phone and e-mail address, so that
-    nobody can change another person's details. `prospect_to_reuse` describes the one exception.
+    nobody can change another person's details. `_prospect_to_reuse` describes the one exception.
     """
-    # Not casefold(), which would equal two mailboxes that differ by ß and ss.
-    email = request.email and request.email.lower()
-    details = (request.unit, fold_name(request.name), request.phone, email)
-    person_index = vault.index("interest", "/".join(detail or "" for detail in details))
+    person_index = _person_index(vault, request)
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
     if _is_replay(session, request, person_index):
@@ -195,21 +192,11 @@ def register_interest(
     tree.check_active_on(request.unit, clock.today())
     notice_version = resolve_version(session, request.notice_version)
     _count_request(session, vault, request.unit, client)
-    prospect = _same_person(session, person_index) or prospect_to_reuse(session, vault, request)
-    if prospect is None:
-        # Only a new prospect gets a recruiter, since anybody can send a known person's details.
-        recruiter = find_recruiter(session, vault, request.via)
-        new = _prospect(without_overused_phone(session, vault, request), recruiter)
-        prospect, _ = register_prospect(
-            session,
-            tree,
-            new,
-            vault,
-            request.wish,
-            recruiter=recruiter,
-            notice_version=notice_version,
-            language=request.language,
-        )
+    prospect = (
+        _same_person(session, person_index)
+        or _prospect_to_reuse(session, vault, request)
+        or _new_prospect(session, tree, vault, request, notice_version)
+    )
     earlier = requests_of(session, [prospect.id])
     stored = InterestToken(
         digest=digest(request.token),
@@ -225,16 +212,141 @@ def register_interest(
     # Over the limit, skip silently: an error would reveal that the e-mail address is known.
     if request.activity_id and _use_signup_attempt(session, vault, "signup", request.email):
         _sign_up(session, stored, earlier)
-    wants_mail = request.wants_mail or not request.activity_id
-    if wants_mail and not has_withdrawn(session, vault, request.email):
-        stored.wants_mail = _use_signup_attempt(session, vault, "list", request.email)
-    if stored.wants_mail and request.email:
-        if _has_proof_for(vault, request, prospect):
-            stored.confirmed_at, stored.confirmed_notice_version = clock.now(), notice_version
-        else:
-            outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
+    if request.wants_mail or not request.activity_id:
+        _subscribe(session, vault, request, prospect, stored)
     session.add(stored)
-    _summarise(prospect, [*earlier, stored])
+    _update_from_requests(prospect, [*earlier, stored])
+
+
+def _person_index(vault: Vault, request: InterestRequest) -> bytes:
+    """Hash the details by which two forms are known to be from the same person."""
+    # Not casefold(), which would equal two mailboxes that differ by ß and ss.
+    email = request.email and request.email.lower()
+    details = (request.unit, fold_name(request.name), request.phone, email)
+    return vault.index("interest", "/".join(detail or "" for detail in details))
+
+
+def _is_replay(session: Session, request: InterestRequest, person_index: bytes) -> bool:
+    stored = session.get(InterestToken, digest(request.token))
+    if stored is None:
+        return session.get(Prospect, _prospect_id(request)) is not None
+    in_index = ["unit", "name", "phone", "email"]
+    not_stored = ["token", "consent", "language", "via", "proof"]
+    # Comparing `wants_mail` would reveal whether the address has declined mail.
+    without = [*in_index, *not_stored, "notice_version", "wants_mail"]
+    if not matches_request(stored, request, without=without, person_index=person_index):
+        message = "The token belongs to another request. Send a new token."
+        raise Conflict("token_in_use", message, {"token": [message]})
+    return True
+
+
+def _same_person(session: Session, person_index: bytes) -> Prospect | None:
+    sent_before = select(InterestToken.prospect_id).filter_by(person_index=person_index)
+    query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
+
+
+def _prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
+    """Lock and return an existing prospect to add the form to, or None to allow a new prospect.
+
+    A prospect is reused if too many already share the form's contact details, because refusing the
+    form would reveal that the details are registered. The reused prospect has the same e-mail
+    address as the form (or both have none), so that mail never goes to somebody else.
+    """
+    prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
+    if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
+        return None
+    return next((each for each in prospects if request.email or each.email_index is None), None)
+
+
+def _without_overused_phone(
+    session: Session, vault: Vault, request: InterestRequest
+) -> InterestRequest:
+    """Drop the form's phone number if too many prospects have it, unless there is no e-mail."""
+    if request.phone is None or request.email is None:
+        return request
+    is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
+    return replace(request, phone=None) if is_full else request
+
+
+def _with_same(
+    session: Session, vault: Vault, request: InterestRequest, field: Literal["phone", "email"]
+) -> Sequence[Prospect]:
+    column = Prospect.phone_index if field == "phone" else Prospect.email_index
+    query = select(Prospect).where(
+        column == vault.index(field, getattr(request, field).casefold()),
+        Prospect.unit == request.unit,
+        Prospect.status.in_(OPEN_STATUSES),
+        Prospect.from_public_form,
+    )
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).all()
+
+
+def _new_prospect(
+    session: Session, tree: Tree, vault: Vault, request: InterestRequest, notice_version: int | None
+) -> Prospect:
+    # Only a new prospect gets a recruiter, since anybody can send a known person's details.
+    recruiter = find_recruiter(session, vault, request.via)
+    source = "activity" if request.activity_id else "digital"
+    source = "conversation" if request.conversation_id else source
+    new = from_attributes(
+        ProspectRequest,
+        _without_overused_phone(session, vault, request),
+        id=_prospect_id(request),
+        consent_at=clock.now(),
+        source="recruiter" if recruiter else source,
+        interests=[],
+        union=None,
+        birth_year=None,
+    )
+    prospect, _ = register_prospect(
+        session,
+        tree,
+        new,
+        vault,
+        request.wish,
+        recruiter=recruiter,
+        notice_version=notice_version,
+        language=request.language,
+    )
+    return prospect
+
+
+def _prospect_id(request: InterestRequest) -> UUID:
+    """Derive the prospect's id by hashing, so that the caller cannot choose the id.
+
+    Otherwise an attacker could give a new prospect the id of a member. Withdrawing the form request
+    would then erase that member.
+    """
+    return uuid5(request.id, request.token)
+
+
+def _sign_up(session: Session, stored: InterestToken, earlier: list[InterestToken]) -> None:
+    """Publish the form's sign-up. A repeated sign-up keeps the id that it got the first time."""
+    ids = {(each.activity_id, each.series): each.signup_id for each in earlier if each.signup_id}
+    stored.signup_id = ids.get((stored.activity_id, stored.series)) or new_id()
+    activity_id, series = not_none(stored.activity_id), stored.series or None
+    event = from_attributes(ProspectSignedUp, stored, activity_id=activity_id, series=series)
+    outbox.append(session, event)
+
+
+def _subscribe(
+    session: Session,
+    vault: Vault,
+    request: InterestRequest,
+    prospect: Prospect,
+    stored: InterestToken,
+) -> None:
+    """Note the wish for mailings, and have it confirmed by the form's proof or by a mailed link."""
+    if has_withdrawn(session, vault, request.email):
+        return
+    stored.wants_mail = _use_signup_attempt(session, vault, "list", request.email)
+    if not (stored.wants_mail and request.email):
+        return
+    if _has_proof_for(vault, request, prospect):
+        stored.confirmed_at, stored.confirmed_notice_version = clock.now(), stored.notice_version
+    else:
+        outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
 
 
 def _has_proof_for(vault: Vault, request: InterestRequest, prospect: Prospect) -> bool:
@@ -282,89 +394,6 @@ def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupReques
         series=request.series or None,
     )
     outbox.append(session, signup)
-
-
-def _is_replay(session: Session, request: InterestRequest, person_index: bytes) -> bool:
-    stored = session.get(InterestToken, digest(request.token))
-    if stored is None:
-        return session.get(Prospect, _prospect_id(request)) is not None
-    in_index = ["unit", "name", "phone", "email"]
-    not_stored = ["token", "consent", "language", "via", "proof"]
-    # Comparing `wants_mail` would reveal whether the address has declined mail.
-    without = [*in_index, *not_stored, "notice_version", "wants_mail"]
-    if not matches_request(stored, request, without=without, person_index=person_index):
-        message = "The token belongs to another request. Send a new token."
-        raise Conflict("token_in_use", message, {"token": [message]})
-    return True
-
-
-def _same_person(session: Session, person_index: bytes) -> Prospect | None:
-    sent_before = select(InterestToken.prospect_id).where(
-        InterestToken.person_index == person_index
-    )
-    query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
-    return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
-
-
-def _sign_up(session: Session, request: InterestToken, earlier: list[InterestToken]) -> None:
-    signups = {
-        (each.activity_id, each.series): each.signup_id for each in earlier if each.signup_id
-    }
-    request.signup_id = signups.get((request.activity_id, request.series)) or new_id()
-    outbox.append(
-        session,
-        from_attributes(
-            ProspectSignedUp,
-            request,
-            series=request.series or None,
-            activity_id=not_none(request.activity_id),
-        ),
-    )
-
-
-def _summarise(prospect: Prospect, requests: list[InterestToken]) -> None:
-    """Update a prospect from their public form requests, which must be sorted oldest first."""
-    prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
-    prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
-    prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
-    if not requests:
-        return
-    consent_at = requests[-1].sent_at
-    # An officer may have recorded a more recent consent.
-    if prospect.confirmed and prospect.consent_at is not None:
-        consent_at = max(consent_at, prospect.consent_at)
-    prospect.consent_at = consent_at
-    if consent_at == requests[-1].sent_at:
-        prospect.notice_version = requests[-1].notice_version
-    prospect.heard_on = max(filter(None, (clock.day_of(consent_at), prospect.last_asked_on)))
-
-
-def _prospect_id(request: InterestRequest) -> UUID:
-    """Derive the prospect's id by hashing, so that the caller cannot choose the id.
-
-    Otherwise an attacker could give a new prospect the id of a member. Withdrawing the form request
-    would then erase that member.
-    """
-    return uuid5(request.id, request.token)
-
-
-def _prospect(request: InterestRequest, recruiter: str | None) -> ProspectRequest:
-    source = "activity" if request.activity_id else "digital"
-    source = "conversation" if request.conversation_id else source
-    return ProspectRequest(
-        id=_prospect_id(request),
-        unit=request.unit,
-        consent_at=clock.now(),
-        source="recruiter" if recruiter else source,
-        interests=[],
-        conversation_id=request.conversation_id,
-        activity_id=request.activity_id,
-        name=request.name,
-        email=request.email,
-        phone=request.phone,
-        union=None,
-        birth_year=None,
-    )
 
 
 def withdraw_interest(session: Session, token: str) -> None:
@@ -415,7 +444,24 @@ def _delete_requests(
             outbox.append(session, from_attributes(ProspectSignupWithdrawn, request))
     for request in deleted:
         session.delete(request)
-    _summarise(prospect, remaining)
+    _update_from_requests(prospect, remaining)
+
+
+def _update_from_requests(prospect: Prospect, requests: list[InterestToken]) -> None:
+    """Update a prospect from their public form requests, which must be sorted oldest first."""
+    prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
+    prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
+    prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
+    if not requests:
+        return
+    consent_at = requests[-1].sent_at
+    # An officer may have recorded a more recent consent.
+    if prospect.confirmed and prospect.consent_at is not None:
+        consent_at = max(consent_at, prospect.consent_at)
+    prospect.consent_at = consent_at
+    if consent_at == requests[-1].sent_at:
+        prospect.notice_version = requests[-1].notice_version
+    prospect.heard_on = max(filter(None, (clock.day_of(consent_at), prospect.last_asked_on)))
 
 
 def _use_signup_attempt(session: Session, vault: Vault, name: str, email: str | None) -> bool:
@@ -440,42 +486,6 @@ def _count_request(session: Session, vault: Vault, unit: str, client: str) -> No
 def _too_many(field: str, subject: str) -> TooManyRequests:
     message = f"{subject} has had too many requests in 24 hours. Try again tomorrow."
     return TooManyRequests(message, {field: [message]})
-
-
-def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
-    """Lock and return an existing prospect to add the form to, or None to allow a new prospect.
-
-    A prospect is reused if too many already share the form's contact details, because refusing the
-    form would reveal that the details are registered. The reused prospect has the same e-mail
-    address as the form (or both have none), so that mail never goes to somebody else.
-    """
-    prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
-    if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
-        return None
-    return next((each for each in prospects if request.email or each.email_index is None), None)
-
-
-def without_overused_phone(
-    session: Session, vault: Vault, request: InterestRequest
-) -> InterestRequest:
-    """Drop the form's phone number if too many prospects have it, unless there is no e-mail."""
-    if request.phone is None or request.email is None:
-        return request
-    is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
-    return replace(request, phone=None) if is_full else request
-
-
-def _with_same(
-    session: Session, vault: Vault, request: InterestRequest, field: Literal["phone", "email"]
-) -> Sequence[Prospect]:
-    column = Prospect.phone_index if field == "phone" else Prospect.email_index
-    query = select(Prospect).where(
-        column == vault.index(field, getattr(request, field).casefold()),
-        Prospect.unit == request.unit,
-        Prospect.status.in_(OPEN_STATUSES),
-        Prospect.from_public_form,
-    )
-    return session.scalars(query.order_by(Prospect.id).with_for_update()).all()
 
 
 def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestToken]:

@@ -27,6 +27,7 @@ from infra.observability import outages
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
+from infra.security.encryption import Cipher
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
 from infra.service.dead_letters import DeadLetters
@@ -134,6 +135,9 @@ class Service(DeadLetters, UnitAccess):
     ) -> AbstractContextManager[Session]:
         """Open the transaction that a route's method gets as `session`."""
         return self.database.transaction() if route.writes else self.database.read_only()
+
+    def data_cipher(self) -> Cipher:
+        return Cipher(self.settings.secrets.data_keys)
 
     @http("GET", "/health/live", None, quiet=True)
     def check_live(self) -> Liveness:

@@ -7,7 +7,9 @@ their events in one transaction. The service's `events.py` lists all its events.
 
 from infra.service.unit_handlers import UnitHandlers
 from services.campaign.activities.entrypoints import ActivityEntrypoints
+from services.campaign.activities.mail_lookups.entrypoints import MailLookupEntrypoints
 from services.campaign.activities.pictures.entrypoints import PictureEntrypoints
+from services.campaign.activities.signups.entrypoints import SignupEntrypoints
 from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
 from services.campaign.areas.entrypoints import AreaEntrypoints
 from services.campaign.campaigns.entrypoints import CampaignEntrypoints
@@ -27,6 +29,8 @@ class CampaignService(
     ConversationEntrypoints,
     DoorKnockingEntrypoints,
     ActivityEntrypoints,
+    SignupEntrypoints,
+    MailLookupEntrypoints,
     PictureEntrypoints,
     LeaderEntrypoints,
     HostingEntrypoints,

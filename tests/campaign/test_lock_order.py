@@ -14,7 +14,7 @@ from sqlalchemy.orm import ORMExecuteState, Session
 from services.campaign import known_members
 from services.campaign.activities import schemas
 from services.campaign.activities.series import SeriesRequest
-from services.campaign.activities.signups import SignupCancelRequest, SignupRequest
+from services.campaign.activities.signups.use_cases import SignupCancelRequest, SignupRequest
 from services.campaign.annual_plans.conferences import ConferenceRequest
 from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
 from services.campaign.conversations.models import Conversation

@@ -22,7 +22,7 @@ from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
-from services.campaign.activities.signups import cancel_signup
+from services.campaign.activities.signups.use_cases import cancel_signup
 
 WRONG_LINK = "`token` is wrong or too old. Use the whole link of your latest message."
 

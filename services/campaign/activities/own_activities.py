@@ -16,13 +16,17 @@ from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.campaign.activities import signups
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.boards import boards_of_member, is_visible_to_boards
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.schemas import Organiser
-from services.campaign.activities.signups import SIGNUP_STATUSES, SignupRequest, count_free_seats
+from services.campaign.activities.signups import use_cases as signups
+from services.campaign.activities.signups.use_cases import (
+    SIGNUP_STATUSES,
+    SignupRequest,
+    count_free_seats,
+)
 from services.campaign.known_members import CurrentMember
 
 NO_ACTIVITY = "There is no such activity for you. Choose one from your list."

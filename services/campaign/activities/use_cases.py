@@ -27,7 +27,7 @@ from services.campaign.activities.kinds import check_kind
 from services.campaign.activities.leaders import announce_request, check_leader
 from services.campaign.activities.models import Activity, ConferenceYear
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
-from services.campaign.activities.signups import (
+from services.campaign.activities.signups.use_cases import (
     count_taken_seats,
     store_participants,
     update_signups,

@@ -10,7 +10,6 @@ from infra.database.queries import get_row
 from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.security.encryption import Cipher
 from infra.service import Service, http, internal_rpc, timer
 from infra.transport.http import Created, RawResponse, exports
 from infra.validation.schema import from_attributes
@@ -188,7 +187,7 @@ class ConsultationEntrypoints(Service):
         body: schemas.CloseConsultationRequest,
     ) -> schemas.ConsultationResponse:
         """Close a consultation early, and publish its results."""
-        close_early(session, tree, self._cipher(), consultation)
+        close_early(session, tree, self.data_cipher(), consultation)
         return describe_consultation(tree, consultation)
 
     @http(
@@ -219,7 +218,7 @@ class ConsultationEntrypoints(Service):
         statements = use_cases.take_down_texts(consultation, body.part)
         take_down_statements(session, consultation.unit, statements)
         if body.part == "all" and consultation.status == "open":
-            close_early(session, tree, self._cipher(), consultation)
+            close_early(session, tree, self.data_cipher(), consultation)
         elif body.part == "all" and consultation.status != "closed":
             use_cases.withdraw_consultation(session, consultation, REMOVED)
             release_proposals(session, consultation)
@@ -322,7 +321,7 @@ class ConsultationEntrypoints(Service):
     @timer(interval=5, eager=True)
     def open_and_close(self) -> bool:
         with self.database.transaction() as session:
-            return open_or_close_one(session, self.units.tree(session), self._cipher())
+            return open_or_close_one(session, self.units.tree(session), self.data_cipher())
 
     def _answer(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
@@ -333,12 +332,9 @@ class ConsultationEntrypoints(Service):
         with self.database.transaction() as session:
             tree = self.units.tree(session)
             use_cases.answer_consultation(
-                session, tree, self._cipher(), consultation_id, body, member_id
+                session, tree, self.data_cipher(), consultation_id, body, member_id
             )
         return Created(schemas.ConsultationAnswerResponse(), new=True)
-
-    def _cipher(self) -> Cipher:
-        return Cipher(self.settings.secrets.data_keys)
 
     def _member_with_link(self) -> UUID:
         if self.caller.resource is None:

@@ -4,18 +4,11 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from infra.contracts.export_sections import read_sections
-from infra.contracts.privacy import (
-    EXPORT_PERSON,
-    GET_HISTORY,
-    History,
-    PersonExport,
-    PersonRequest,
-)
+from infra.contracts.privacy import EXPORT_PERSON, GET_HISTORY, History, PersonExport, PersonRequest
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.events.event import Event
-from infra.security.encryption import Cipher
 from infra.service import event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
@@ -62,8 +55,7 @@ class MemberEntrypoints(TokenRevocations):
             sections = read_sections(session, SECTIONS, body)
             # Officers can read proposals, but must never learn who wrote them.
             if body.is_own:
-                cipher = Cipher(self.settings.secrets.data_keys)
-                sections["proposals"] = export_own(session, cipher, body.ids)
+                sections["proposals"] = export_own(session, self.data_cipher(), body.ids)
             return PersonExport(sections=sections)
 
     @internal_rpc(GET_HISTORY["campaign"], "person:export")
@@ -129,7 +121,7 @@ class MemberEntrypoints(TokenRevocations):
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
         member_ids = {event.data.member_id for event in events}
         erase_members(session, member_ids)
-        erase_authors(session, Cipher(self.settings.secrets.data_keys), member_ids)
+        erase_authors(session, self.data_cipher(), member_ids)
 
     @event_handler("membership", "prospect_erased")
     @event_handler("membership", "prospect_withdrawn")
@@ -141,8 +133,7 @@ class MemberEntrypoints(TokenRevocations):
         for event in events:
             merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
             if is_erased(session, event.data.member_id):
-                cipher = Cipher(self.settings.secrets.data_keys)
-                erase_authors(session, cipher, [event.data.member_id])
+                erase_authors(session, self.data_cipher(), [event.data.member_id])
 
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:

@@ -13,7 +13,7 @@ from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.boards import SeatData, store_seats
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
-from services.campaign.activities.signups import (
+from services.campaign.activities.signups.use_cases import (
     announce_release,
     announce_signup,
     fill_free_seats,

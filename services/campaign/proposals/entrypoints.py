@@ -6,7 +6,6 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import GET_AUTHORS, Authors, AuthorsRequest
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
-from infra.security.encryption import Cipher
 from infra.service import Service, http, internal_rpc, timer
 from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import Created
@@ -34,7 +33,7 @@ class ProposalEntrypoints(Service):
         """
         lock_merges(session)
         member = signed_in_member(session, self.caller)
-        cipher = Cipher(self.settings.secrets.data_keys)
+        cipher = self.data_cipher()
         return Created(*submissions.receive_from_member(session, tree, cipher, member, body))
 
     @http("GET", "/me/proposals", "me", untraced=True)
@@ -43,8 +42,7 @@ class ProposalEntrypoints(Service):
     ) -> Page[schemas.ProposalResponse]:
         """List the caller's proposals with their outcomes, the newest week first."""
         member = signed_in_member(session, self.caller)
-        cipher = Cipher(self.settings.secrets.data_keys)
-        return queries.list_own(session, tree, cipher, member.id, query)
+        return queries.list_own(session, tree, self.data_cipher(), member.id, query)
 
     @http(
         "DELETE",
@@ -56,8 +54,7 @@ class ProposalEntrypoints(Service):
     def delete_own_proposal(self, session: Session, proposal_id: UUID) -> ProposalReceipt:
         """Delete one of the caller's proposals, unless it is in a consultation."""
         member = signed_in_member(session, self.caller)
-        cipher = Cipher(self.settings.secrets.data_keys)
-        submissions.delete_own(session, cipher, member.id, proposal_id)
+        submissions.delete_own(session, self.data_cipher(), member.id, proposal_id)
         return ProposalReceipt(id=proposal_id)
 
     @http("POST", "/door-proposals", "campaign:report", response=ProposalReceipt, untraced=True)
@@ -162,8 +159,7 @@ class ProposalEntrypoints(Service):
         """Get the members who wrote proposals, in order to mail them about the outcome."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            cipher = Cipher(self.settings.secrets.data_keys)
-            return Authors(member_ids=find_authors(session, cipher, body.proposal_ids))
+            return Authors(member_ids=find_authors(session, self.data_cipher(), body.proposal_ids))
 
     @timer(interval=5, eager=True)
     def announce_included_proposals(self) -> bool:

@@ -4,7 +4,6 @@ from infra.contracts.sign_in import SEND_SECRET, Accepted, SecretMessage
 from infra.database.job_records import take_unless_failed
 from infra.events.event import Event
 from infra.programme.tree import ROOT
-from infra.security.encryption import Cipher
 from infra.service import event_handler, internal_rpc, timer
 from services.mail.automatic import schemas
 from services.mail.automatic.sign_in import queue_secret
@@ -32,7 +31,7 @@ class AutomaticMailEntrypoints(MailBase):
         """Mail a sign-in code or an invitation to create a passkey, ahead of all other mail."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
-            queue_secret(session, Cipher(self.settings.secrets.data_keys), body)
+            queue_secret(session, self.data_cipher(), body)
         return Accepted()
 
     @event_handler("membership", "member_joined")

@@ -10,12 +10,13 @@ from infra.core.errors import Invalid, NotFound
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
-from services.campaign.activities import mail_lookups, signups
 from services.campaign.activities.boards import (
     boards_of_member,
 )
 from services.campaign.activities.kinds import find_faults
+from services.campaign.activities.mail_lookups import queries as mail_lookups
 from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.signups import use_cases as signups
 from services.campaign.activities.use_cases import change_activity
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of

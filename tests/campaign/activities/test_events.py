@@ -9,9 +9,10 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import Participants
-from services.campaign.activities import signups, use_cases
-from services.campaign.activities.mail_lookups import participants_of
+from services.campaign.activities import use_cases
+from services.campaign.activities.mail_lookups.queries import participants_of
 from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.signups import use_cases as signups
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.signups import (
     announce_unmerged,

@@ -12,7 +12,7 @@ from services.campaign.activities.guest_links import (
     withdraw_guest_signup,
 )
 from services.campaign.activities.models import Activity
-from services.campaign.activities.signups import (
+from services.campaign.activities.signups.use_cases import (
     SignupRequest,
     count_signups,
     sign_up,

@@ -11,9 +11,10 @@ from sqlalchemy.orm import Session
 from infra.contracts.leaders import LeadersRequest, SheetRequest
 from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
-from services.campaign.activities import leaders, mail_lookups
+from services.campaign.activities import leaders
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.leaders import OwnOfferRequest
+from services.campaign.activities.mail_lookups import queries as mail_lookups
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.hosting.led_activities.use_cases import (

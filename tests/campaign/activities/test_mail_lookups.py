@@ -8,9 +8,9 @@ from sqlalchemy.orm import Session
 from infra.contracts.occasions import Participants
 from infra.contracts.weeks import AnnualMeeting
 from infra.programme.tree import Tree
-from services.campaign.activities import mail_lookups
+from services.campaign.activities.mail_lookups import queries as mail_lookups
 from services.campaign.activities.models import Activity
-from services.campaign.activities.signups import cancel_signup
+from services.campaign.activities.signups.use_cases import cancel_signup
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.annual_plans.calendars import calendar_entries
 from tests.campaign.factories.activities import NOW, make_activity, past_times, sign_up

@@ -13,9 +13,9 @@ from infra.core.errors import Conflict, Invalid
 from infra.core.ids import new_id
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.localisation.clock import TIME_ZONE
-from services.campaign.activities import own_activities, signups
+from services.campaign.activities import own_activities
 from services.campaign.activities.guest_links import withdraw_guest_signup
-from services.campaign.activities.mail_lookups import later_dates, participants_of
+from services.campaign.activities.mail_lookups.queries import later_dates, participants_of
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.own_activities import OwnSignupRequest
 from services.campaign.activities.schemas import ActivityChange
@@ -26,6 +26,7 @@ from services.campaign.activities.series import (
     nth_day,
     plan_series,
 )
+from services.campaign.activities.signups import use_cases as signups
 from services.campaign.activities.use_cases import cancel_activity, change_activity
 from services.campaign.members.signups import release_signups
 from services.campaign.members.unit_merges import hand_over

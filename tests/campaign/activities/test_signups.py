@@ -13,9 +13,9 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.localisation import clock
 from infra.validation.schema import load
-from services.campaign.activities import signups as activities_signups
 from services.campaign.activities.models import Activity
-from services.campaign.activities.signups import (
+from services.campaign.activities.signups import use_cases as activities_signups
+from services.campaign.activities.signups.use_cases import (
     SignupRequest,
     SignupsQuery,
     cancel_signup,

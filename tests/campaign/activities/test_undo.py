@@ -20,7 +20,7 @@ from services.campaign.activities.attendance import (
 from services.campaign.activities.models import ConferenceYear
 from services.campaign.activities.queries import StageCounts, count_stages, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, OrganiserQuery
-from services.campaign.activities.signups import count_signups, withdraw_public_signup
+from services.campaign.activities.signups.use_cases import count_signups, withdraw_public_signup
 from services.campaign.activities.use_cases import cancel_activity, restore_activity
 from services.campaign.hosting.queries import get_hosting
 from services.campaign.known_members import store_merge

@@ -23,7 +23,7 @@ from services.campaign.activities.events import MAX_GUESTS
 from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activity, Signup
 from services.campaign.activities.queries import lock_later_dates
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
-from services.campaign.activities.signups import count_signups
+from services.campaign.activities.signups.use_cases import count_signups
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.annual_plans.templates import VersionRequest, read_plan
 

@@ -8,13 +8,7 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import OccasionDetails, Participants, SeriesDate
-from infra.contracts.weeks import (
-    AnnualMeeting,
-    Calendar,
-    Calendars,
-    Group,
-    year_turn_ends_on,
-)
+from infra.contracts.weeks import AnnualMeeting, Calendar, Calendars, Group, year_turn_ends_on
 from infra.database.queries import is_within
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
@@ -22,7 +16,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.signups import is_participant
+from services.campaign.activities.signups.use_cases import is_participant
 
 FORMAL_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.decides}
 ELECTING_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.elects}

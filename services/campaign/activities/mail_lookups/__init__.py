@@ -1,0 +1,1 @@
+"""What the mail service asks about activities and their participants."""

@@ -1,0 +1,1 @@
+"""Sign-ups to activities, by officers, by members themselves and by guests."""

@@ -57,7 +57,8 @@ from services.membership.register.memberships import (
     rejoin_member,
     transfer_member,
 )
-from services.membership.register.merges import merge_members, void_merge
+from services.membership.register.merge_undo import void_merge
+from services.membership.register.merges import merge_members
 from services.membership.roles.held_roles import (
     RoleRequest,
     start_role,

@@ -19,7 +19,6 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapped_column
 
-from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.changes import note_changed
 from infra.database.queries import is_among
@@ -30,6 +29,7 @@ from infra.validation.fields import ChoiceField
 from infra.validation.schema import UNSET
 from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import check_not_erased_or_merged
 
 TURNED_OFF, TURNED_ON = "turned_off", "turned_on"
 
@@ -130,8 +130,7 @@ def record_opt_outs(
 
 def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
     """Record an opt-out that a locked member has given to an officer or to another system."""
-    if member.status not in ("member", "left"):
-        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
+    check_not_erased_or_merged(member)
     member.check_no_code_name()
     channels = [channel for channel, is_declined in vars(request).items() if is_declined]
     if context.current().is_connection:

@@ -19,10 +19,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.security import context
 from infra.validation.fields import ChoiceField, Text, UnitCode, check_distinct
-from infra.validation.partial_dates import (
-    PartialDate,
-    first_day,
-)
+from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.events import DEPARTURE_REASONS, MemberChanged
 from services.membership.member_details.formats import (
@@ -295,6 +292,11 @@ def revision_of(member: Member) -> str:
     """
     values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])
     return sha256(member.personal + values).hexdigest()[:16]
+
+
+def check_not_erased_or_merged(member: Member) -> None:
+    if member.status not in ("member", "left"):
+        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
 
 
 def check_revision(member: Member, revision: str | None) -> None:

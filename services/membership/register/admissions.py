@@ -36,13 +36,13 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.contact_flags import remove_bounces_of_address
 from services.membership.member_details.identities import Erased, caller_unit, lock_identities
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import PERSONAL_FIELDS, Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
 from services.membership.register.duplicates import store_matches
 from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.merges import POSTAL_ADDRESS
+from services.membership.register.merges import filled_in_fields
 from services.membership.register.new_memberships import (
     NewMembershipRules,
     prepare_new_memberships,
@@ -88,18 +88,23 @@ def confirm_form(
     known = find_member(session, tree, vault, application, caller_unit())
     if known and known.relation == "member":
         application.set_status("joined")
-        return application
-    must_wait = (
-        find_member(session, tree, vault, application, visible_unit=application.unit)
+    elif not _needs_registrar(session, tree, vault, application):
+        # Somebody who was erased today cannot join until tomorrow, so the application waits.
+        with suppress(Erased):
+            is_new = _admit(session, tree, vault, application, application.unit, is_verified=False)
+            # A proof may have been left behind on a shared device, so it signs nobody in.
+            if is_new and not application.used_proof:
+                application.sign_in_index = application.email_index
+            application.set_status("joined")
+    return application
+
+
+def _needs_registrar(session: Session, tree: Tree, vault: Vault, application: Application) -> bool:
+    return (
+        find_member(session, tree, vault, application, visible_unit=application.unit) is not None
         or get_rule(session).needs_approval
         or has_too_many_new_memberships(session, application.client_index)
     )
-    if not must_wait:
-        # Somebody who was erased today cannot join until tomorrow, so the application waits.
-        with suppress(Erased):
-            _admit(session, tree, vault, application, by_officer=False)
-            application.set_status("joined")
-    return application
 
 
 def approve(session: Session, tree: Tree, vault: Vault, application: Application) -> None:
@@ -112,16 +117,25 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
         )
     known = find_member(session, tree, vault, application, caller_unit())
     if known is None or known.relation == "same_address":
-        _admit(session, tree, vault, application, by_officer=True)
+        _admit(session, tree, vault, application, caller_unit(), is_verified=True)
     elif known.relation == "former_member":
         _readmit(session, tree, vault, application, known.member_id)
     application.set_status("joined")
 
 
 def _admit(
-    session: Session, tree: Tree, vault: Vault, application: Application, *, by_officer: bool
-) -> None:
-    """Register the applicant as a new member, and note existing members who may be duplicates."""
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    application: Application,
+    visible_unit: str | None,
+    *,
+    is_verified: bool,
+) -> bool:
+    """Register the applicant as a new member, and note existing members who may be duplicates.
+
+    Returns False if that was already done. Only a record in `visible_unit` can cause a refusal.
+    """
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
     source, recruiter = _origin(session, vault, details, prospects)
@@ -132,7 +146,7 @@ def _admit(
         source=source,
         prospect_id=prospects[0].id if prospects else None,
         interests=[*dict.fromkeys(word for each in prospects for word in each.interests)],
-        **_personal_fields(vault, application),
+        **_personal_fields(application, details),
     )
     likely = find_similar_names(session, tree, vault, application, ROOT)
     [new] = prepare_new_memberships(session, vault, [request])
@@ -141,20 +155,16 @@ def _admit(
     member.notice_version = application.notice_version
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     member.name_phone_index = None
-    if not by_officer:
+    if not is_verified:
         member.confirmed_at = None
-    # A refusal makes the application wait, which would reveal the record to the chosen unit.
-    visible_unit = caller_unit() if by_officer else application.unit
     _, created = NewMembershipRules(session, tree, [new], visible_unit).accept(new)
     if not created:
-        return
+        return False
     store_new_memberships(session, vault, [new])
     record_change_without_notice(session, [member.id], "joining")
     link_prospects(session, prospects[1:], member)
     store_matches(session, member.id, likely)
-    # A proof may have been left behind on a shared device, so it signs nobody in.
-    if not (by_officer or application.used_proof):
-        application.sign_in_index = application.email_index
+    return True
 
 
 def _origin(
@@ -169,23 +179,16 @@ def _origin(
     return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), inviter)
 
 
-def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
-    details = details_of(vault, application)
-    union, version = details["union"], application.notice_version
-    return {
-        "name": details["name"],
-        "email": details["email"],
-        "phone": details["phone"],
-        "language": details["language"],
-        "birth_date": date.fromisoformat(details["birth_date"]),
-        "gender": details["gender"],
-        "street": details["street"],
-        "postal_code": details["postal_code"],
-        "city": details["city"],
-        "country": details["country"],
-        "union": union
-        and OwnUnion(organisation=union, consent_at=application.sent_at, notice_version=version),
+def _personal_fields(application: Application, details: Details) -> dict[str, Any]:
+    """Return the form's personal details as fields of a request to register or update a member."""
+    fields: dict[str, Any] = {
+        name: details.get(name) for name in PERSONAL_FIELDS if name in details
     }
+    fields["birth_date"] = date.fromisoformat(details["birth_date"])
+    if union := details["union"]:
+        sent_at, version = application.sent_at, application.notice_version
+        fields["union"] = OwnUnion(organisation=union, consent_at=sent_at, notice_version=version)
+    return fields
 
 
 def _readmit(
@@ -201,12 +204,10 @@ def _readmit(
     member.notice_version = application.notice_version
     if recruiter:
         member.recruited_by, member.invited_by = None, recruiter
-    fields = _personal_fields(vault, application)
-    names = [name for name in ("phone", "language", "gender", "union") if fields[name]]
-    if any(fields[name] for name in POSTAL_ADDRESS):
-        names += POSTAL_ADDRESS
+    fields = _personal_fields(application, details)
+    changes = filled_in_fields(fields, "phone", "language", "gender", "union")
     known = vault.decrypt(member.personal)
     if not known.get("personal_number") and includes(known["birth_date"], details["birth_date"]):
-        names.append("birth_date")
-    update_member(session, member, MemberPatch(**{name: fields[name] for name in names}), vault)
+        changes["birth_date"] = fields["birth_date"]
+    update_member(session, member, MemberPatch(**changes), vault)
     link_prospects(session, prospects, member)

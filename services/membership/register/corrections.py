@@ -1,7 +1,6 @@
 """Undoes mistaken departures from the party, and corrects the details of memberships."""
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
@@ -12,23 +11,14 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.events import outbox
-from infra.events.event import DomainEvent
 from infra.localisation import clock
 from infra.programme.tree import Tree, check_open_unit
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day, updated
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.events import (
-    DEPARTURE_REASONS,
-    MemberJoined,
-    MemberLeft,
-    MembershipVoided,
-    MemberTransferred,
-    UndoneTransfer,
-)
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member, PastMembership, Transfer
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import (
@@ -36,14 +26,14 @@ from services.membership.member_details.schemas import (
     Revised,
     changed_fields,
     check_any_field,
+    check_not_erased_or_merged,
 )
-from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.memberships import (
     DepartureRequest,
     end_membership,
     end_roles_and_mentorships,
 )
-from services.membership.register.notices import with_notice
+from services.membership.register.published_history import past_memberships, republishing_history
 from services.membership.roles.held_roles import (
     Refusals,
     correcting_role,
@@ -52,7 +42,6 @@ from services.membership.roles.held_roles import (
 )
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import HeldRole
-from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training
 
@@ -124,7 +113,7 @@ def void_departure(
 
     The caller must hold the row lock on the member.
     """
-    _check_status(member)
+    check_not_erased_or_merged(member)
     if member.status == "left":
         if member.left_on != left_on:
             raise invalid("left_on", "Use the day on which the member last left.")
@@ -134,43 +123,45 @@ def void_departure(
         return {}
     check_may_change(session, member, moves_roles=True, left_on=left_on)
     joined = member.joined
-    with correcting_membership(session, member):
+    with republishing_history(session, member):
         if member.status == "left":
             member.status = "member"
             member.left_on = member.departure_reason = None
         else:
-            _join_memberships(session, member, require_access)
+            _combine_memberships(session, member, require_access)
         if member.unpublished_until == left_on:
             member.unpublished_until = None
     if member.joined != joined:
         update_days_since_joined(session, member)
-    return _resume(session, tree, member, left_on)
+    return _resume_roles_and_mentorships(session, tree, member, left_on)
 
 
 def void_rejoin(session: Session, member: Member) -> None:
     """Make a member a former member again, as when a merge is undone. Lock them first."""
-    past = select(PastMembership).where(PastMembership.member_id == member.id)
-    earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
+    past = past_memberships(session, member)
+    earlier = past[-1]
     today = clock.today()
     if not member.is_published(earlier.left_on) and earlier.left_on < today:
         member.is_fee_exempt = False
         # Subscribers need a departure, and the earlier one has no event. It is voided below.
         end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
     end_roles_and_mentorships(session, member.id, today)
-    with correcting_membership(session, member):
+    with republishing_history(session, member):
         _delete_transfers_after(session, earlier)
-        member.joined_unit, member.joined = earlier.unit, earlier.joined
-        member.source, member.unit = earlier.source, earlier.left_unit
+        _restore_start(session, member, past)
+        member.status, member.unit = "left", earlier.left_unit
+        member.left_on, member.departure_reason = earlier.left_on, earlier.reason
         member.unlisted_on, member.is_fee_exempt = earlier.unlisted_on, earlier.is_fee_exempt
-        member.status, member.left_on, member.departure_reason = (
-            "left",
-            earlier.left_on,
-            earlier.reason,
-        )
-        member.previous_left_on = before[0].left_on if before else None
         moves = _transfers_since_joining(session, member)
         member.moved_on = moves[-1].on if moves else None
-        session.delete(earlier)
+
+
+def _restore_start(session: Session, member: Member, past: Sequence[PastMembership]) -> None:
+    """Delete the last of the `past` memberships, and give its start to the member's latest one."""
+    *before, earlier = past
+    member.joined_unit, member.joined, member.source = earlier.unit, earlier.joined, earlier.source
+    member.previous_left_on = before[-1].left_on if before else None
+    session.delete(earlier)
 
 
 def _delete_transfers_after(session: Session, earlier: PastMembership) -> None:
@@ -194,7 +185,7 @@ def correct_membership(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest
 ) -> None:
     """Correct a member's latest membership. The caller must hold the row lock."""
-    _check_status(member)
+    check_not_erased_or_merged(member)
     joined = member.joined if changes.joined_on is UNSET else changes.joined_on
     changes = replace(changes, joined_on=updated(member.joined, joined))
     wrong = {
@@ -211,20 +202,17 @@ def correct_membership(
         _correct_departure(session, tree, member, changes)
 
 
-def _check_status(member: Member) -> None:
-    if member.status not in ("member", "left"):
-        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
-
-
-def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refusals:
+def _resume_roles_and_mentorships(
+    session: Session, tree: Tree, member: Member, left_on: date
+) -> Refusals:
     held_roles = resume_roles(session, tree, member.id, member.unit, left_on)
     return held_roles | resume_mentorships(session, member.id, left_on)
 
 
-def _join_memberships(session: Session, member: Member, require_access: RequireUnit) -> None:
+def _combine_memberships(session: Session, member: Member, require_access: RequireUnit) -> None:
     """Combine the member's two latest memberships into one."""
-    past = select(PastMembership).where(PastMembership.member_id == member.id)
-    earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
+    past = past_memberships(session, member)
+    earlier = past[-1]
     for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
         require_access(unit)
     if earlier.left_unit != member.joined_unit:
@@ -236,11 +224,8 @@ def _join_memberships(session: Session, member: Member, require_access: RequireU
         )
         session.add(transfer)
         member.moved_on = member.moved_on or member.joined_on
-    member.joined_unit, member.joined = earlier.unit, earlier.joined
-    member.source = earlier.source
     member.is_fee_exempt |= earlier.is_fee_exempt
-    member.previous_left_on = before[0].left_on if before else None
-    session.delete(earlier)
+    _restore_start(session, member, past)
 
 
 def _correct_departure(
@@ -253,11 +238,12 @@ def _correct_departure(
         )
     before, left_on = member.left_on, changes.left_on or member.left_on
     member.check_departure_day(left_on)
-    with correcting_membership(session, member):
+    with republishing_history(session, member):
         if left_on != before:
+            # Move the end of the roles too. Only a current member's roles can be resumed.
             member.status = "member"
             session.flush()
-            _resume(session, tree, member, before)
+            _resume_roles_and_mentorships(session, tree, member, before)
             end_roles_and_mentorships(session, member.id, left_on)
         member.status, member.left_on = "left", left_on
         member.departure_reason = changes.reason or member.departure_reason
@@ -272,7 +258,7 @@ def _correct_membership_start(
     transfers = _transfers_since_joining(session, member)
     if joined_on != before:
         _check_joined_on(session, member, joined_on, transfers)
-    with correcting_membership(session, member):
+    with republishing_history(session, member):
         if changes.unit and changes.unit != member.joined_unit:
             _correct_unit(session, tree, member, changes.unit, transfers)
         member.joined, member.source = changes.joined_on, changes.source or member.source
@@ -347,124 +333,3 @@ def _correct_unit(
         session.delete(transfers[0])
         if len(transfers) == 1:
             member.moved_on = None
-
-
-@contextmanager
-def correcting_membership(session: Session, member: Member) -> Iterator[None]:
-    """Publish the events for a correction made to a member's history in the `with` block.
-
-    MembershipVoided events are published before the block. The corrected membership events are
-    published after the block. The caller must hold the row lock on the member.
-    """
-    member.revision = (member.revision or 0) + 1
-    published = _present_memberships(session, member)
-    outbox.append(session, *published)
-    with (
-        publish_welcomes(session, member),
-        note_membership(session, member),
-        with_notice(session, member),
-    ):
-        yield
-        session.flush()
-        publish_memberships(session, member, _present_memberships(session, member))
-
-
-def publish_memberships(
-    session: Session, member: Member, memberships: list[MembershipVoided]
-) -> None:
-    """Publish the joining, transfer and leaving events of each of a member's memberships."""
-    for each in memberships:
-        has_rejoined = each is not memberships[-1]
-        outbox.append(session, *_membership_events(member, each, has_rejoined=has_rejoined))
-
-
-def published_memberships(session: Session, member: Member) -> list[MembershipVoided]:
-    """Build one event for each of the member's memberships, oldest first.
-
-    Each event tells subscribers to undo that membership. Memberships whose events were never
-    published are skipped.
-    """
-    query = select(Transfer).where(Transfer.member_id == member.id).order_by(Transfer.id)
-    transfers = list(session.scalars(query))
-    previous_left_on = None
-    events = []
-    for membership in _memberships(session, member):
-        left_on = membership.left_on
-        undone = []
-        while transfers and (left_on is None or transfers[0].on <= left_on):
-            undone.append(from_attributes(UndoneTransfer, transfers.pop(0)))
-        if member.is_published(left_on):
-            event = from_attributes(
-                MembershipVoided,
-                membership,
-                member_id=member.id,
-                joined_on=membership.joined,
-                imported_on=member.imported_since(membership.joined),
-                transfers=undone,
-                previous_left_on=previous_left_on,
-                revision=member.revision or 0,
-                was_prospect=None,
-            )
-            events.append(event)
-        previous_left_on = left_on
-    return events
-
-
-def _present_memberships(session: Session, member: Member) -> list[MembershipVoided]:
-    """Return all `published_memberships`, including ended ones, with `was_prospect` filled in."""
-    memberships = published_memberships(session, member)
-    query = select(Prospect.joined_on).where(Prospect.id == member.prospect_id)
-    prospect_joined_on = session.scalar(query)
-    return [
-        replace(each, was_prospect=True)
-        if each.previous_left_on is None and first_day(each.joined_on) == prospect_joined_on
-        else each
-        for each in memberships
-    ]
-
-
-def _memberships(session: Session, member: Member) -> list[PastMembership]:
-    """Return all of the member's memberships, oldest first. The last may still be open."""
-    query = select(PastMembership).where(PastMembership.member_id == member.id)
-    latest = PastMembership(
-        unit=member.joined_unit,
-        joined=member.joined,
-        source=member.source,
-        left_unit=None if member.left_on is None else member.unit,
-        left_on=member.left_on,
-        reason=member.departure_reason,
-    )
-    return [*session.scalars(query.order_by(PastMembership.number)), latest]
-
-
-def _membership_events(
-    member: Member, membership: MembershipVoided, *, has_rejoined: bool
-) -> Iterator[DomainEvent]:
-    """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
-    member_id, revision = membership.member_id, membership.revision
-    yield from_attributes(
-        MemberJoined,
-        membership,
-        rejoined=membership.previous_left_on is not None,
-        prospect_id=None,
-        has_code_name=member.has_code_name or None,
-        imported=None,
-        confirmed_at=member.confirmed_at,
-    )
-    for each in membership.transfers:
-        yield MemberTransferred(
-            member_id=member_id,
-            from_unit=each.from_unit,
-            to_unit=each.to_unit,
-            on=each.on,
-            revision=revision,
-        )
-    if membership.left_on and membership.left_unit and membership.reason:
-        yield MemberLeft(
-            member_id=member_id,
-            unit=membership.left_unit,
-            left_on=membership.left_on,
-            reason=membership.reason,
-            revision=revision,
-            rejoined=has_rejoined or None,
-        )

@@ -53,11 +53,7 @@ from services.membership.register.corrections import (
     RestoredMemberResponse,
     VoidDepartureRequest,
 )
-from services.membership.register.duplicates import (
-    DifferentRequest,
-    PairsQuery,
-    PairsResponse,
-)
+from services.membership.register.duplicates import DifferentRequest, PairsQuery, PairsResponse
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
@@ -66,7 +62,8 @@ from services.membership.register.memberships import (
     rejoin_member,
     transfer_member,
 )
-from services.membership.register.merges import MergeRequest, delete_old_details, void_merge
+from services.membership.register.merge_undo import void_merge
+from services.membership.register.merges import MergeRequest, delete_old_details
 from services.membership.register.new_memberships import check_joined_recently, join, join_all
 from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.union_contacts import (

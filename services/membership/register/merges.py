@@ -1,4 +1,7 @@
-"""Merges a duplicate member into another member. A merge can be undone for 30 days."""
+"""Merges a duplicate member into another member.
+
+A merge first stores a snapshot of both members, with which `merge_undo.py` can undo it for 30 days.
+"""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -6,7 +9,7 @@ from datetime import date
 from typing import Annotated, Any, Final, TypedDict, cast
 from uuid import UUID
 
-from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, func, or_, select
+from sqlalchemy import LargeBinary, delete, exists, func, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, NotFound, invalid
@@ -21,16 +24,14 @@ from infra.validation.partial_dates import includes
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
-from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import merge_bounces
-from services.membership.member_details.events import MemberMerged, MergeVoided
+from services.membership.member_details.events import MemberMerged
 from services.membership.member_details.identities import (
     LIKELY_INDEXES,
     caller_unit,
     erase_identity_indexes,
     erase_name,
-    index_names,
     lock_identities,
     update_identity_indexes,
 )
@@ -45,59 +46,40 @@ from services.membership.member_details.member import (
 )
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import RequireUnit
-from services.membership.member_details.schemas import MemberPatch, Revised, check_revision
+from services.membership.member_details.schemas import (
+    MemberPatch,
+    Revised,
+    check_not_erased_or_merged,
+    check_revision,
+)
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.register.addresses import address_of, record_merge
-from services.membership.register.corrections import (
-    publish_memberships,
-    published_memberships,
-    update_days_since_joined,
-    void_rejoin,
-)
-from services.membership.register.duplicates import copy_matches, mark_different
-from services.membership.register.fee_system.changes import (
-    details_of,
-    note_details,
-    note_merge,
-    note_update,
-    void_noted_merge,
-)
+from services.membership.register.addresses import record_merge
+from services.membership.register.duplicates import copy_matches
+from services.membership.register.fee_system.changes import details_of, note_details, note_merge
 from services.membership.register.memberships import (
     RejoinRequest,
     end_roles_and_mentorships,
     rejoin_member,
 )
 from services.membership.register.notices import without_notice
+from services.membership.register.published_history import published_memberships
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
 )
 from services.membership.register.updates import update_member
-from services.membership.roles.held_roles import (
-    correcting_role,
-    flag_first_role,
-    reassign_roles,
-    resume_roles,
-)
-from services.membership.roles.holders import (
-    check_chair_remains,
-    check_may_change,
-)
+from services.membership.roles.held_roles import reassign_roles
+from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import Nomination, reassign_nominations
 from services.membership.roles.willingness import (
     ConsentSnapshot,
     reassign_consents,
-    restore_consent,
     snapshot_consent,
 )
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
-from services.membership.welcome.mentorships import (
-    Mentorship,
-    reassign_mentorships,
-    resume_mentorships,
-)
-from services.membership.welcome.onboarding import courses_of, merge_journeys, return_courses
+from services.membership.welcome.mentorships import Mentorship, reassign_mentorships
+from services.membership.welcome.onboarding import courses_of, merge_journeys
 
 REFERENCES = {
     "held_roles": HeldRole.member_id,
@@ -129,14 +111,16 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
 
 
 class MemberSnapshot(TypedDict):
-    """A member's data before a merge. The dict also has the keys from `mergeable_values`."""
+    """A member's data before a merge. `columns` has the `mergeable_values`, in their JSON form."""
 
     personal: PersonalData
+    columns: dict[str, Any]
 
 
 class MergeSnapshot(TypedDict):
-    """The data needed to undo a merge, plus the moved rows' ids under each key of REFERENCES."""
+    """The data needed to undo a merge. `moved_ids` has the rows' ids for each key of REFERENCES."""
 
+    moved_ids: dict[str, list[str]]
     rejoined_after: str | None
     courses: list[tuple[str, str, int]]
     member: MemberSnapshot
@@ -217,7 +201,7 @@ def merge_members(
     for voided in published_memberships(session, member):
         merged = from_attributes(MemberMerged, voided, into_id=into_id, revision=member.revision)
         outbox.append(session, merged)
-    store_details(session, vault, member, target, rejoined_after)
+    _store_snapshot(session, vault, member, target, rejoined_after)
     keeps_address = target.email_index is not None or member.email_index is None
     record_merge(session, vault, member, target, "merge", keeps_address=keeps_address)
     _move_details(session, vault, member, target)
@@ -259,16 +243,21 @@ def merge_as_rejoin(
     if member.status != "member" or left_on is None:
         raise invalid("rejoins", "Use this only to merge a current member into a former member.")
     values = personal_values(vault.decrypt(member.personal))
-    names = [name for name in ("email", "phone", "language") if values[name]]
-    if any(values[name] for name in POSTAL_ADDRESS):
-        names += POSTAL_ADDRESS
     joined_on = max(member.joined_on, left_on)
     rejoin = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
     with without_notice(target):
         rejoin_member(session, tree, target, rejoin)
     merge_members(session, vault, member.id, target.id, require_access, rejoined_after=left_on)
-    update_member(session, target, MemberPatch(**{name: values[name] for name in names}), vault)
+    changes = filled_in_fields(values, "email", "phone", "language")
+    update_member(session, target, MemberPatch(**changes), vault)
     return member
+
+
+def filled_in_fields(values: Mapping[str, Any], *names: str) -> dict[str, Any]:
+    """Return the named fields that have a value, and the whole postal address if a part has one."""
+    fields = {name: values[name] for name in names if values[name]}
+    address = {name: values[name] for name in POSTAL_ADDRESS}
+    return fields | address if any(address.values()) else fields
 
 
 def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
@@ -282,8 +271,7 @@ def _check_mergeable(
     session: Session, member: Member, target: Member | None, require_access: RequireUnit
 ) -> Member:
     """Return the target, if the caller may merge the member into it."""
-    if member.status not in MERGEABLE_STATUSES:
-        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
+    check_not_erased_or_merged(member)
     if target is None or target is member:
         raise invalid("into", "Use the id of another member.")
     require_access(target.unit)
@@ -295,6 +283,30 @@ def _check_mergeable(
     for each in (member, target):
         check_may_change(session, each, moves_roles=True)
     return target
+
+
+def _store_snapshot(
+    session: Session, vault: Vault, member: Member, target: Member, rejoined_after: date | None
+) -> None:
+    moved_ids = {}
+    for name, column in REFERENCES.items():
+        ids = session.scalars(select(column.class_.id).where(column == member.id))
+        moved_ids[name] = [str(each) for each in ids]
+    snapshot = MergeSnapshot(
+        moved_ids=moved_ids,
+        rejoined_after=str(rejoined_after) if rejoined_after else None,
+        courses=courses_of(session, member.id),
+        member=_snapshot_of(vault, member),
+        target=_snapshot_of(vault, target),
+        member_consent=snapshot_consent(session, member.id),
+        target_consent=snapshot_consent(session, target.id),
+    )
+    today, details = clock.today(), vault.encrypt(snapshot)
+    session.add(MergeDetails(id=member.id, into_id=target.id, merged_on=today, details=details))
+
+
+def _snapshot_of(vault: Vault, member: Member) -> MemberSnapshot:
+    return MemberSnapshot(personal=vault.decrypt(member.personal), columns=mergeable_values(member))
 
 
 def _move_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
@@ -337,214 +349,13 @@ def _merged_personal(target: Mapping[str, object], own: Mapping[str, object]) ->
     # Copy the postal address whole or not at all, so that two addresses are never mixed.
     skipped = POSTAL_ADDRESS if any(target.get(name) for name in POSTAL_ADDRESS) else ()
     for name in own.keys() - skipped:
-        personal[name] = _combined(name, personal.get(name), own[name])
+        personal[name] = combine_field(name, personal.get(name), own[name])
     return cast("PersonalData", personal)
 
 
-def _combined(name: str, kept: Any, other: Any) -> Any:
+def combine_field(name: str, kept: Any, other: Any) -> Any:
     """Combine two values of a field. A more exact birth date replaces a year or month."""
     return other if name == "birth_date" and includes(kept, other) else combine(kept, other)
-
-
-def void_merge(
-    session: Session, tree: Tree, vault: Vault, member_id: UUID, require_access: RequireUnit
-) -> tuple[Member, bool]:
-    """Undo a merge, restoring the member's details, memberships, roles and consents.
-
-    Data added after the merge stays with the member who was the merge target. Returns (restored
-    member, changed). `changed` is False if there was no merge to undo.
-    """
-    lock_identities(session)
-    into_id = get_row(session, Member, member_id).merged_into
-    members = lock_members(session, member_id, into_id)
-    member = members[member_id]
-    require_access(member.unit)
-    if member.status in MERGEABLE_STATUSES:
-        return member, False
-    merge = session.get(MergeDetails, member_id)
-    if into_id is None or merge is None:
-        raise Conflict(
-            "merge_too_old", "The merge is older than 30 days. Register the person as a new member."
-        )
-    target = members[into_id]
-    _check_voidable(session, tree, member, target, require_access)
-    details = vault.decrypt_as(MergeSnapshot, merge.details)
-    # Record the change, so that the fee system's file cannot restore the duplicate's details.
-    with note_update(session, vault, target):
-        _restore_details(session, vault, member, target, details)
-    member.status, member.merged_into = "member" if member.left_on is None else "left", None
-    member.revision = (member.revision or 0) + 1
-    target.erasure_unit = None
-    session.delete(merge)
-    void_noted_merge(session, member_id, into_id)
-    session.flush()
-    outbox.append(
-        session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)
-    )
-    memberships = published_memberships(session, member)
-    publish_memberships(session, member, memberships)
-    with publish_welcomes(session, member, target):
-        _return_references(session, member, target, details)
-    return_courses(session, member_id, into_id, details["courses"])
-    _return_consents(session, vault, merge, details)
-    resume_mentorships(session, member_id, merge.merged_on)
-    _correct_roles(session, tree, member, target)
-    if target.status == "member" and str(target.previous_left_on) == details["rejoined_after"]:
-        with without_notice(target):
-            void_rejoin(session, target)
-    mark_different(session, member_id, into_id)
-    return member, True
-
-
-def _return_consents(
-    session: Session, vault: Vault, merge: MergeDetails, details: MergeSnapshot
-) -> None:
-    """Give both members their own consents to tasks and offices, unless the target has a newer."""
-    current = snapshot_consent(session, merge.into_id)
-    moved, before = details["member_consent"], details["target_consent"]
-    restore_consent(session, merge.id, moved)
-    if not moved:
-        return
-    if current == moved:
-        restore_consent(session, merge.into_id, before)
-    # Voiding a later merge into the same target must not bring the moved consent back.
-    for other in session.scalars(select(MergeDetails).filter_by(into_id=merge.into_id)):
-        snapshot = vault.decrypt_as(MergeSnapshot, other.details)
-        if snapshot["target_consent"] == moved:
-            snapshot["target_consent"] = before
-            other.details = vault.encrypt(snapshot)
-
-
-def _correct_roles(session: Session, tree: Tree, member: Member, target: Member) -> None:
-    """Undo the merge's changes to both members' roles."""
-    if target.left_on is not None and member.left_on is None:
-        # The merge ended the member's roles and mentorships, because the target member had left.
-        resume_roles(session, tree, member.id, member.unit, target.left_on)
-        resume_mentorships(session, member.id, target.left_on)
-    # The target may have a different join date.
-    update_days_since_joined(session, member)
-    for each in (member, target):
-        flag_first_role(session, each.id)
-
-
-def _check_voidable(
-    session: Session, tree: Tree, member: Member, target: Member, require_access: RequireUnit
-) -> None:
-    require_access(target.unit)
-    if target.status not in MERGEABLE_STATUSES:
-        raise Conflict(
-            "later_merge_exists", "The other member was merged, too. Void that merge first."
-        )
-    if member.left_on is None:
-        member.check_home(tree)
-    for each in (member, target):
-        check_may_change(session, each, moves_roles=True)
-
-
-def _restore_details(
-    session: Session, vault: Vault, member: Member, target: Member, details: MergeSnapshot
-) -> None:
-    """Restore both members' details, except values that changed after the merge."""
-    before, own = details["target"], details["member"]
-    current = vault.decrypt(target.personal)
-    personal = _unmerged_personal(current, before["personal"], own["personal"])
-    check_holder_keeps_number(session, vault, target, personal)
-    record_number_change(session, vault, target, current, personal)
-    update_identity_indexes(session, vault, target.id, personal, caller_unit())
-    # The person may have been registered again since the merge.
-    erase_identity_indexes(session, member.id)
-    update_identity_indexes(
-        session, vault, member.id, own["personal"], caller_unit(), apart_from=target.id
-    )
-    index_names(session, vault, {member.id: own["personal"]["name"]})
-    target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
-    keeps_address = address_of(current) == address_of(personal)
-    record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
-    member.once_paid_until, paid_until = target.once_paid_until, target.paid_until
-    target_values, duplicate_values = _with_types(before), _with_types(own)
-    for name, merged in merged_values(target_values, duplicate_values).items():
-        if getattr(target, name) == merged:
-            setattr(target, name, target_values[name])
-        setattr(member, name, duplicate_values[name])
-    # The target keeps its own later payments, and those of duplicates that remain merged.
-    kept = target.own_paid_until or date.min
-    others = select(MergeDetails.details).filter_by(into_id=target.id)
-    for other in session.scalars(others.where(MergeDetails.id != member.id)):
-        values = _with_types(vault.decrypt_as(MergeSnapshot, other)["member"])
-        kept = latest(kept, values["paid_until"])
-    if paid_until and kept > (target.paid_until or date.min):
-        target.paid_until = min(kept, paid_until)
-
-
-def _unmerged_personal(
-    current: Mapping[str, object], before: Mapping[str, object], own: Mapping[str, object]
-) -> PersonalData:
-    """Return the target's personal data without the values copied from the duplicate (`own`)."""
-    personal = dict(current)
-    address = [own.get(name) for name in POSTAL_ADDRESS]
-    if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
-        personal |= {name: before.get(name) for name in POSTAL_ADDRESS}
-    for name, value in own.items():
-        # A merge with a rejoin also gives the target the duplicate's newer contact details.
-        is_taken = value is not None and personal.get(name) == value
-        if is_taken or personal.get(name) == _combined(name, before.get(name), value):
-            personal[name] = before.get(name)
-    return cast("PersonalData", personal)
-
-
-def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the non-personal details, with ids and dates parsed from their JSON strings."""
-    values = {name: value for name, value in details.items() if name != "personal"}
-    for name, value in values.items():
-        column_type = Member.__table__.columns[name].type
-        if value is not None and isinstance(column_type, Uuid):
-            values[name] = UUID(value)
-        elif value is not None and isinstance(column_type, Date):
-            values[name] = date.fromisoformat(value)
-    return values
-
-
-def _return_references(
-    session: Session, member: Member, target: Member, details: Mapping[str, Any]
-) -> None:
-    """Move roles, mentorships, calls and prospect records back to the restored member."""
-    for name, column in REFERENCES.items():
-        ids = [UUID(each) for each in details[name]]
-        query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
-        for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
-            if isinstance(row, HeldRole):
-                held = [] if row.ended_on else [row]
-                record_roles(session, "role_ended", *held)
-                check_chair_remains(session, [row])
-                with correcting_role(session, row):
-                    row.member_id = member.id
-                record_roles(session, "role_started", *held)
-            else:
-                setattr(row, column.key, member.id)
-
-
-def store_details(
-    session: Session, vault: Vault, member: Member, target: Member, rejoined_after: date | None
-) -> None:
-    details = MergeSnapshot(
-        rejoined_after=str(rejoined_after) if rejoined_after else None,
-        courses=courses_of(session, member.id),
-        member=_details_of(vault, member),
-        target=_details_of(vault, target),
-        member_consent=snapshot_consent(session, member.id),
-        target_consent=snapshot_consent(session, target.id),
-    )
-    moved_ids = {
-        name: session.scalars(select(column.class_.id).where(column == member.id)).all()
-        for name, column in REFERENCES.items()
-    }
-    row = MergeDetails(
-        id=member.id,
-        into_id=target.id,
-        merged_on=clock.today(),
-        details=vault.encrypt(cast("MergeSnapshot", details | moved_ids)),
-    )
-    session.add(row)
 
 
 def has_voidable_merge(session: Session, into_id: UUID) -> bool:
@@ -574,14 +385,10 @@ def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapp
     if merge is None:
         return []
     details = vault.decrypt_as(MergeSnapshot, merge.details)
-    return [{"merged_on": merge.merged_on, **details["member_consent"], **details["member"]}]
+    own = {"personal": details["member"]["personal"], **details["member"]["columns"]}
+    return [{"merged_on": merge.merged_on, **details["member_consent"], **own}]
 
 
 def erase_details(session: Session, member_id: UUID) -> None:
     of_member = or_(MergeDetails.id == member_id, MergeDetails.into_id == member_id)
     session.execute(delete(MergeDetails).where(of_member))
-
-
-def _details_of(vault: Vault, member: Member) -> MemberSnapshot:
-    snapshot = MemberSnapshot(personal=vault.decrypt(member.personal))
-    return cast("MemberSnapshot", snapshot | mergeable_values(member))

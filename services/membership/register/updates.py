@@ -6,7 +6,7 @@ from typing import Final
 
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, invalid
+from infra.core.errors import invalid
 from infra.database.change_log import record_effects
 from infra.security import context
 from infra.validation.partial_dates import first_day, last_day, updated
@@ -28,6 +28,7 @@ from services.membership.member_details.member import (
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.schemas import (
     MemberPatch,
+    check_not_erased_or_merged,
     check_personal_dates,
     personal_part,
 )
@@ -60,8 +61,7 @@ def update_member(
     Raises Duplicate if the new details match another member. The member must be locked.
     A payment also confirms the member, and a new e-mail address mails a notice to the old one.
     """
-    if member.status not in ("member", "left"):
-        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
+    check_not_erased_or_merged(member)
     member.check_no_code_name()
     with nullcontext() if cause == "import" else note_update(session, vault, member):
         _update(session, member, changes, vault, cause, caller_unit())

@@ -24,7 +24,8 @@ from services.membership.register.corrections import (
     void_departure,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.merges import merge_members, void_merge
+from services.membership.register.merge_undo import void_merge
+from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member, leave, transfer

@@ -44,11 +44,11 @@ from services.membership.register.memberships import (
     end_membership,
     rejoin_member,
 )
+from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import (
     MergeRequest,
     merge_as_rejoin,
     merge_members,
-    void_merge,
 )
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import RoleRequest, start_role

@@ -27,7 +27,8 @@ from services.membership.member_details.views import OfficerResponse
 from services.membership.privacy.audit import AuditResponse, list_audit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.register.merges import merge_members, void_merge
+from services.membership.register.merge_undo import void_merge
+from services.membership.register.merges import merge_members
 from services.membership.roles.held_roles import (
     end_role,
     resume_roles,

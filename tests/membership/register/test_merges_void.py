@@ -22,12 +22,12 @@ from services.membership.register.corrections import (
     void_rejoin,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import (
     MergeDetails,
     delete_old_details,
     has_voidable_merge,
     merge_members,
-    void_merge,
 )
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import lock_open_roles

@@ -23,7 +23,8 @@ from services.membership.register.memberships import (
     end_membership,
     rejoin_member,
 )
-from services.membership.register.merges import merge_members, void_merge
+from services.membership.register.merge_undo import void_merge
+from services.membership.register.merges import merge_members
 from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import void_call
 from services.membership.welcome.onboarding import WelcomeCall, describe_journey

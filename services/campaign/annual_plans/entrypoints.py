@@ -4,7 +4,6 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid, retry_if_stale
 from infra.database.paging import Page
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.formats.ical import CONTENT_TYPE, render
@@ -429,11 +428,6 @@ class AnnualPlanEntrypoints(Service):
         """Return the unit whose version of an annual plan to show, or None to show the original."""
         if unit is None and not self.caller.can_access(tree, plan.unit):
             unit = self.caller.unit
-        if unit is not None and not tree.within(unit, plan.unit):
-            raise retry_if_stale(
-                invalid(
-                    "unit",
-                    "The annual plan does not include the unit. Use its own unit, or one below it.",
-                )
-            )
+        if unit is not None:
+            plan.check_includes(tree, unit, "unit")
         return unit

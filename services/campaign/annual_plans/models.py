@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.core.errors import invalid
+from infra.core.errors import invalid, retry_if_stale
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.programme.tree import Tree
@@ -32,6 +32,11 @@ class AnnualPlan(Replayable):
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
     published_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    def check_includes(self, tree: Tree, unit: str, field: str) -> None:
+        if not tree.within(unit, self.unit):
+            text = "The annual plan does not include the unit. Use its own unit, or one below it."
+            raise retry_if_stale(invalid(field, text))
 
     def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
         """Raise Invalid unless the dates are in order and within the plan's period."""

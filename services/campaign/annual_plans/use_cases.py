@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, invalid, retry_if_stale
+from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, matches_request
@@ -167,13 +167,7 @@ def _check_new_entry(
     plan.check_days(entry.from_on, entry.to_on)
     for index, unit in enumerate(entry.units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
-        if not tree.within(unit, plan.unit):
-            raise retry_if_stale(
-                invalid(
-                    f"units.{index}",
-                    "The annual plan does not include the unit. Use its own unit, or one below it.",
-                )
-            )
+        plan.check_includes(tree, unit, f"units.{index}")
     count = session.scalar(select(func.count()).where(AnnualPlanEntry.plan_id == plan.id)) or 0
     if count >= MAX_ENTRIES:
         raise Conflict("annual_plan_full", f"An annual plan has at most {MAX_ENTRIES} entries.")

@@ -33,6 +33,7 @@ OwnTopics = Topics
 OnlineTexts = Annotated[
     list[Annotated[str, ImpersonalText(max_length=500)]], validate.Length(max=5)
 ]
+UNIT_NOT_IN_CAMPAIGN = "The campaign does not include the unit. Use a unit that takes part in it."
 
 
 class Campaign(Replayable):
@@ -210,11 +211,7 @@ def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
     """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
-        raise retry_if_stale(
-            invalid(
-                "unit", "The campaign does not include the unit. Use a unit that takes part in it."
-            )
-        )
+        raise retry_if_stale(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
 
 
 def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -> None:
@@ -223,10 +220,7 @@ def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -
     if campaign is None:
         raise invalid("campaign_id", "There is no such campaign.")
     if not campaign.includes(tree, unit):
-        raise invalid(
-            "campaign_id",
-            "The campaign does not include the unit. Use a unit that takes part in it.",
-        )
+        raise invalid("campaign_id", UNIT_NOT_IN_CAMPAIGN)
     if campaign.is_over(clock.today()):
         message = f"The campaign ended on {campaign.last_day}. Name another, or none."
         raise invalid("campaign_id", message)
@@ -255,11 +249,7 @@ def set_campaign_goal(
 ) -> CampaignGoalResponse:
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
-        raise retry_if_stale(
-            invalid(
-                "unit", "The campaign does not include the unit. Use a unit that takes part in it."
-            )
-        )
+        raise retry_if_stale(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
     row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
     if target is None:
         session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id, unit=unit))

@@ -21,7 +21,7 @@ from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
 from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.progress import RoundProgress, add_progress
-from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.campaigns.campaigns import UNIT_NOT_IN_CAMPAIGN, Campaign
 from services.campaign.campaigns.topics import known_topics
 from services.campaign.conversations.events import ConversationLogged, ConversationVoided
 from services.campaign.conversations.models import UNNAMED, Conversation, Participation
@@ -100,10 +100,7 @@ class _ReportBatch:
             if campaign is None:
                 raise invalid("campaign_id", "There is no such campaign.")
             if not campaign.includes(self._tree, report.unit):
-                raise invalid(
-                    "campaign_id",
-                    "The campaign does not include the unit. Use a unit that takes part in it.",
-                )
+                raise invalid("campaign_id", UNIT_NOT_IN_CAMPAIGN)
             if not campaign.is_open(report.held_on):
                 raise invalid(
                     "campaign_id",

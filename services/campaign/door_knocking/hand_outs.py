@@ -130,9 +130,7 @@ def hand_out_area_of_unit(
     session: Session, tree: Tree, unit: str, request: HandOutRequest
 ) -> tuple[AreaAssignment, bool]:
     lock_unit(session, unit)
-    stored = session.get(AreaAssignment, request.id)
-    if stored is not None:
-        _check_replay(stored, request)
+    if stored := _find_replayed(session, request):
         return stored, False
     check_assignment(tree, unit, request.assigned_at, request.until)
     area = _lock_next_area(session, Area.unit == unit, request)
@@ -143,9 +141,7 @@ def hand_out_area_of_activity(
     session: Session, tree: Tree, activity: Activity, request: HandOutRequest
 ) -> tuple[AreaAssignment, bool]:
     lock_unit(session, activity.unit)
-    stored = session.get(AreaAssignment, request.id)
-    if stored is not None:
-        _check_replay(stored, request)
+    if stored := _find_replayed(session, request):
         return stored, False
     if not activity.areas:
         raise invalid("activity_id", "The activity has no areas. Add some to it first.")
@@ -159,9 +155,11 @@ def hand_out_area_of_activity(
     )
 
 
-def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
-    if not (was_created_by_caller(stored) and is_replay(stored, request)):
+def _find_replayed(session: Session, request: HandOutRequest) -> AreaAssignment | None:
+    stored = session.get(AreaAssignment, request.id)
+    if stored and not (was_created_by_caller(stored) and is_replay(stored, request)):
         raise Conflict("id_in_use", ID_IN_USE)
+    return stored
 
 
 def _lock_next_area(

@@ -130,16 +130,21 @@ def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
     return Counter(conversations=conversations, reports=reports + doors)
 
 
-def _count_doors(session: Session, subject: str, day: date) -> int:
-    assignments = select(AreaAssignment.id).where(AreaAssignment.assignee == subject)
+def instants_of_day(day: date) -> tuple[datetime, datetime]:
+    """Return the first and last instant of a day in local time."""
     start, end = (
         datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
         for each in (day, day + timedelta(days=1))
     )
+    return start, end - timedelta(microseconds=1)
+
+
+def _count_doors(session: Session, subject: str, day: date) -> int:
+    assignments = select(AreaAssignment.id).where(AreaAssignment.assignee == subject)
     # Use the earlier time, because a fast phone clock can put a visit on the next day.
     instant = case((Visit.visited_at < Visit.logged_at, Visit.visited_at), else_=Visit.logged_at)
     visits = select(func.count()).where(
-        Visit.assignment_id.in_(assignments), instant >= start, instant < end
+        Visit.assignment_id.in_(assignments), instant.between(*instants_of_day(day))
     )
     doors = Tally.no_answer + Tally.declined + Tally.return_later + Tally.conversation
     tallies = select(func.sum(case((doors > 0, doors), else_=1))).where(

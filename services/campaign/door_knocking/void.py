@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date
 from typing import TypeVar
 from uuid import UUID
 
@@ -20,6 +20,7 @@ from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import void_conversation, void_door_reports
 from services.campaign.door_knocking.events import VisitsVoided
+from services.campaign.door_knocking.limits import instants_of_day
 from services.campaign.door_knocking.schemas import DeviceVoidRequest
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.door_knocking.visits import Doors
@@ -126,7 +127,7 @@ def _reports_of_device(
         .where(
             AreaAssignment.area_id == area_id,
             AreaAssignment.assignee == request.logged_by,
-            model.logged_at.between(*_day(request.reported_on)),
+            model.logged_at.between(*instants_of_day(request.reported_on)),
             model.voided_at.is_(None),
         )
     )
@@ -140,7 +141,7 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
     """
     query = select(Conversation.id).where(
         Conversation.logged_by == request.logged_by,
-        Conversation.logged_at.between(*_day(request.reported_on)),
+        Conversation.logged_at.between(*instants_of_day(request.reported_on)),
         Conversation.voided_at.is_(None),
         is_within(Conversation.unit, tree, request.unit),
     )
@@ -149,12 +150,3 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
     for conversation_id in ids:
         void_conversation(session, conversation_id, request.reason)
     return len(ids)
-
-
-def _day(day: date) -> tuple[datetime, datetime]:
-    """Return the first and last instant of a day in local time."""
-    start, end = (
-        datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
-        for each in (day, day + timedelta(days=1))
-    )
-    return start, end - timedelta(microseconds=1)

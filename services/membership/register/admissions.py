@@ -89,7 +89,8 @@ def confirm_form(
     if known and known.relation == "member":
         application.set_status("joined")
     elif not _needs_registrar(session, tree, vault, application):
-        # Somebody who was erased today cannot join until tomorrow, so the application waits.
+        # Somebody who was erased today cannot join until tomorrow, so the application waits. The
+        # chosen unit sees that wait, so only its own records may cause it.
         with suppress(Erased):
             is_new = _admit(session, tree, vault, application, application.unit, is_verified=False)
             # A proof may have been left behind on a shared device, so it signs nobody in.

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from functools import partial
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, String, and_, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -16,6 +17,7 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security import context
 from services.membership.importing.erasure import is_in_running_import
+from services.membership.joining.applications.forms import has_sender
 from services.membership.joining.applications.models import Application
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.audit_log import AuditEntry, record
@@ -42,11 +44,12 @@ def has_expired_members(session: Session) -> bool:
 def erase_expired_members(session: Session, vault: Vault) -> bool:
     """Erase a batch of former members whose retention period, or the wait of a request, has passed.
 
-    Returns whether more may remain.
+    Nobody is erased while their application to rejoin waits. Returns whether more may remain.
     """
     lock_identities(session)
     tree = load_tree(session)
-    batch = _expired_members(session, tree).limit(MEMBERS_PER_BATCH)
+    due = _expired_members(session, tree)
+    batch = due.where(Member.id.not_in(_applicants(session, vault, due))).limit(MEMBERS_PER_BATCH)
     members = take_batch(session, batch.with_for_update(skip_locked=True), Member.id)
     for member in members:
         keep_officer_name(session, vault, member)
@@ -57,6 +60,13 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
             erase_records(session, vault, member, can_access, is_automatic=True)
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
+
+
+def _applicants(session: Session, vault: Vault, members: Select[Member]) -> list[UUID]:
+    """Return the ids of the `members` whose own application waits, and not only a relative's."""
+    waiting = select(Application.email_index).where(Application.status == "waiting")
+    sharing = session.scalars(members.where(Member.email_index.in_(waiting))).all()
+    return [each.id for each in sharing if session.scalar(waiting.where(has_sender(vault, each)))]
 
 
 def _erase_as_officer(
@@ -89,7 +99,6 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     and after a duplicate was merged into them. They also wait while an import may concern them.
     After MAX_WAIT_FOR_IMPORTS they are erased anyway, and such an import skips only their row.
     An officer's request has a shorter wait, which no import extends.
-    Nobody is erased while an application from their e-mail address waits for a registrar.
     """
     today = clock.today()
     is_expired = and_(
@@ -99,10 +108,7 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     )
     has_waited = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
     is_requested = Member.erasure_unit.is_not(None) & has_waited
-    has_applied = exists().where(
-        Application.email_index == Member.email_index, Application.status == "waiting"
-    )
-    return select(Member).where(Member.status == "left", ~has_applied, is_expired | is_requested)
+    return select(Member).where(Member.status == "left", is_expired | is_requested)
 
 
 def _is_due(day: date) -> ColumnElement[bool]:

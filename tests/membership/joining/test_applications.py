@@ -31,7 +31,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.membership.privacy.expiry import has_expired_members
+from services.membership.privacy.expiry import erase_expired_members
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import RoleRequest, start_role
@@ -327,15 +327,25 @@ def test_former_member_rejoins_with_old_record_after_approval(
     assert vault.decrypt(member.personal)["phone"] == "+46701740606"
 
 
-def test_erasure_waits_while_an_application_to_rejoin_does(session: Session, vault: Vault) -> None:
+@pytest.mark.parametrize(
+    ("name", "is_confirmed", "status"),
+    [("Åsa Öberg", True, "left"), ("Åsa Öberg", False, "erased"), ("Bo Öberg", True, "erased")],
+)
+def test_erasure_waits_only_for_the_persons_own_application_to_rejoin(
+    session: Session, vault: Vault, name: str, is_confirmed: bool, status: str
+) -> None:
     member = register(session, vault)
     leave(session, member.id)
     member.erasure_unit = "1280"
     member.departure_recorded_on = clock.today() - RETENTION.requested_erasures
-    form = Form(session, vault)
-    assert has_expired_members(session)
-    assert form.confirm() == "waiting"
-    assert not has_expired_members(session)
+    form = Form(session, vault, name=name)
+    if is_confirmed:
+        assert form.confirm() == "waiting"
+
+    erase_expired_members(session, vault)
+
+    assert member.status == status
+    assert (form.row.status == "waiting") == is_confirmed
 
 
 def test_joining_code_removes_the_flag(session: Session, vault: Vault) -> None:

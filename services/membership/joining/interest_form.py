@@ -5,7 +5,7 @@ response or rate limit reveals whether a person is registered.
 """
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated, Literal
 from uuid import UUID, uuid5
@@ -259,14 +259,12 @@ def _prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest)
     return next((each for each in prospects if request.email or each.email_index is None), None)
 
 
-def _without_overused_phone(
-    session: Session, vault: Vault, request: InterestRequest
-) -> InterestRequest:
-    """Drop the form's phone number if too many prospects have it, unless there is no e-mail."""
+def _usable_phone(session: Session, vault: Vault, request: InterestRequest) -> str | None:
+    """Return the form's phone number, or None if too many prospects have it and e-mail will do."""
     if request.phone is None or request.email is None:
-        return request
+        return request.phone
     is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
-    return replace(request, phone=None) if is_full else request
+    return None if is_full else request.phone
 
 
 def _with_same(
@@ -289,15 +287,16 @@ def _new_prospect(
     recruiter = find_recruiter(session, vault, request.via)
     source = "activity" if request.activity_id else "digital"
     source = "conversation" if request.conversation_id else source
-    new = from_attributes(
-        ProspectRequest,
-        _without_overused_phone(session, vault, request),
+    new = ProspectRequest(
         id=_prospect_id(request),
+        unit=request.unit,
         consent_at=clock.now(),
         source="recruiter" if recruiter else source,
-        interests=[],
-        union=None,
-        birth_year=None,
+        conversation_id=request.conversation_id,
+        activity_id=request.activity_id,
+        name=request.name,
+        email=request.email,
+        phone=_usable_phone(session, vault, request),
     )
     prospect, _ = register_prospect(
         session,

@@ -182,9 +182,7 @@ def _origin(
 
 def _personal_fields(application: Application, details: Details) -> dict[str, Any]:
     """Return the form's personal details as fields of a request to register or update a member."""
-    fields: dict[str, Any] = {
-        name: details.get(name) for name in PERSONAL_FIELDS if name in details
-    }
+    fields = {name: value for name, value in details.items() if name in PERSONAL_FIELDS}
     fields["birth_date"] = date.fromisoformat(details["birth_date"])
     if union := details["union"]:
         sent_at, version = application.sent_at, application.notice_version

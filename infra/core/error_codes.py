@@ -53,7 +53,6 @@ ConflictCode = Literal[
     "merge_changes_officer_number",
     "merge_too_old",
     "not_former_member",
-    "person_ambiguous",
     "person_erased",
     "person_registered",
     "ending_running",

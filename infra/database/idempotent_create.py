@@ -62,14 +62,12 @@ Request = TypeVar("Request", bound=HasId)
 class CreateResult(Generic[Item]):
     """The result of one create request: the stored object or a problem.
 
-    `created` is true if the request inserted the object. `changed` is true if the request updated
-    an existing object.
+    `created` is true if the request inserted the object.
     """
 
     id: UUID
     value: Item | None = None
     created: bool = False
-    changed: bool = False
     problem: Problem | None = None
 
     @property
@@ -77,7 +75,7 @@ class CreateResult(Generic[Item]):
         """The item's status in a batch response."""
         if self.problem is not None:
             return "rejected"
-        return "created" if self.created else "changed" if self.changed else "exists"
+        return "created" if self.created else "exists"
 
     def result(self) -> tuple[Item, bool]:
         """Return the stored object and whether it is new, or raise the problem."""

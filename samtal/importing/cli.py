@@ -1,13 +1,14 @@
 """The `samtal import` commands."""
 
 import sys
+from collections.abc import Collection
 from typing import Any
 from uuid import UUID
 
 import click
 
 from infra import config
-from infra.programme.tree import ROOT
+from infra.programme.tree import KINDS, ROOT
 from infra.validation.schema import schema_of
 from samtal.client import Client, Json
 from samtal.demo.separation import check_not_demo
@@ -33,16 +34,14 @@ from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
 from services.membership.importing.files.columns import (
     NAME_PARTS,
-    Columns,
     check_columns,
     header_test,
 )
-from services.membership.importing.files.items import RowRules
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
 from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.importing.spreadsheets.fields import types_of
-from services.membership.importing.spreadsheets.tables import Layout, Table, read
+from services.membership.importing.spreadsheets.tables import Layout, read
 from services.membership.member_details.member import HOME_KINDS
 from services.training.enrolments.completions import SessionCompletionRequest
 
@@ -131,9 +130,12 @@ def conversations(unit: str | None, **values: Any) -> None:
     """Import conversations. Each row needs an id."""
     options = TableOptions(**values)
     client = _client(["membership:read", "campaign:read", "campaign:write"])
-    rules = RowRules(("id",), unit=unit, date_order=options.date_order)
+    code = _code_of_unit(client, unit, KINDS) if unit else None
     fields = types_of(schema_of(ConversationRequest))
-    _import(Importer(client, "campaign", "/conversations", fields, rules), "conversations", options)
+    importer = Importer(
+        client, "campaign", "/conversations", fields, ("id",), options.date_order, unit=code
+    )
+    _import(importer, "conversations", options)
 
 
 @command.command("completions")
@@ -148,13 +150,16 @@ def completions(session: UUID | None, on: str | None, **values: Any) -> None:
     options = TableOptions(**values)
     defaults = {"session_id": str(session or ""), "completed_on": on or ""}
     client = _client(["membership:personal", "training:read", "training:write"])
-    rules = RowRules(("member_number", "member_id"), defaults, date_order=options.date_order)
+    keys = ("member_number", "member_id")
     fields = types_of(schema_of(SessionCompletionRequest)) | {"member_number": "string"}
-    _import(Importer(client, "training", "/completions", fields, rules), "completions", options)
+    importer = Importer(
+        client, "training", "/completions", fields, keys, options.date_order, defaults
+    )
+    _import(importer, "completions", options)
 
 
-def _code_of_unit(client: Client, name: str) -> str:
-    units = UnitNames(client.pages("membership", "/units"), HOME_KINDS)
+def _code_of_unit(client: Client, name: str, kinds: Collection[str] = HOME_KINDS) -> str:
+    units = UnitNames(client.pages("membership", "/units"), kinds)
     try:
         return units.code_of(restore_unit_code(name))
     except ValueError as error:
@@ -235,19 +240,14 @@ def _client(scopes: list[str]) -> Client:
     return client
 
 
-def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, Columns]:
-    """Return the file's table and column mapping. On a terminal, this may prompt the operator."""
+def _import(importer: Importer, name: str, options: TableOptions) -> None:
+    """Import the file's table. On a terminal, the operator may be asked about its columns."""
     remembered = config.load().home / f"columns-{name}.toml"
     is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
     table = read(options.file, is_header, options)
     _print(table.notes)
     columns = choose_columns(table, importer.fields, options.columns, remembered, _is_terminal())
     _print(column_notes(columns))
-    return table, columns
-
-
-def _import(importer: Importer, name: str, options: TableOptions) -> None:
-    table, columns = _open(importer, name, options)
     with open_rejects(options.rejects, options.file) as rejects, progress() as bars:
         task = bars.add_task(f"Importing {table.path.name}", total=table.last_row)
         summary = importer.run(

@@ -1,56 +1,66 @@
 """Imports a table of voter conversations or completed courses, and reports the rejected rows."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
 from http import HTTPStatus
-from typing import BinaryIO
+from typing import Any, BinaryIO, NamedTuple
 
 import click
-import orjson
 
-from infra.core.errors import describe_errors, invalid
-from infra.programme.tree import ROOT
+from infra.core.chunks import in_chunks
+from infra.core.errors import Invalid, describe_errors, invalid
+from infra.programme.tree import KINDS, ROOT
 from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
 from samtal.importing.summary import Summary
-from services.membership.importing.files.columns import Columns
-from services.membership.importing.files.items import PURPOSE, Item, Items, RowRules
-from services.membership.importing.spreadsheets.fields import BodyFields
+from samtal.importing.upload import PURPOSE
+from services.membership.importing.files.columns import Columns, fields_of_row
+from services.membership.importing.files.unit_names import UnitNames
+from services.membership.importing.spreadsheets.cells import DateOrder, restore
+from services.membership.importing.spreadsheets.fields import convert
 from services.membership.importing.spreadsheets.rejects import header_line, rejected_line
 from services.membership.importing.spreadsheets.tables import Row, Table
-
-MAX_BATCH_BYTES = 4_000_000
-"""The batch size limit, kept below the services' request limit of 5 MB."""
 
 Progress = Callable[[int], object]
 """A callback that receives the number of the last processed row."""
 
 
+class Item(NamedTuple):
+    """A row with its request body, or with the error that prevents sending it."""
+
+    row: Row
+    body: dict[str, Any]
+    error: str = ""
+
+
+@dataclass(frozen=True)
 class Importer:
     """Imports the rows of one file through one API route, without printing anything."""
 
-    def __init__(
-        self, client: Client, service: str, path: str, fields: Mapping[str, str], rules: RowRules
-    ) -> None:
-        """Set up the import. `fields` maps each field that the route accepts to its type."""
-        self._client, self._service, self._path, self._rules = client, service, path, rules
-        self.fields = list(fields)
-        try:
-            self._items = Items(
-                BodyFields(fields),
-                rules,
-                lambda: client.pages("membership", "/units"),
-                self._id_of_member,
-            )
-        except ValueError as error:
-            raise click.ClickException(f"--unit: {error}") from error
+    client: Client
+    service: str
+    path: str
+    fields: Mapping[str, str]
+    """The type of each field that the route accepts."""
+    keys: tuple[str, ...]
+    """The identifying fields, of which each row needs at least one."""
+    date_order: DateOrder | None
+    defaults: Mapping[str, str] = field(default_factory=dict)
+    """The values for empty cells."""
+    unit: str | None = None
+    """The code of the unit that every row must lie within."""
 
     def run(self, table: Table, columns: Columns, rejects: BinaryIO, progress: Progress) -> Summary:
         """Import the table's rows in batches, and write the rejected ones to `rejects`."""
-        self._check_columns(table, columns)
+        if set(columns.values()).isdisjoint(self.keys):
+            raise click.ClickException(
+                f"{table.path.name} lacks the column {' or '.join(self.keys)}."
+            )
         summary = Summary(counts={"created": 0, "exists": 0, "rejected": 0})
         rejects.write(header_line(table.columns))
         last_row = table.header_row
         try:
-            for batch in _batches(self._items.of(table, columns)):
+            for batch in in_chunks(self._items(table, columns), BATCH_SIZE):
                 for row, status, problem in self._send(batch):
                     summary.counts[status] += 1
                     if status == "rejected":
@@ -65,12 +75,46 @@ class Importer:
             ) from error
         return summary
 
+    def _items(self, table: Table, columns: Columns) -> Iterator[Item]:
+        first_rows: dict[tuple[str, str], int] = {}
+        for row in table.rows():
+            try:
+                body = {} if row.problem else self._body(row, columns)
+                check_not_repeated(first_rows, row.number, body)
+                yield Item(row, body, row.problem)
+            except Invalid as error:
+                yield Item(row, {}, describe_errors(error.detail, error.errors))
+
+    def _body(self, row: Row, columns: Columns) -> dict[str, Any]:
+        cells = {name: text for name, text in fields_of_row(row, columns).items() if text}
+        body = build_body(self.fields, {**self.defaults, **cells}, self.date_order)
+        if body.keys().isdisjoint(self.keys):
+            raise invalid(self.keys[0], f"Missing. Each row needs {' or '.join(self.keys)}.")
+        if unit := body.get("unit", self.unit):
+            body["unit"] = self._code_of_unit(unit)
+        if "member_number" in body:
+            member_id = self._id_of_member(body.pop("member_number"))
+            if body.setdefault("member_id", member_id).lower() != member_id:
+                raise invalid("member_number", "Another member than `member_id` has this number.")
+        return body
+
+    def _code_of_unit(self, text: str) -> str:
+        # The service validates plain municipality codes itself, so they work without membership.
+        if self.unit is None and len(text) == 4 and text.isdecimal():
+            return text
+        try:
+            return self._units.code_of(text, self.unit)
+        except ValueError as error:
+            raise invalid("unit", str(error)) from error
+
+    @cached_property
+    def _units(self) -> UnitNames:
+        return UnitNames(self.client.pages("membership", "/units"), KINDS)
+
     def _id_of_member(self, number: str) -> str:
         search = {"member_number": number, "unit": ROOT}
         try:
-            response = self._client.post(
-                "membership", "/members/search", search, {"X-Purpose": PURPOSE}
-            )
+            response = self.client.post("membership", "/members/search", search, PURPOSE)
         except Refused as error:
             if error.status != HTTPStatus.UNPROCESSABLE_ENTITY:
                 raise
@@ -79,16 +123,10 @@ class Importer:
             raise invalid("member_number", "No member has this number.")
         return str(response["items"][0]["id"])
 
-    def _check_columns(self, table: Table, columns: Columns) -> None:
-        if not set(columns.values()) & {*self._rules.keys}:
-            raise click.ClickException(
-                f"{table.path.name} lacks the column {' or '.join(self._rules.keys)}."
-            )
-
     def _send(self, batch: list[Item]) -> Iterator[tuple[Row, str, str]]:
         """Send the valid rows. Yield every row with its status, and why it is rejected."""
         body = {"items": [item.body for item in batch if not item.error]}
-        results = iter(self._client.post(self._service, f"{self._path}/batch", body)["results"])
+        results = iter(self.client.post(self.service, f"{self.path}/batch", body)["results"])
         for item in batch:
             if item.error:
                 yield item.row, "rejected", item.error
@@ -97,15 +135,30 @@ class Importer:
                 yield item.row, result["status"], describe_errors("", result.get("errors", {}))
 
 
-def _batches(items: Iterable[Item]) -> Iterator[list[Item]]:
-    batch: list[Item] = []
-    batch_bytes = 0
-    for item in items:
-        item_bytes = len(orjson.dumps(item.body))
-        if batch and (len(batch) == BATCH_SIZE or batch_bytes + item_bytes > MAX_BATCH_BYTES):
-            yield batch
-            batch, batch_bytes = [], 0
-        batch.append(item)
-        batch_bytes += item_bytes
-    if batch:
-        yield batch
+def build_body(
+    types: Mapping[str, str], cells: Mapping[str, str], date_order: DateOrder | None = None
+) -> dict[str, Any]:
+    """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
+    body, errors = {}, {}
+    for name in filter(cells.get, cells):
+        try:
+            body[name] = convert(restore(name, cells[name]), types[name], date_order)
+        except ValueError as error:
+            errors[name] = [str(error)]
+    if errors:
+        raise Invalid("Some fields are wrong.", errors)
+    return body
+
+
+def check_not_repeated(
+    first_rows: dict[tuple[str, str], int], number: int, body: Mapping[str, Any]
+) -> None:
+    """Raise Invalid if an earlier row has the same record, which the service would not report."""
+    identities = [("id", body["id"].lower())] if "id" in body else []
+    if "member_id" in body:
+        completion = (body["member_id"], body.get("session_id"), body.get("completed_on"))
+        identities.append(("member_id", str(completion).lower()))
+    for name, value in identities:
+        if first := first_rows.get((name, value)):
+            raise invalid(name, f"Row {first} has the same value. Keep one of them.")
+    first_rows |= dict.fromkeys(identities, number)

@@ -28,8 +28,8 @@ class TableOptions(Layout):
     date_order: DateOrder | None
 
 
-def file_options(function: Command) -> Command:
-    """Add the file argument and the sheet, header row and encoding options."""
+def table_options(function: Command) -> Command:
+    """Add the file argument and the options shared by commands that import rows."""
     options = (
         click.argument("file", type=EXISTING_FILE),
         click.option("--sheet", help="The sheet, if several have a table."),
@@ -39,16 +39,6 @@ def file_options(function: Command) -> Command:
             help="The number of the header's row, if it can't be detected.",
         ),
         click.option("--encoding", help="The encoding of a CSV file, if it can't be detected."),
-    )
-    for option in reversed(options):
-        function = option(function)
-    return function
-
-
-def table_options(function: Command) -> Command:
-    """Add the file argument and the options shared by commands that import rows."""
-    options = (
-        file_options,
         click.option(
             "--columns",
             type=EXISTING_FILE,

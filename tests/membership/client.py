@@ -16,12 +16,11 @@ from infra.security import context
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from infra.security.encryption import Cipher
-from infra.validation.schema import load
 from services.access.roles.scopes import scopes_of
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.vault import Vaults
+from tests.membership.factories.imports import import_values
 from tests.membership.factories.members import Row
 from tests.support import fork_server
 from tests.support.answer_links import database_of
@@ -126,8 +125,7 @@ class Client(ServiceProcess):
             with database.transaction() as session:
                 tree = load_tree(session)
                 can_access = partial(caller.can_access, tree)
-                register = RegisterImport(session, tree, vault, can_access, preview)
-                outcomes = register.store([load(RegisterRow, row) for row in rows])
+                outcomes = import_values(Run(session, tree, vault, can_access, preview), *rows)
                 if preview:
                     session.rollback()
         return [outcome.status for outcome in outcomes]

@@ -452,7 +452,7 @@ class Register(RuleBasedStateMachine):
             with self.transaction() as session:
                 member = session.get_one(Member, person.id)
                 request = CorrectionRequest(**right)
-                correct_membership(session, load_tree(session), member, request)
+                correct_membership(session, load_tree(session), member, request, {})
         except Conflict:
             # The correction conflicts with a task in another unit, or with other changes on the
             # same day.

@@ -18,11 +18,13 @@ from infra.domain.organisation.units import VersionCache
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
+from services.membership.importing.applying import apply_rows, create_units
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.reader import NO_TABLE, Describe, Task, Validate
 from services.membership.importing.files.reader_process import run_reader
 from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece, PieceContent
+from services.membership.importing.preview import finish_preview, preview_rows
 from services.membership.importing.queries import chosen_columns, left_out_columns
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
@@ -62,10 +64,10 @@ class ImportRunner:
             has_units = bool(upload.read_details(self._open_vault(upload)).get("new_units"))
             with self._fail_on_error(upload), self._open_chunk(upload, has_units) as chunk:
                 if chunk and has_units:
-                    chunk.create_units()
+                    create_units(chunk)
                 elif chunk:
                     with on_behalf_of(chunk.session, "apply_import", chunk.upload):
-                        chunk.apply()
+                        apply_rows(chunk)
         return upload is not None
 
     def delete_step(self) -> bool:
@@ -108,13 +110,13 @@ class ImportRunner:
                     yield True
         with self._open_chunk(upload) as chunk:
             if chunk:
-                chunk.finish_preview()
+                finish_preview(chunk)
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
         """Preview `rows`, which follow `before` rows of the file. False if the import stopped."""
         with self._open_chunk(upload) as chunk:
             if chunk and (new := rows[chunk.upload.rows_done - before :]):
-                chunk.preview(new)
+                preview_rows(chunk, new)
             return chunk is not None
 
     def _build_task(self, vault: Vault, upload: Import) -> Task:

@@ -1,7 +1,6 @@
 """Finds the members and member changes that are in the register but not in an imported file."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
 from typing import Any
 
 from sqlalchemy import ColumnElement, CompoundSelect, case, exists, func, select, union, update
@@ -11,15 +10,15 @@ from infra.database.changes import UNWATCHED
 from infra.database.queries import is_within
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
-from services.membership.importing.files.findings import SKIP
+from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.member_rows import restore_row
+from services.membership.importing.findings import SKIP
 from services.membership.importing.models import Import, ImportRow
 from services.membership.importing.queries import chosen_columns
+from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.changes import differences
-from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.fee_status import has_payment
 from services.membership.member_details.member import Member
-from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import (
     FORMER_IDENTITY,
     UnsentChange,
@@ -78,11 +77,6 @@ def _is_absent_member(tree: Tree, upload: Import) -> ColumnElement[bool]:
     return is_within(Member.unit, tree, upload.unit) & is_counted & is_absent(upload)
 
 
-def _is_missing(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the file from the fee-collecting system lacks a member it should have."""
-    return _is_expected(upload) & _is_absent_member(tree, upload)
-
-
 def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int]:
     """Count the unit's members who are not in the file, and those of them who should be."""
     query = select(func.count(), func.count().filter(_is_expected(upload))).select_from(Member)
@@ -90,99 +84,93 @@ def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int
     return absent, missing
 
 
-@dataclass(frozen=True)
-class Comparison:
-    """After an import, flags members whom the file lacks, and updates the fee system's queue."""
+def compare_next(chunk: Chunk) -> bool:
+    """After an import, update the fee system's queue, and flag the members whom the file lacks.
 
-    session: Session
-    tree: Tree
-    vault: Vault
-    upload: Import
+    Each call does one batch. Returns False when nothing is left.
+    """
+    answers, columns = chunk.answers, chosen_columns(chunk.details)
+    # Amounts that are no payments do not show who has never paid.
+    fields = {columns[each] for each in columns if answers.get(f"paid_amount:{each}") != SKIP}
+    return _settle_rows(chunk, fields) or _mark_members(chunk, fields)
 
-    def step(self) -> bool:
-        """Compare the next batch of imported rows with the register. Returns False when done."""
-        details = self.upload.read_details(self.vault)
-        answers, columns = (details["choices"] or {})["answers"], chosen_columns(details)
-        # Amounts that are no payments do not show who has never paid.
-        fields = {columns[each] for each in columns if answers.get(f"paid_amount:{each}") != SKIP}
-        return self._settle_rows(fields) or self._mark_members(fields)
 
-    def _mark_members(self, fields: Collection[str]) -> bool:
-        upload, today = self.upload, clock.today()
-        is_in_unit = is_within(Member.unit, self.tree, upload.unit)
-        was_missing = Member.missing_since.is_not(None)
-        marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
-        if "paid_until" in fields:
-            is_in_file = _has_row(upload, ImportRow.status != "rejected")
-            has_gap = Member.member_number_index.is_(None) | ~has_payment()
-            marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
-        if "paid_until" in fields or upload.is_complete:
-            marks.append((is_in_unit & was_missing & ~is_absent(upload), {"missing_since": None}))
-        if upload.is_complete:
-            marks.append((~was_missing & _is_missing(self.tree, upload), {"missing_since": today}))
-            self._assume_departures()
-        for condition, values in marks:
-            query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
-            ids = self.session.scalars(query.with_for_update()).all()
-            change = update(Member).where(Member.id.in_(ids)).values(values)
-            self.session.execute(change, execution_options=UNWATCHED)
-            if len(ids) == MARK_BATCH_SIZE:
-                return True
-        return False
+def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
+    upload, today = chunk.upload, clock.today()
+    is_in_unit = is_within(Member.unit, chunk.tree, upload.unit)
+    was_missing = Member.missing_since.is_not(None)
+    marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
+    if "paid_until" in fields:
+        is_in_file = _has_row(upload, ImportRow.status != "rejected")
+        has_gap = Member.member_number_index.is_(None) | ~has_payment()
+        marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
+    if "paid_until" in fields or upload.is_complete:
+        marks.append((is_in_unit & was_missing & ~is_absent(upload), {"missing_since": None}))
+    if upload.is_complete:
+        is_missing = _is_expected(upload) & _is_absent_member(chunk.tree, upload)
+        marks.append((~was_missing & is_missing, {"missing_since": today}))
+        _assume_departures(chunk)
+    for condition, values in marks:
+        query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
+        ids = chunk.session.scalars(query.with_for_update()).all()
+        change = update(Member).where(Member.id.in_(ids)).values(values)
+        chunk.session.execute(change, execution_options=UNWATCHED)
+        if len(ids) == MARK_BATCH_SIZE:
+            return True
+    return False
 
-    def _assume_departures(self) -> None:
-        """Assume that the fee system recorded a departure we sent, if its file omits the member."""
-        is_in_unit = is_within(Member.unit, self.tree, self.upload.unit)
-        gone = select(Member.id).where(is_in_unit, Member.status == "left", is_absent(self.upload))
-        self.session.execute(
-            update(UnsentChange)
-            .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))
-            .values(status="assumed")
+
+def _assume_departures(chunk: Chunk) -> None:
+    """Assume that the fee system recorded a departure we sent, if its file omits the member."""
+    is_in_unit = is_within(Member.unit, chunk.tree, chunk.upload.unit)
+    gone = select(Member.id).where(is_in_unit, Member.status == "left", is_absent(chunk.upload))
+    chunk.session.execute(
+        update(UnsentChange)
+        .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))
+        .values(status="assumed")
+    )
+
+
+def _settle_rows(chunk: Chunk, fields: Collection[str]) -> bool:
+    upload = chunk.upload
+    query = (
+        select(ImportRow, Member)
+        .join(Member, Member.id == ImportRow.member_id)
+        .where(
+            upload.has_row(),
+            ImportRow.position > upload.rows_settled,
+            ImportRow.member_id.in_(select(UnsentChange.member_id)),
         )
+    )
+    rows = chunk.session.execute(query.order_by(ImportRow.position).limit(SETTLE_BATCH_SIZE)).all()
+    for row, member in rows:
+        if values := row.read_content(chunk.vault)["values"]:
+            _settle(chunk, member, restore_row(values), fields)
+        upload.rows_settled = row.position
+    return len(rows) == SETTLE_BATCH_SIZE
 
-    def _settle_rows(self, fields: Collection[str]) -> bool:
-        upload = self.upload
-        query = (
-            select(ImportRow, Member)
-            .join(Member, Member.id == ImportRow.member_id)
-            .where(
-                upload.has_row(),
-                ImportRow.position > upload.rows_settled,
-                ImportRow.member_id.in_(select(UnsentChange.member_id)),
-            )
-        )
-        rows = self.session.execute(
-            query.order_by(ImportRow.position).limit(SETTLE_BATCH_SIZE)
-        ).all()
-        for row, member in rows:
-            if values := row.read_content(self.vault)["values"]:
-                self._settle(member, restore_row(values), fields)
-            upload.rows_settled = row.position
-        return len(rows) == SETTLE_BATCH_SIZE
 
-    def _settle(self, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
-        """Stop queueing those changes to a member that the party's fee system has now recorded.
+def _settle(chunk: Chunk, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
+    """Stop queueing those changes to a member that the party's fee system has now recorded.
 
-        A change counts as recorded if `row`, from that system's file, agrees with the register.
-        """
-        personal = self.vault.decrypt(member.personal)
-        if self.upload.is_fees_only:
-            stated = {"paid_until", "member_number"}.intersection(fields)
-        else:
-            stated = {*fields, *row.member_fields, "left_on"}
-        current = details_of(member, personal) | {"left_on": member.left_on}
-        agreed = row.member_fields.keys() - set(differences(member, personal, row))
-        agreed |= {name for name, value in current.items() if not (value or getattr(row, name))}
-        if row.unit and self.tree.within(member.unit, row.unit):
-            agreed.add("unit")
-        if row.has_left or row.reason:
-            agreed = agreed | {"left_on"} if member.left_on else agreed - {"left_on"}
-        known = {FORMER_IDENTITY} if personal.get("member_number") else set()
-        delete_changes(self.session, member.id, (agreed & stated) | known)
-        # A fee system may keep its own joining day, such as that of the first payment.
-        is_checked = UnsentChange.field.in_(stated - {"joined_on"})
-        status = case((is_checked, "sent"), else_="assumed")
-        sent = (
-            update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
-        )
-        self.session.execute(sent.values(status=status))
+    A change counts as recorded if `row`, from that system's file, agrees with the register.
+    """
+    personal = chunk.vault.decrypt(member.personal)
+    if chunk.upload.is_fees_only:
+        stated = {"paid_until", "member_number"}.intersection(fields)
+    else:
+        stated = {*fields, *row.member_fields, "left_on"}
+    current = details_of(member, personal) | {"left_on": member.left_on}
+    agreed = row.member_fields.keys() - set(differences(member, personal, row))
+    agreed |= {name for name, value in current.items() if not (value or getattr(row, name))}
+    if row.unit and chunk.tree.within(member.unit, row.unit):
+        agreed.add("unit")
+    if row.has_left or row.reason:
+        agreed = agreed | {"left_on"} if member.left_on else agreed - {"left_on"}
+    known = {FORMER_IDENTITY} if personal.get("member_number") else set()
+    delete_changes(chunk.session, member.id, (agreed & stated) | known)
+    # A fee system may keep its own joining day, such as that of the first payment.
+    is_checked = UnsentChange.field.in_(stated - {"joined_on"})
+    status = case((is_checked, "sent"), else_="assumed")
+    sent = update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
+    chunk.session.execute(sent.values(status=status))

@@ -1,199 +1,62 @@
-"""Counts an import's warnings, questions and errors by cause, and translates them for display."""
+"""Findings: an import's warnings, questions and reasons for rejecting a row."""
 
-from collections import Counter
-from collections.abc import Iterable, Mapping
-from datetime import date
-from typing import Any, NotRequired, TypedDict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
-from infra.domain.organisation.roles import FIRST_LEADER
-from infra.localisation.texts import CATALOGUES
-from infra.programme.current import PROGRAMME
-from infra.programme.tree import Tree
-from services.membership.importing import schemas
-from services.membership.importing.files.fee_days import last_paid_day
-from services.membership.importing.files.findings import MAX_DETAIL_CHARACTERS, Finding
-from services.membership.member_details.vault import Vault
+from infra.core.errors import Invalid
 
-MAX_DETAILS = 300
-MAX_UNKNOWN_UNITS = 20
-"""The maximum number of unknown unit names that an import asks the uploader about."""
+SKIP = "skip"
+"""The answer with which the uploader tells the import to ignore a doubtful cell."""
 
-MAX_OPEN_QUESTIONS = 20
-"""The most open questions that one preview lists. Further ones appear as these are answered."""
-
-MAX_EXAMPLES = 3
-MIN_WRONG_ROWS = 3
-
-WRONG_COLUMN = (
-    "unreadable",
-    "impossible",
-    "repeated",
-    "no_person",
-    "no_unit",
-    "same_person",
-    "replaced",
-)
-"""The kinds of warning that suggest a wrongly mapped column, if they occur in most rows."""
+MAX_DETAIL_CHARACTERS = 60
 
 
-class Total(TypedDict):
-    """A summary of one warning, question or error across all the rows of an import.
+@dataclass(frozen=True)
+class Finding:
+    """A remark on an imported row: a warning, a rejection or, if it has `choices`, a question.
 
-    A question's `example` has the name in its first row, and that row's `detail`.
+    `cause` selects the translated message, and `detail` is an example to show. `subject` is what a
+    question is about, such as a misspelt unit name.
+
+    A question `is_open` if it has no safe default and the uploader has not answered it. The preview
+    then uses its first choice, but the import cannot be applied.
     """
 
-    first: dict[str, Any]
-    rows: int
-    details: dict[str, int]
-    example: NotRequired[tuple[str, str]]
+    cause: str
+    field: str = ""
+    detail: str = ""
+    subject: str = ""
+    choices: Sequence[str] = ()
+    answer: str | None = None
+    is_open: bool = False
+
+    @property
+    def key(self) -> str:
+        second = self.subject if self.choices else self.field
+        return f"{self.cause}:{second}" if second else self.cause
 
 
-Totals = dict[str, Total]
+def ask(answers: Mapping[str, str], question: Finding) -> Finding:
+    """Return the question with the uploader's answer from `answers`, or else its first choice."""
+    if (answer := answers.get(question.key)) in question.choices:
+        return Finding(**vars(question) | {"answer": answer, "is_open": False})
+    return Finding(**vars(question) | {"answer": question.choices[0]})
 
 
-def add_row(
-    totals: Totals,
-    findings: Iterable[Finding],
-    sign: int = 1,
-    person: Mapping[str, Any] | None = None,
-) -> None:
-    """Count a row's warnings, questions and errors in `totals`. A `sign` of -1 subtracts them.
+class Rejected(Invalid):
+    """Raised to reject a whole imported row, as opposed to skipping one invalid cell.
 
-    `person` has the row's values, from which a question takes the name in its example.
+    `field` is empty if no single cell is at fault.
     """
-    counted = set()
-    for finding in findings:
-        key, detail = finding.key, finding.detail[:MAX_DETAIL_CHARACTERS]
-        if key not in totals:
-            unknown = sum(each.startswith("unknown_unit") for each in totals)
-            if finding.cause == "unknown_unit" and unknown >= MAX_UNKNOWN_UNITS:
-                continue
-            if (
-                finding.is_open
-                and sum(each["first"]["is_open"] for each in totals.values()) >= MAX_OPEN_QUESTIONS
-            ):
-                continue
-            totals[key] = Total(first=vars(finding) | {"detail": ""}, rows=0, details={})
-            if person and finding.choices:
-                names = (person.get(each) for each in ("name", "member_number", "email"))
-                totals[key]["example"] = next(filter(None, names), "?"), detail
-        total = totals[key]
-        total["first"]["is_open"] |= finding.is_open
-        total["rows"] += 0 if key in counted else sign
-        counted.add(key)
-        if detail and (detail in total["details"] or len(total["details"]) < MAX_DETAILS):
-            total["details"][detail] = total["details"].get(detail, 0) + sign
 
+    def __init__(self, cause: str, field: str, text: str, example: str = "") -> None:
+        super().__init__(text, {field: [text]} if field else None)
+        self.findings = [Finding(cause, detail=example)]
+        """The rejection itself, and then any questions whose answers led to it."""
 
-def without_personal_data(totals: Totals) -> Totals:
-    """Return a copy of `totals` without examples, and without the questions that quote a cell."""
-    kept = {key: total for key, total in totals.items() if not total["first"]["subject"]}
-    return {key: Total(first=t["first"], rows=t["rows"], details={}) for key, t in kept.items()}
-
-
-def id_of(vault: Vault, key: str) -> str:
-    """Return a URL-safe id for an import warning. It is a hash, as `key` may hold personal data."""
-    return vault.index("import.finding", key).hex()[:12]
-
-
-def explain(rejection: Finding, language: str) -> str:
-    texts = CATALOGUES[language]["import"][rejection.cause]
-    return _fill(texts.get("row", texts["about"]), language, detail=rejection.detail)
-
-
-def describe_finding(
-    vault: Vault,
-    tree: Tree,
-    total: Total,
-    columns: dict[str, str],
-    planned: dict[str, str],
-    file_rows: int,
-    language: str,
-) -> schemas.ImportFinding:
-    """Build the API response for one of an import's warnings, questions or errors.
-
-    `columns` maps member fields to the file's headers. `planned` maps the codes of the units that
-    the import will create to their names.
-    """
-    finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
-    texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]
-    texts = catalogue.get(texts.get("choices_of", ""), {}) | texts
-    details = +Counter(total["details"] if finding.field or finding.choices else ())
-    count = len(details) if texts.get("counts_details") and details else total["rows"]
-    values = {
-        "count": count,
-        "subject": _subject(finding, texts),
-        "column": columns.get(finding.field, ""),
-    }
-    is_most = total["rows"] >= MIN_WRONG_ROWS and total["rows"] * 2 > file_rows
-    return schemas.ImportFinding(
-        id=id_of(vault, finding.key),
-        key=finding.key,
-        kind="question" if finding.choices else "warning" if finding.field else "rejection",
-        field=finding.field or None,
-        rows=total["rows"],
-        title=_fill(texts.get("one" if count == 1 else "", texts["title"]), language, **values),
-        about=_fill(texts["about"], language),
-        examples=[
-            schemas.ImportExample(text=text, rows=number)
-            for text, number in details.most_common(MAX_EXAMPLES)
-        ],
-        more_examples=max(len(details) - MAX_EXAMPLES, 0),
-        is_wrong_column=is_most and finding.cause in WRONG_COLUMN,
-        choices=[
-            schemas.ImportChoice(
-                value=each,
-                label=_label(tree, texts, planned.get(each, each), language),
-                consequence=_consequence(texts, total, each, language),
-            )
-            for each in finding.choices
-        ],
-        answer=finding.answer,
-        is_open=finding.is_open,
-    )
-
-
-def _subject(finding: Finding, texts: dict[str, Any]) -> str:
-    """Return a question's subject, with words in place of the symbols for a date or no value."""
-    header, _, value = finding.subject.rpartition(": ")
-    words = texts.get("values", {}).get(value)
-    return f"{header}: {words}" if words else finding.subject
-
-
-def _consequence(texts: dict[str, Any], total: Total, choice: str, language: str) -> str | None:
-    """Say what a choice would mean for the first person whom the question concerns."""
-    consequences = texts.get("consequences", {})
-    text = consequences.get(choice) or consequences.get("other")
-    if not text or "example" not in total:
-        return None
-    name, detail = total["example"]
-    day = ""
-    if "{day}" in text:
-        last = last_paid_day(date.fromisoformat(detail), choice)
-        months = CATALOGUES[language]["mail_phrases"]["months"].split()
-        day = f"{last.day} {months[last.month - 1]} {last.year}"
-    return _fill(
-        text, language, name=name, day=day, choice=choice, cell=detail, mended=detail.title()
-    )
-
-
-def _label(tree: Tree, texts: dict[str, Any], choice: str, language: str) -> str:
-    if choice in texts["choices"]:
-        return _fill(texts["choices"][choice], language)
-    if choice in PROGRAMME.roles:
-        choice = PROGRAMME.roles[choice].name[language]
-    elif texts.get("chooses_unit") and (unit := tree.get(choice)):
-        above = tree.get(unit.parent or "")
-        choice = f"{unit.name}, {above.name}" if above else unit.name
-    return _fill(texts["other_choice"], language, choice=choice)
-
-
-def _fill(text: str, language: str, **values: object) -> str:
-    local = PROGRAMME.levels.get("association") or PROGRAMME.levels["branch"]
-    return text.format(
-        association=local.one[language],
-        associations=local.other[language],
-        the_branch=PROGRAMME.levels["branch"].the[language],
-        leader=PROGRAMME.roles[FIRST_LEADER].name[language],
-        **values,
-    )
+    @classmethod
+    def as_no_member(cls, questions: Sequence[Finding]) -> "Rejected":
+        """Return the rejection of a person who is no member, by the answers to `questions`."""
+        rejection = cls("not_member", "reason", "The person is no member. Remove the row.")
+        rejection.findings += questions
+        return rejection

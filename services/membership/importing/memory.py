@@ -8,7 +8,7 @@ from sqlalchemy import LargeBinary
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
-from services.membership.importing.files.findings import SKIP
+from services.membership.importing.findings import SKIP
 from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = (

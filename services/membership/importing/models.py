@@ -13,10 +13,10 @@ from infra.database.idempotent_create import Replayable
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller, Person
-from services.membership.importing.files.findings import Finding
-from services.membership.importing.findings import Totals
-from services.membership.importing.rows.schemas import FEE_FIELDS, FIELD_TYPES
+from services.membership.importing.findings import Finding
+from services.membership.importing.register_row import FEE_FIELDS, FIELD_TYPES
 from services.membership.importing.schemas import Status
+from services.membership.importing.totals import Totals
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault

@@ -18,9 +18,8 @@ from services.membership.importing.files.columns import (
     fields_of_row,
     with_name_parts,
 )
-from services.membership.importing.files.findings import SKIP
 from services.membership.importing.files.reader import NO_TABLE
-from services.membership.importing.findings import describe_finding, explain, id_of
+from services.membership.importing.findings import SKIP
 from services.membership.importing.models import (
     FILE_ERASED,
     Details,
@@ -29,21 +28,22 @@ from services.membership.importing.models import (
     RowContent,
     findings_of,
 )
-from services.membership.importing.rows.roles import ROLE_QUESTIONS
-from services.membership.importing.rows.schemas import KEY_COLUMNS
+from services.membership.importing.register_row import KEY_COLUMNS, RowStatus
+from services.membership.importing.rows.appointments import ROLE_QUESTIONS
 from services.membership.importing.spreadsheets.rejects import (
     PROBLEM_COLUMN,
     header_line,
     rejected_line,
 )
 from services.membership.importing.spreadsheets.tables import Row
+from services.membership.importing.totals import describe_finding, explain, id_of
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.vault import Vault
 
 
 def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.ImportResponse:
     details = upload.read_details(vault)
-    counts = {status: upload.counts.get(status, 0) for status in get_args(schemas.RowStatus)}
+    counts = {status: upload.counts.get(status, 0) for status in get_args(RowStatus)}
     problem = details.get("problem")
     is_erased = upload.is_file_erased and not details.get("is_final")
     if is_erased and upload.status == "failed" and upload.applied_at is None:
@@ -152,7 +152,7 @@ def list_rows(
         items.append(
             schemas.ImportRowResponse(
                 number=row.number,
-                status=cast("schemas.RowStatus", row.status),
+                status=cast("RowStatus", row.status),
                 member_id=row.member_id,
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],

@@ -10,6 +10,7 @@ from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from services.membership.importing.files.reader import MAX_COLUMNS
+from services.membership.importing.register_row import RowStatus
 from services.membership.importing.spreadsheets.errors import ProblemKind
 
 MAX_FILE_BYTES = 30_000_000
@@ -26,7 +27,6 @@ Status = Literal[
     "failed",
     "cancelled",
 ]
-RowStatus = Literal["created", "changed", "ended", "rejected", "unchanged"]
 Encoding = Literal["utf-8-sig", "cp1252", "mac_roman", "cp850"]
 
 

@@ -17,7 +17,6 @@ from infra.security.caller import Caller
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
 from services.membership.importing.files.reader import NO_TABLE
-from services.membership.importing.findings import without_personal_data
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
     Details,
@@ -28,9 +27,10 @@ from services.membership.importing.models import (
     rights_of,
 )
 from services.membership.importing.queries import chosen_columns
-from services.membership.importing.rows.schemas import KEY_COLUMNS
+from services.membership.importing.register_row import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES, Status
 from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.totals import without_personal_data
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -18,6 +18,7 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
+from infra.validation.partial_dates import PartialDate, first_day, last_day
 from services.membership.member_details.formats import (
     birth_date_of,
     fold_name,
@@ -323,9 +324,6 @@ class ErasedPeople:
             ):
                 self._rows[row.blind_index].append(row)
 
-    def may_include(self, indexes: Indexes) -> bool:
-        return any(indexes[name] in self._rows for name in IDENTIFYING_INDEXES)
-
     def includes(
         self, tree: Tree, member: Member, joined_on: date, visible_unit: str | None
     ) -> bool:
@@ -338,6 +336,16 @@ class ErasedPeople:
             for blind_index in identifying_indexes(member).values()
             for row in self._rows.get(blind_index, ())
         )
+
+
+def check_not_backdated_into_erasure(
+    session: Session, tree: Tree, member: Member, joined: PartialDate | None
+) -> None:
+    """Raise Erased if `joined` moves the joining day into an earlier membership that was erased."""
+    if last_day(joined) < member.joined_on:
+        erased = ErasedPeople(session, [identifying_indexes(member)])
+        if erased.includes(tree, member, first_day(joined), caller_unit()):
+            raise Erased
 
 
 def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:

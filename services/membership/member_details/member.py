@@ -30,6 +30,7 @@ from infra.validation.partial_dates import (
     LENGTHS,
     PartialDate,
     first_day,
+    last_day,
     precision_of,
     with_precision,
 )
@@ -48,6 +49,12 @@ def check_departure_not_future(left_on: date | None) -> None:
     if left_on is not None and left_on > clock.today():
         text = "The day is in the future. Record the departure on that day or later."
         raise invalid("left_on", text)
+
+
+def check_born_first(field: str, born: PartialDate | None, joined: PartialDate | None) -> None:
+    """Raise Invalid about `field` if the membership began before the member was born."""
+    if last_day(joined) < first_day(born):
+        raise invalid(field, "The member would have joined before being born. Check both days.")
 
 
 class Joining:

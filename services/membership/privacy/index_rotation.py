@@ -10,8 +10,8 @@ from infra.core.chunks import in_chunks
 from infra.database import Base, insert_all, update_all
 from infra.security.encryption import Cipher
 from services.membership.importing.erasure import ROW_INDEXES
-from services.membership.importing.findings import id_of
 from services.membership.importing.models import ImportRow, findings_of
+from services.membership.importing.totals import id_of
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import InterestToken, Prospect

@@ -19,7 +19,15 @@ from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.events import DEPARTURE_REASONS
-from services.membership.member_details.member import HOME_KINDS, Member, PastMembership, Transfer
+from services.membership.member_details.formats import birth_date_of
+from services.membership.member_details.identities import check_not_backdated_into_erasure
+from services.membership.member_details.member import (
+    HOME_KINDS,
+    Member,
+    PastMembership,
+    Transfer,
+    check_born_first,
+)
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import (
     MemberResponse,
@@ -28,6 +36,7 @@ from services.membership.member_details.schemas import (
     check_any_field,
     check_not_erased_or_merged,
 )
+from services.membership.member_details.vault import PersonalData
 from services.membership.register.memberships import (
     DepartureRequest,
     end_membership,
@@ -182,9 +191,9 @@ def _delete_transfers_after(session: Session, earlier: PastMembership) -> None:
 
 
 def correct_membership(
-    session: Session, tree: Tree, member: Member, changes: CorrectionRequest
+    session: Session, tree: Tree, member: Member, changes: CorrectionRequest, personal: PersonalData
 ) -> None:
-    """Correct a member's latest membership. The caller must hold the row lock."""
+    """Correct a locked member's latest membership. `personal` has their date of birth."""
     check_not_erased_or_merged(member)
     joined = member.joined if changes.joined_on is UNSET else changes.joined_on
     changes = replace(changes, joined_on=updated(member.joined, joined))
@@ -195,6 +204,10 @@ def correct_membership(
     }
     if wrong:
         check_may_change(session, member)
+    if "joined_on" in wrong:
+        born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
+        check_born_first("joined_on", born, changes.joined_on)
+        check_not_backdated_into_erasure(session, tree, member, changes.joined_on)
     if wrong & {"unit", "joined_on", "source"}:
         member.check_no_code_name()
         _correct_membership_start(session, tree, member, changes)

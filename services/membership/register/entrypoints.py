@@ -166,13 +166,18 @@ class RegisterEntrypoints(EntrypointsBase):
         passkey=False,
     )
     def correct_membership(
-        self, session: Session, tree: LockedTree, member: Member, body: CorrectionRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        vault: Vault,
+        member: Member,
+        body: CorrectionRequest,
     ) -> MemberResponse:
         """Correct how a membership started or ended. Membership statistics are updated too."""
         check_revision(member, body.revision)
         self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)
-        corrections.correct_membership(session, tree, member, body)
+        corrections.correct_membership(session, tree, member, body, vault.decrypt(member.personal))
         if before != (member.unit, member.left_on, member.departure_reason):
             self.caller.require_recent_auth()
         return describe_member(member)

@@ -52,6 +52,7 @@ from services.membership.member_details.member import (
     HOME_KINDS,
     UPDATABLE_COLUMNS,
     Member,
+    check_born_first,
     check_departure_not_future,
 )
 from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
@@ -254,9 +255,7 @@ def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
     check_not_future("joined_on", joined_on)
     check_personal_dates(request)
     born = birth_date_of(request.birth_date, request.personal_number)
-    check_not_before(
-        "joined_on", last_day(request.joined_on), first_day(born), "the member was born"
-    )
+    check_born_first("joined_on", born, request.joined_on)
     check_not_before("paid_until", last_day(request.paid_until), joined_on, "the member joined")
     check_paid_until(first_day(request.paid_until))
     check_departure_not_future(request.left_on)

@@ -6,10 +6,9 @@ from typing import Final
 
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid
 from infra.database.change_log import record_effects
 from infra.security import context
-from infra.validation.partial_dates import first_day, last_day, updated
+from infra.validation.partial_dates import last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.fee_status import record_payment
 from services.membership.member_details.formats import birth_date_of, normalise_address
@@ -23,6 +22,7 @@ from services.membership.member_details.member import (
     UPDATABLE_COLUMNS,
     Member,
     PastMembership,
+    check_born_first,
     personal_values,
 )
 from services.membership.member_details.officer_names import keep_officer_name
@@ -147,6 +147,6 @@ def _check_birth_date(session: Session, member: Member, changes: MemberPatch) ->
     if born is None:
         return
     earliest = session.get(PastMembership, (member.id, 1)) or member
-    if first_day(born) > last_day(earliest.joined):
-        field = "birth_date" if changes.birth_date else "personal_number"
-        raise invalid(field, "The day is after the member joined.")
+    check_born_first(
+        "birth_date" if changes.birth_date else "personal_number", born, earliest.joined
+    )

@@ -17,7 +17,7 @@ from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY
 from services.mail.sending.preparation import find_due_messages
-from services.membership.importing.chunks import next_rows
+from services.membership.importing.applying import next_rows
 from services.membership.importing.comparison import count_absent
 from services.membership.importing.models import Import
 from services.membership.privacy.audit import check_readings

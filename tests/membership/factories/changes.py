@@ -10,9 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
-from infra.validation.schema import load
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberPatch, RevisedMemberPatch, revision_of
@@ -28,6 +26,7 @@ from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
+from tests.membership.factories.imports import import_values
 from tests.membership.factories.members import create_member, leave, transfer
 
 LEFT = date(2025, 1, 1)
@@ -58,10 +57,9 @@ class Changes:
 
     def apply_row(self, member_id: UUID, **fields: Any) -> str:
         """Import a row for the member, and return its status."""
-        row = load(RegisterRow, {"id": str(member_id), **fields})
         with self.database.transaction() as session:
-            register = RegisterImport(session, load_tree(session), self.vault, allow_all_units)
-            (outcome,) = register.store([row])
+            run = Run(session, load_tree(session), self.vault, allow_all_units)
+            (outcome,) = import_values(run, {"id": str(member_id), **fields})
         if outcome.problem is not None:
             raise outcome.problem
         return outcome.status
@@ -76,7 +74,10 @@ class Changes:
         self._run_on(void_departure, member_id, LEFT, allow_all_units)
 
     def correct(self, member_id: UUID, **fields: Any) -> None:
-        self._run_on(correct_membership, member_id, CorrectionRequest(**fields))
+        with self.database.transaction() as session:
+            member, changes = locked(session, Member, member_id), CorrectionRequest(**fields)
+            personal = self.vault.decrypt(member.personal)
+            correct_membership(session, load_tree(session), member, changes, personal)
 
     def rejoin(self, member_id: UUID) -> None:
         request = RejoinRequest(unit="1280", joined_on=LATER, source="digital")

@@ -5,11 +5,11 @@ from typing import Any
 from uuid import UUID
 
 from infra.database import Database
-from infra.database.idempotent_create import CreateResult
 from infra.database.queries import get_row
 from infra.validation.schema import load
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.importing.register_row import RegisterRow
+from services.membership.importing.rows.pipeline import import_rows
+from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
@@ -22,20 +22,25 @@ from tests.membership.factories.members import Row, clear_published, published_e
 DEPARTURE = {"left_on": "2024-12-01", "reason": "unpaid"}
 
 
+def import_values(run: Run, *rows: Row) -> list[WorkingRow]:
+    working = [WorkingRow(number, load(RegisterRow, row)) for number, row in enumerate(rows, 2)]
+    import_rows(run, working)
+    return working
+
+
 @dataclass
 class Register:
     database: Database
     vault: Vault
     findings: list[str] = field(default_factory=list)
 
-    def store(self, *rows: Row) -> list[CreateResult[Member]]:
+    def store(self, *rows: Row) -> list[WorkingRow]:
         """Import the rows. Afterwards, `events` holds only the events from this import."""
-        loaded = [load(RegisterRow, row) for row in rows]
         with self.database.transaction() as session:
             clear_published(session)
-            register = RegisterImport(session, lock_tree(session), self.vault, allow_all_units)
-            outcomes = register.store(loaded)
-        self.findings = [each.key for row in register.findings.values() for each in row]
+            run = Run(session, lock_tree(session), self.vault, allow_all_units)
+            outcomes = import_values(run, *rows)
+        self.findings = [each.key for row in outcomes for each in row.findings]
         return outcomes
 
     def status(self, row: Row) -> str:
@@ -49,8 +54,8 @@ class Register:
 
     def add(self, row: Row) -> UUID:
         (outcome,) = self.store(row)
-        assert outcome.created, outcome.problem
-        return outcome.id
+        assert outcome.status == "created", outcome.problem
+        return outcome.member.id
 
     def erase(self, member_id: UUID) -> None:
         with self.database.transaction() as session:

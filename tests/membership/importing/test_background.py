@@ -22,11 +22,11 @@ from infra.localisation import clock
 from infra.security import context
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
-from services.membership.importing import chunks, queries, schemas, use_cases
+from services.membership.importing import applying, chunks, queries, schemas, use_cases
 from services.membership.importing.files import reader
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
-from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.register_row import RegisterRow
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
@@ -55,7 +55,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(autouse=True)
 def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reader, "CHUNK_ROWS", 2)
-    monkeypatch.setattr(chunks, "CHUNK_WEIGHT", 4)
+    monkeypatch.setattr(applying, "CHUNK_WEIGHT", 4)
 
 
 def test_preview_changes_nothing_and_equals_the_result(
@@ -131,8 +131,8 @@ def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: V
     assert upload.apply().statuses == ["rejected", "rejected", "created"]
 
     assert [(row.member_id, row.problem) for row in upload.rows[:2]] == [
-        (member_id, chunks.OUTDATED),
-        (other_id, chunks.OUTDATED),
+        (member_id, applying.OUTDATED),
+        (other_id, applying.OUTDATED),
     ]
     with database.read_only() as session:
         assert vault.decrypt(session.get_one(Member, member_id).personal)["name"] == "Åsa Ek Öberg"
@@ -387,7 +387,6 @@ def test_stored_row_is_restored_with_its_types() -> None:
     union = {"organisation": "Kommunal", "consent_at": "2024-01-02T10:00:00Z"}
     values = {
         "id": str(uuid4()),
-        "prospect_id": str(uuid4()),
         "union": union,
         "phone": "0701740620",
     }

@@ -256,7 +256,7 @@ def test_future_member_is_left_for_a_later_file(database: Database, vault: Vault
     assert list(members(database, vault)) == ["Fa"]
 
 
-@pytest.mark.parametrize("status", ["", "Utträdd", "Egen begäran", "Avliden"])
+@pytest.mark.parametrize("status", ["", "Utträdd", "Egen begäran"])
 def test_future_departure_gives_a_warning_and_changes_no_membership(
     database: Database, vault: Vault, upload, status: str
 ) -> None:
@@ -271,6 +271,27 @@ def test_future_departure_gives_a_warning_and_changes_no_membership(
 
     days = {name: each.left_on for name, each in members(database, vault).items()}
     assert days == {"Al": None, "Bo": left_on, "Cy": None}
+
+
+def test_death_ends_the_membership_today_despite_a_future_day(
+    database: Database, vault: Vault, upload
+) -> None:
+    header, tomorrow = "Medlemsnr;Namn;Utträdesdatum;Status", clock.today() + timedelta(days=1)
+    upload(header, "1;Al Ek;;").preview().apply()
+
+    file = upload(header, f"1;Al Ek;{tomorrow};Avliden").preview()
+    assert list(file.findings) == ["departures", "impossible:left_on", "no_leaving_day:left_on"]
+    file.apply(ended=1)
+
+    member = members(database, vault)["Al"]
+    assert (member.left_on, member.reason) == (clock.today(), "death")
+
+
+@pytest.mark.parametrize(("days", "words"), [(0, "will have left"), (1, "will remain a member")])
+def test_question_about_a_day_promises_no_future_departure(upload, days: int, words: str) -> None:
+    file = upload("Medlemsnr;Namn;Dag", f"1;Al Ek;{clock.today() + timedelta(days=days)}")
+    question = file.preview(fields=["member_number", "name", "paid_until"]).findings["paid_day:Dag"]
+    assert words in next(each.consequence for each in question.choices if each.value == "left")
 
 
 def test_file_neither_turns_mail_on_nor_repeats_itself(

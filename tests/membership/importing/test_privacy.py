@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from infra.database import Database
-from services.membership.importing import member_numbers
+from services.membership.importing import other_numbering
 from services.membership.importing.memory import recall
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.vault import Vault
@@ -44,7 +44,7 @@ def test_preview_does_not_touch_a_match_in_another_unit(
 def test_namesakes_in_other_units_do_not_hide_the_example_of_differing_numbers(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(member_numbers, "MAX_NAMESAKES", 1)
+    monkeypatch.setattr(other_numbering, "MAX_NAMESAKES", 1)
     do = Changes(database, vault)
     for number, unit in enumerate(["0180", "1281"] * 5 + ["1280"]):
         do.join(name="Bo Ek", unit=unit, member_number=f"M-{number}")

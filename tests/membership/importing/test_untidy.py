@@ -103,8 +103,9 @@ def test_only_certain_role_gives_rights(database: Database, upload, cell: str, e
 
 
 @pytest.mark.parametrize("cell", ["Kassör, medlem, f.d.", "Kassör, f.d. ordförande, avgått 2019"])
-def test_role_is_asked_about_if_former_may_mean_another_part(upload, cell: str) -> None:
-    assert "doubtful_roles" in upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().findings
+def test_cell_with_a_lone_former_gives_no_role(database: Database, upload, cell: str) -> None:
+    done = upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().apply()
+    assert ("former_role:roles" in done.findings, roles(database)) == (True, [])
 
 
 def test_auditor_and_district_chair_are_outside_the_board(database: Database, upload) -> None:

@@ -17,8 +17,9 @@ from infra.security import context
 from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import schema_of
-from services.membership.importing.rows.matching import find_members
-from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.register_row import RegisterRow
+from services.membership.importing.rows.matching import match_members
+from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.joining.applications import forms
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
@@ -414,8 +415,9 @@ def test_edited_stranger_matches_no_row_by_phone(session: Session, vault: Vault)
     form = Form(session, vault, email="stranger@example.se")
     form.confirm()
     update_member(session, locked(session, Member, form.row.id), MemberPatch(city="Lund"), vault)
-    row = RegisterRow(name=ASA["name"], phone=ASA["phone"], unit="1280")
-    assert find_members(session, form.tree, vault, lambda _: True, [row]) == [None]
+    row = WorkingRow(2, RegisterRow(name=ASA["name"], phone=ASA["phone"], unit="1280"))
+    match_members(Run(session, form.tree, vault, lambda _: True), [row])
+    assert (row.member_id, row.problem) == (None, None)
 
 
 def test_declined_applicant_is_told_once_and_cannot_be_approved(

@@ -17,8 +17,9 @@ from infra.localisation import clock
 from infra.security import context
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import schema_of
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.importing.register_row import RegisterRow
+from services.membership.importing.rows.pipeline import import_rows
+from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.member_details.access_log import Access, accesses_to_member
 from services.membership.member_details.confirmation import confirm_member
@@ -203,7 +204,7 @@ def absorb_confirmed(session: Session, vault: Vault, member: Member) -> None:
 
 def import_payment(session: Session, vault: Vault, member: Member) -> None:
     row = RegisterRow(id=member.id, paid_until=clock.today())
-    RegisterImport(session, lock_tree(session), vault, lambda _: True).store([row])
+    import_rows(Run(session, lock_tree(session), vault, lambda _: True), [WorkingRow(2, row)])
     assert member.paid_until == clock.today()
 
 

@@ -104,7 +104,7 @@ def test_nothing_brings_the_person_back(do: Changes) -> None:
     ):
         with pytest.raises(Conflict, match="code name"):
             attempt()
-    assert do.apply_row(new_id, left_on="2025-01-01", reason="unpaid") == "exists"
+    assert do.apply_row(new_id, left_on="2025-01-01", reason="unpaid") == "unchanged"
 
 
 def test_district_is_refused_whatever_the_branch_and_joining_day(do: Changes) -> None:

@@ -10,6 +10,7 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.localisation import clock
+from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
@@ -22,6 +23,7 @@ from services.membership.register.memberships import RejoinRequest, rejoin_membe
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import (
     STARTED,
     create_mentorship,
@@ -31,6 +33,7 @@ from tests.membership.factories.held_roles import (
     role_request,
     seed_mentor,
 )
+from tests.membership.factories.imports import Register
 from tests.membership.factories.members import (
     JOINED,
     clear_outbox,
@@ -59,7 +62,7 @@ def stay(
 def correct(database: Database, member_id: UUID, **changes: Any) -> Member:
     with database.transaction() as session:
         row = get_row(session, Member, member_id, lock=True)
-        correct_membership(session, lock_tree(session), row, CorrectionRequest(**changes))
+        correct_membership(session, lock_tree(session), row, CorrectionRequest(**changes), {})
         return row
 
 
@@ -280,3 +283,27 @@ def test_imported_past_membership_is_not_published_after_correction(
         data["joined_on"] for name, data in published_events(database) if name == "member_joined"
     ]
     assert joins == [str(LATER)] * 2
+
+
+def test_joining_day_cannot_be_corrected_to_before_the_birth(
+    database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(database, vault, birth_date="1990")
+    with pytest.raises(Invalid) as refused:
+        Changes(database, vault).correct(member_id, joined_on="1989")
+    assert set(refused.value.errors) == {"joined_on"}
+
+
+def test_joining_day_cannot_be_corrected_into_an_erased_membership(
+    database: Database, vault: Vault
+) -> None:
+    register, person = (
+        Register(database, vault),
+        {"name": "Bo Ek", "unit": "1280", "member_number": "7"},
+    )
+    register.erase(
+        register.add(person | {"joined_on": str(JOINED), "left_on": str(LEFT), "reason": "unpaid"})
+    )
+    member_id = register.add(person | {"joined_on": str(LATER)})
+    with pytest.raises(Erased):
+        correct(database, member_id, joined_on=JOINED)

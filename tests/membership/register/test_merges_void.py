@@ -151,7 +151,7 @@ def test_voiding_merge_counts_days_from_own_join_date(database: Database, vault:
     merge(database, vault, anna, bo)
     with database.transaction() as session:
         correction = CorrectionRequest(joined_on=date(2024, 5, 1))
-        correct_membership(session, lock_tree(session), locked(session, Member, bo), correction)
+        correct_membership(session, lock_tree(session), locked(session, Member, bo), correction, {})
         assert get_row(session, HeldRole, task.id).days_since_joined == 15
 
     void(database, vault, anna)

@@ -216,7 +216,7 @@ def test_old_file_changes_nothing_after_a_merge(do: Fees) -> None:
     do.merge(do.join(), target)
 
     for day in (OLD, PAID):
-        assert do.apply_row(target, paid_until=str(day)) == "exists"
+        assert do.apply_row(target, paid_until=str(day)) == "unchanged"
 
 
 def test_nothing_ends_an_exempt_member_as_unpaid(do: Fees) -> None:

@@ -55,7 +55,7 @@ def counted(database: Database) -> dict[tuple[str, date], int]:
 def correct(database: Database, member_id: UUID, joined_on: PartialDate | None) -> None:
     with database.transaction() as session:
         member, request = locked(session, Member, member_id), CorrectionRequest(joined_on=joined_on)
-        correct_membership(session, load_tree(session), member, request)
+        correct_membership(session, load_tree(session), member, request, {})
 
 
 def test_counters_follow_corrections_both_ways(database: Database, vault: Vault) -> None:

@@ -126,7 +126,7 @@ def test_import_leaves_out_only_the_holders_address(membership: Client) -> None:
 
     statuses = membership.import_rows(*items, token=token)
 
-    assert statuses == ["exists", "changed"]
+    assert statuses == ["unchanged", "changed"]
 
 
 def test_ending_a_role_needs_the_passkey_again(membership: Client) -> None:

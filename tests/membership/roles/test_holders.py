@@ -113,11 +113,11 @@ def test_only_who_could_appoint_imports_a_holders_cells(do: Changes, cells: dict
         as_system("membership:write", "membership:personal"),
     ):
         with caller:
-            assert do.apply_row(holder, **cells) == "exists"
+            assert do.apply_row(holder, **cells) == "unchanged"
 
     assert published_events(do.database) == before
     with acting_as(above, "skane", "chair"):
-        assert do.apply_row(holder, **cells) == "changed"
+        assert do.apply_row(holder, **cells) == ("ended" if "left_on" in cells else "changed")
 
 
 def test_holder_changes_own_address_but_moves_no_role(do: Changes) -> None:
@@ -141,7 +141,7 @@ def test_registrar_changes_what_gives_no_rights(do: Changes) -> None:
     same = {"email": "ord@example.se", "unit": "1280"}
 
     with acting_as(uuid4(), "1280", "registrar"):
-        assert do.apply_row(holder, **same) == "exists"
+        assert do.apply_row(holder, **same) == "unchanged"
         assert do.apply_row(holder, **same, phone="0701740605") == "changed"
         do.edit(holder, email="ord@example.se", paid_until=LATER)
         for member_id in (former, leader):
@@ -183,9 +183,9 @@ def test_import_leaves_out_the_last_chairs_departure(do: Changes) -> None:
     chair = officer(do.database, do.vault, "chair", "SE")
 
     with acting_as(chair, "SE", "chair", reach="SE"):
-        assert do.apply_row(chair, **DEPARTURE_CELLS) == "exists"
+        assert do.apply_row(chair, **DEPARTURE_CELLS) == "unchanged"
     with as_system("membership:appoint"):
-        assert do.apply_row(chair, **DEPARTURE_CELLS) == "changed"
+        assert do.apply_row(chair, **DEPARTURE_CELLS) == "ended"
 
 
 def test_vice_chair_counts_as_the_last_chair(do: Changes) -> None:

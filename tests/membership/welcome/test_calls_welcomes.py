@@ -90,7 +90,7 @@ def test_welcome_follows_a_corrected_joining_day(database: Database, vault: Vaul
         with database.transaction() as session:
             request = CorrectionRequest(unit="1281", joined_on=ago(days))
             stored = session.get_one(Member, member)
-            correct_membership(session, load_tree(session), stored, request)
+            correct_membership(session, load_tree(session), stored, request, {})
         assert welcomes(database) == expected
 
 

@@ -10,10 +10,8 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.membership.importing.rows.new_members import NewMembers
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.memberships import RejoinRequest, rejoin_member
@@ -24,7 +22,8 @@ from services.membership.welcome.prospect_to_active import PathResponse, describ
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
-from tests.membership.factories.members import create_member, join_request, leave, transfer
+from tests.membership.factories.imports import Register
+from tests.membership.factories.members import create_member, leave, transfer
 from tests.membership.factories.prospects import create_prospect
 
 pytestmark = pytest.mark.slow
@@ -120,9 +119,8 @@ def test_imported_members_are_left_out_whatever_their_source(
     database: Database, vault: Vault
 ) -> None:
     create_member(database, vault, joined_on=JOINED, source="import")
-    with database.transaction() as session:
-        row = join_request(joined_on=JOINED, source="digital")
-        NewMembers(session, lock_tree(session), vault, allow_all_units).store({0: row})
+    row = {"name": "Bo Ek", "unit": "1280", "joined_on": str(JOINED), "source": "digital"}
+    Register(database, vault).add(row)
 
     assert (path(database).imported, steps(database)) == (2, [0] * 6)
 

@@ -386,8 +386,6 @@ export default {
     "The parts add up to more than the target. Lower one of them, or have the target raised.",
   "refusal.party_not_closable": "{Party.the} cannot be closed down.",
   "refusal.passkey_in_use": "That passkey is already registered. Create a new one.",
-  "refusal.person_ambiguous":
-    "The details fit several people. Add a member number or personal number, or merge the records.",
   "refusal.person_erased":
     "The person was erased from the register after that date. If they have joined again, enter the day on which they did.",
   "refusal.person_registered":

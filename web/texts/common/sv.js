@@ -390,8 +390,6 @@ export default {
   "refusal.parts_exceed_target": "Delarna är större än målet. Sänk någon av dem, eller få målet höjt.",
   "refusal.party_not_closable": "{Party.the} kan inte läggas ner.",
   "refusal.passkey_in_use": "Den nyckeln är redan registrerad. Skapa en ny.",
-  "refusal.person_ambiguous":
-    "Uppgifterna stämmer på flera personer. Lägg till medlemsnummer eller personnummer, eller slå ihop posterna.",
   "refusal.person_erased":
     "Personen raderades ur registret efter det datumet. Har hen gått med igen? Ange då dagen för det nya inträdet.",
   "refusal.person_registered":

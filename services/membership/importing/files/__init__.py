@@ -1,1 +1,1 @@
-"""Reads an uploaded spreadsheet, and converts its rows to API requests."""
+"""Converts the rows of an uploaded table to validated values. Start at `reader`."""

@@ -39,7 +39,7 @@ Test = Callable[[str], object]
 DATE_OR_NUMBER = re.compile(r"\d{4}|\d\D\d|\d$")
 
 FITS: dict[str, Test] = {
-    **dict.fromkeys(("id", "prospect_id"), re.compile(r"(?i)^[0-9a-f-]{32,36}$").search),
+    "id": re.compile(r"(?i)^[0-9a-f-]{32,36}$").search,
     **dict.fromkeys(("member_number", "postal_code"), re.compile(r"\d").search),
     **dict.fromkeys(
         ("birth_date", "joined_on", "left_on", "role_started_on"), re.compile(r"\d\d").search

@@ -10,7 +10,7 @@ from typing import Literal, NamedTuple
 
 from infra.localisation import clock
 from infra.localisation.texts import CATALOGUES
-from services.membership.importing.files.findings import Finding, ask
+from services.membership.importing.findings import Finding, ask
 from services.membership.importing.spreadsheets.cells import (
     ISO_DAY,
     SERIAL_DAY,

@@ -18,7 +18,6 @@ from infra.validation.partial_dates import first_day, with_precision
 from infra.validation.schema import schema_of
 from services.membership.importing.files import fee_days, meanings, spellings
 from services.membership.importing.files.days import Day, Days
-from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.meanings import (
     DEPARTURES,
     EFFECTS,
@@ -28,7 +27,8 @@ from services.membership.importing.files.meanings import (
     Reading,
 )
 from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
-from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, FIELD_TYPES, RegisterRow
+from services.membership.importing.findings import SKIP, Finding, ask
+from services.membership.importing.register_row import DEPARTURE_FIELDS, FIELD_TYPES, RegisterRow
 from services.membership.importing.spreadsheets.cells import restore
 from services.membership.importing.spreadsheets.fields import convert
 from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_paid_until
@@ -207,12 +207,17 @@ class Cells:
     def _drop_future_departure(self) -> None:
         """Warn about a leaving day in the future, and ignore all that the row says about leaving.
 
-        A reason or a status that remained without the day would end the membership today.
+        A reason or a status that remained without the day would end the membership today. That is
+        right only for a death, which nobody announces in advance, so then only the day is ignored.
         """
-        if (left_on := self.values.get("left_on")) and left_on > clock.today():
-            self.findings.append(Finding("future_departure", "left_on", str(left_on)))
-            for field in DEPARTURE_FIELDS:
-                self.values.pop(field, None)
+        left_on = self.values.get("left_on")
+        if not left_on or left_on <= clock.today():
+            return
+        is_dead = self.values.get("reason") == "death"
+        cause = "impossible" if is_dead else "future_departure"
+        self.findings.append(Finding(cause, "left_on", str(left_on)))
+        for field in ("left_on",) if is_dead else DEPARTURE_FIELDS:
+            self.values.pop(field, None)
 
     def _add_house_number(self) -> None:
         """Join the street and its number in the order of their columns, which varies by country."""

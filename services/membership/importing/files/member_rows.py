@@ -13,14 +13,14 @@ from infra.validation.partial_dates import PartialDate, agree, first_day
 from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.days import Days
-from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.files.meanings import MEANING_FIELDS, find_exemption
 from services.membership.importing.files.member_cells import Cells, end_of_period
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
-from services.membership.importing.files.roles import read_roles
+from services.membership.importing.files.role_cells import read_roles
 from services.membership.importing.files.spellings import WORDS, fold_header
-from services.membership.importing.rows.schemas import (
+from services.membership.importing.findings import Finding, Rejected
+from services.membership.importing.register_row import (
     DEPARTURE_FIELDS,
     FIELD_TYPES,
     MEMBER_KEYS,
@@ -42,7 +42,6 @@ PARSERS: dict[str, Callable[[Any], Any]] = {
         DATE_FIELDS, lambda text: date.fromisoformat(text) if len(text) > len("YYYY-MM") else text
     ),
     "id": UUID,
-    "prospect_id": UUID,
     "union": partial(load, UnionRequest),
     "roles": lambda roles: [RowRole(**role) for role in roles],
 }
@@ -99,10 +98,7 @@ class MemberRows:
             except Rejected as rejection:
                 values, fields = {}, [] if row.problem else list(rejection.errors)
                 problem = row.problem or describe_errors("", rejection.errors)
-                findings = [
-                    Finding(rejection.cause, detail=rejection.example),
-                    *rejection.questions,
-                ]
+                findings = rejection.findings
                 # An empty extra cell may be a trailing delimiter, but the row may also be shifted.
                 if len(row.texts) > len(self._table.columns):
                     row.texts.clear()

@@ -8,7 +8,6 @@ from itertools import count
 from typing import NamedTuple
 
 from infra.programme.current import PROGRAMME
-from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.files.unit_names import (
     OtherUnit,
@@ -21,6 +20,8 @@ from services.membership.importing.files.unit_names import (
     names_association,
     stem_of,
 )
+from services.membership.importing.findings import SKIP, Finding, Rejected, ask
+from services.membership.importing.register_row import LOCAL_KINDS
 from services.membership.importing.spreadsheets.cells import (
     ERROR_VALUE,
     plain_number,
@@ -28,7 +29,6 @@ from services.membership.importing.spreadsheets.cells import (
 )
 from services.membership.member_details.member import HOME_KINDS
 
-LOCAL_KINDS = ("association", "club")
 CREATE = "create"
 MAX_NAME_CHARACTERS = 100
 MAX_NEW_IN_BRANCH = 200

@@ -79,7 +79,8 @@ def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
             yield number
         elif marking and (shift := len(texts) - usual_width()) > 0:
             # A delimiter inside a value, as in "Gatan 1; lgh 2", moves the mark to the right.
-            if any(text in MARKED for n in marking for text in texts[n : n + shift + 1]):
+            nearby = (text for n in marking for text in texts[n : n + shift + 1])
+            if any(text in MARKED for text in nearby):
                 yield number
 
 

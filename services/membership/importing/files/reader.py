@@ -18,9 +18,8 @@ from services.membership.importing.files.column_values import judge_columns
 from services.membership.importing.files.columns import Columns, header_test
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.files import MemoryFile
 from services.membership.importing.spreadsheets.lists import name_rows
-from services.membership.importing.spreadsheets.sheets import Sheet
+from services.membership.importing.spreadsheets.sheets import MemoryFile, Sheet
 from services.membership.importing.spreadsheets.tables import (
     IS_HEADER,
     IS_TOTAL,

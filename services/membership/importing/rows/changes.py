@@ -3,21 +3,17 @@
 from collections.abc import Mapping
 from typing import Any
 
-from sqlalchemy.orm import Session
-
 from infra.core.errors import Invalid, invalid
-from infra.domain.date_checks import check_not_before
 from infra.localisation import clock
-from infra.programme.tree import Tree
 from infra.validation.partial_dates import agree, first_day, includes, last_day
-from services.membership.importing.files.findings import Rejected
+from services.membership.importing.findings import Rejected
+from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.first_chair import is_first_row
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_details.formats import birth_date_of, fold_name
+from services.membership.importing.rows.working_row import Run
+from services.membership.member_details.formats import fold_name
 from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
-from services.membership.member_details.permissions import UnitAccessCheck
-from services.membership.member_details.schemas import MemberPatch
-from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.member_details.schemas import MemberPatch, personal_part
+from services.membership.member_details.vault import PersonalData
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.memberships import (
     DepartureRequest,
@@ -37,7 +33,7 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
     """
     fields = []
     for name, value in row.fields_as_stored(personal).items():
-        stored = personal.get(name) if name in PERSONAL_FIELDS else _stored(member, name)
+        stored = personal.get(name) if name in PERSONAL_FIELDS else stored_value(member, name)
         if not _adds_nothing(name, value, stored) and not (name == "name" and row.is_name_partial):
             fields.append(name)
     if member.left_on and not (row.left_on or row.reason):
@@ -45,7 +41,7 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
     return fields
 
 
-def _stored(member: Member, name: str) -> Any:
+def stored_value(member: Member, name: str) -> Any:
     if name == "paid_until":
         # A payment that a merged duplicate's fee hides is still news, as the merge may be undone.
         return member.own_paid_until or member.paid_until
@@ -74,17 +70,25 @@ def is_rejoin(member: Member, row: RegisterRow) -> bool:
     return first_day(row.joined_on) >= member.left_on and not includes(row.joined_on, member.joined)
 
 
-def check_applicable(
-    member: Member, personal: PersonalData, row: RegisterRow, *, is_identified: bool
-) -> None:
-    """Check that the imported row may update the member, or raise Rejected or Invalid.
-
-    Pass `is_identified` if the row is already known to describe this person, to skip that check.
-    """
+def find_changes(run: Run, member: Member, row: RegisterRow) -> list[str]:
+    """Return the fields that the row would change. Raises Rejected if it may not change them."""
+    if member.status == "erased":
+        text = "This member was erased. Remove the row. A new join needs a new id."
+        raise Rejected("removed", "id", text)
+    if member.status == "merged":
+        text = "This member was merged into another one. Remove the row."
+        raise Rejected("removed", "body", text)
+    if not run.can_access(member.unit):
+        # This only happens when the caller replays their own earlier request.
+        text = "The member has moved to another unit. Remove the row."
+        raise Rejected("other_unit", "unit", text)
+    personal = run.vault.decrypt(member.personal)
+    if member.has_code_name or not (fields := differences(member, personal, row)):
+        return []
     if row.id not in (None, member.id):
         text = "This person is registered with another id. Correct or remove the id."
         raise Rejected("other_person", "id", text)
-    if not is_identified and _seems_another_person(member, personal, row):
+    if _seems_another_person(member, personal, row) and not is_first_row(run.vault, member, row):
         raise Rejected(
             "other_person",
             "personal_number" if row.personal_number else "name",
@@ -92,12 +96,7 @@ def check_applicable(
             "Correct the row, or change the member.",
         )
     _check_not_outdated(member, row)
-    if not includes(row.joined_on, member.joined):
-        birth_date = row.birth_date or personal.get("birth_date")
-        born = birth_date_of(birth_date, row.personal_number or personal.get("personal_number"))
-        check_not_before(
-            "joined_on", last_day(row.joined_on), first_day(born), "the member was born"
-        )
+    return fields
 
 
 def _seems_another_person(member: Member, personal: PersonalData, row: RegisterRow) -> bool:
@@ -142,14 +141,7 @@ def _check_not_outdated(member: Member, row: RegisterRow) -> None:
             )
 
 
-def apply_row(
-    session: Session,
-    tree: Tree,
-    vault: Vault,
-    can_access: UnitAccessCheck,
-    member: Member,
-    row: RegisterRow,
-) -> None:
+def apply_row(run: Run, member: Member, row: RegisterRow) -> None:
     """Update a member to match the imported row.
 
     The caller must hold the lock on the member. Raises a Problem if the row cannot be applied. The
@@ -158,36 +150,27 @@ def apply_row(
     if row.joined_on and is_rejoin(member, row):
         unit, source = row.unit or member.unit, row.source or "import"
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
-        rejoin_member(session, tree, member, request, imported=True)
+        rejoin_member(run.session, run.tree, member, request, imported=True)
     else:
-        is_first_chair = is_first_row(vault, member, row)
-        if is_first_chair:
-            member.recruited_by = None
-        _correct(session, tree, can_access, member, row, is_first_chair=is_first_chair)
+        _correct(run, member, row)
     if member.status == "member":
-        _move_and_leave(session, tree, member, row)
-    fields = differences(member, vault.decrypt(member.personal), row)
+        _move_and_leave(run, member, row)
+    fields = differences(member, run.vault.decrypt(member.personal), row)
     updatable = (*PERSONAL_FIELDS, *UPDATABLE_COLUMNS)
     details = {name: getattr(row, name) for name in fields if name in updatable}
     if remaining := [name for name in fields if name not in details]:
         text = "An import cannot change this field of the member. Correct the row, or the member."
         raise Invalid("Some fields cannot be changed.", {name: [text] for name in remaining})
     if details:
-        update_member(session, member, MemberPatch(**details), vault, "import")
+        update_member(run.session, member, MemberPatch(**details), run.vault, "import")
 
 
-def _correct(
-    session: Session,
-    tree: Tree,
-    can_access: UnitAccessCheck,
-    member: Member,
-    row: RegisterRow,
-    *,
-    is_first_chair: bool,
-) -> None:
+def _correct(run: Run, member: Member, row: RegisterRow) -> None:
     names = ["joined_on", "source"]
-    if is_first_chair and not member.moved_on:
-        names.append("unit")
+    if is_first_row(run.vault, member, row):
+        member.recruited_by = None
+        if not member.moved_on:
+            names.append("unit")
     if member.status == "left":
         # A correction changes the member's original unit, so correct `unit` only if the member was
         # never transferred.
@@ -195,17 +178,19 @@ def _correct(
     wrong = {
         name: value
         for name, value in row.member_fields.items()
-        if name in names and not _adds_nothing(name, value, _stored(member, name))
+        if name in names and not _adds_nothing(name, value, stored_value(member, name))
     }
     if not wrong:
         return
-    if not can_access(member.joined_unit):
+    if not run.can_access(member.joined_unit):
         text = "The token does not reach the unit that the member joined. Use one of a unit above."
         raise invalid(next(iter(wrong)), text)
-    correct_membership(session, tree, member, CorrectionRequest(**wrong))
+    # The row may correct the birth date too, which is written afterwards.
+    personal = run.vault.decrypt(member.personal) | personal_part(row)
+    correct_membership(run.session, run.tree, member, CorrectionRequest(**wrong), personal)
 
 
-def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterRow) -> None:
+def _move_and_leave(run: Run, member: Member, row: RegisterRow) -> None:
     """Transfer the member and end their membership, if the imported row says so.
 
     Imported rows have no transfer date. The transfer uses the row's leaving date, or today if there
@@ -215,8 +200,10 @@ def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterR
         member.check_departure_day(row.left_on)
     if row.unit and row.unit != member.unit:
         transfer = TransferRequest(unit=row.unit, on=row.left_on or clock.today())
-        _, is_new = transfer_member(session, tree, member, transfer)
+        _, is_new = transfer_member(run.session, run.tree, member, transfer)
         if not is_new:
             raise invalid("unit", "The member moved there and back today. Try again tomorrow.")
     if row.left_on and row.reason:
-        end_membership(session, member, DepartureRequest(left_on=row.left_on, reason=row.reason))
+        end_membership(
+            run.session, member, DepartureRequest(left_on=row.left_on, reason=row.reason)
+        )

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_among
-from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.register_row import RegisterRow
 from services.membership.member_details.formats import typed_words
 from services.membership.member_details.identities import Indexes
 from services.membership.member_details.member import Member

@@ -1,92 +1,87 @@
 """Matches imported rows to existing members."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 from uuid import UUID
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict
 from infra.database.queries import rows_by_id
 from infra.programme.tree import Tree
 from infra.validation.partial_dates import agree
+from services.membership.importing.findings import Rejected
+from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.first_chair import find_awaiting, is_first_row, is_same_name
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_details.formats import birth_date_of, fold_name
+from services.membership.importing.rows.working_row import Run, WorkingRow
+from services.membership.member_details.formats import birth_date_of, fold_name, typed_words
 from services.membership.member_details.identities import (
     ERROR_TEXTS,
     NUMBER_INDEXES,
     Indexes,
     Match,
     Matches,
-    NameWord,
-    blind_indexes_of_name,
     blocks_registration,
     caller_unit,
     identity_indexes_of,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import FORMER_IDENTITY, UnsentChange
+from services.membership.register.lists.search import may_have_name
+from services.membership.register.new_memberships import find_earlier_ids
 
 
-class Ambiguous(Conflict):
-    """Raised when an imported row matches several members.
+def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
+    """Link each row to its member, if the caller can see one. Rejects a row that fits several.
 
-    Before returning this error to a client, write an access log entry for each id in `member_ids`.
+    Returns the records that share an identifying detail with a row, including those out of sight.
     """
-
-    def __init__(self, fields: Iterable[str], member_ids: set[UUID]) -> None:
-        text = "The row may mean several people. Add a number to it, or merge the members."
-        super().__init__("person_ambiguous", text, {field: [text] for field in fields})
-        self.member_ids = member_ids
-
-
-class Lookup:
-    """Caches the keyed hashes of imported rows' identifying details, and the matching members."""
-
-    def __init__(self, session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> None:
-        self.row_indexes = [identity_indexes_of(vault, personal_part(row)) for row in rows]
-        self.matches = Matches(session, self.row_indexes)
-
-
-def find_members(
-    session: Session,
-    tree: Tree,
-    vault: Vault,
-    can_access: UnitAccessCheck,
-    rows: Sequence[RegisterRow],
-    lookup: Lookup | None = None,
-) -> list[Member | Ambiguous | None]:
-    """Return the matching member for each row, or None if the caller can see none."""
-    lookup = lookup or Lookup(session, vault, rows)
-    row_indexes, matches = lookup.row_indexes, lookup.matches
-    renamed = _find_renamed(session, row_indexes)
-    by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
-    members: list[Member | Ambiguous | None] = []
-    for row, indexes in zip(rows, row_indexes, strict=True):
-        member = by_id.get(row.id) if row.id else None
-        if member and can_access(member.unit):
-            members.append(member)
-        else:
-            candidates = matches.of(indexes) or renamed.get(indexes[FORMER_IDENTITY], [])
-            visible = [(index, m) for index, m in candidates if can_access(m.unit)]
-            members.append(_choose(tree, row, visible))
-    unmatched = [n for n, each in enumerate(members) if each is None]
-    for chair in find_awaiting(session, [row_indexes[n] for n in unmatched]):
-        for n in unmatched:
-            if (
-                members[n] is None
-                and can_access(chair.unit)
-                and is_first_row(vault, chair, rows[n])
-            ):
-                members[n] = chair
-    return members
+    for row in rows:
+        row.indexes = identity_indexes_of(run.vault, personal_part(row.values))
+    indexes = [row.indexes for row in rows]
+    matches, renamed = Matches(run.session, indexes), _find_renamed(run.session, indexes)
+    chairs = [each for each in find_awaiting(run.session, indexes) if run.can_access(each.unit)]
+    ids = [_id_of(run, row.values) for row in rows]
+    by_id = rows_by_id(run.session, Member, set(filter(None, ids)))
+    for row, member_id in zip(rows, ids, strict=True):
+        candidates = matches.of(row.indexes) or renamed.get(row.indexes[FORMER_IDENTITY], [])
+        visible = [(index, each) for index, each in candidates if run.can_access(each.unit)]
+        if member_id in by_id and run.can_access(by_id[member_id].unit):
+            row.link(by_id[member_id])
+        elif best := _choose(run.tree, row.values, visible):
+            if len(members := {member.id for _, member in best}) > 1:
+                _reject_as_ambiguous(row, [ERROR_TEXTS[index][0] for index, _ in best], members)
+            else:
+                row.link(best[0][1])
+        elif chair := next((c for c in chairs if is_first_row(run.vault, c, row.values)), None):
+            row.link(chair)
+        elif namesakes := _find_namesakes(run, row.values):
+            _reject_as_ambiguous(row, ["name"], namesakes)
+        elif member_id:
+            row.values = replace(row.values, id=member_id)
+    return matches
 
 
-def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
+def _reject_as_ambiguous(row: WorkingRow, fields: list[str], member_ids: set[UUID]) -> None:
+    text = "The row may mean several people. Add a number to it, or merge the members."
+    rejection = Rejected("several_members", "", text)
+    rejection.errors = {field: [text] for field in fields}
+    row.reject(rejection)
+    row.revealed_ids |= member_ids
+
+
+def _id_of(run: Run, row: RegisterRow) -> UUID | None:
+    """Return the row's own id, or a derived id if nothing but the name identifies the person."""
+    if row.has_key:
+        return row.id
+    derive = partial(_derive_id, run.tree)
+    return find_earlier_ids(run.session, run.vault, [row], derive).get(0) or derive(run.vault, row)
+
+
+def _derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
     """Derive a stable member id from the row's branch, name, birth date and street."""
     branch = tree.branch_units(row.unit or "")[0]
     parts = (branch, row.name, row.birth_date, row.street)
@@ -94,31 +89,23 @@ def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
     return UUID(bytes=vault.index("import.id", text)[:16], version=4)
 
 
-def find_namesakes(
-    session: Session, tree: Tree, vault: Vault, can_access: UnitAccessCheck, row: RegisterRow
-) -> set[UUID]:
-    """Return the ids of the members in the row's branch who match its name and birth date."""
-    blind_indexes = blind_indexes_of_name(vault, row.name)
-    named = (
-        select(NameWord.member_id)
-        .where(NameWord.blind_index.in_(blind_indexes))
-        .group_by(NameWord.member_id)
-    )
-    units = [unit for unit in tree.branch_units(row.unit or "") if can_access(unit)]
-    query = select(Member).where(
-        Member.unit.in_(units), Member.id.in_(named.having(func.count() == len(blind_indexes)))
-    )
+def _find_namesakes(run: Run, row: RegisterRow) -> set[UUID]:
+    """For a row with only a name, return the branch's members with that name and birth date."""
+    if row.has_key or not row.name:
+        return set()
+    units = [unit for unit in run.tree.branch_units(row.unit or "") if run.can_access(unit)]
+    is_named = may_have_name(run.vault, Member, typed_words(row.name))
     namesakes = set()
-    for member in session.scalars(query):
-        personal = vault.decrypt(member.personal)
+    for member in run.session.scalars(select(Member).where(Member.unit.in_(units), *is_named)):
+        personal = run.vault.decrypt(member.personal)
         born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
         if is_same_name(row.name, personal["name"]) and agree(row.birth_date or None, born):
             namesakes.add(member.id)
     return namesakes
 
 
-def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambiguous | None:
-    """Pick the member who best matches the row. Returns Ambiguous if there is a tie.
+def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> list[Match]:
+    """Return the best of the row's matches, which may be about several members.
 
     Trusted member records are preferred, such as those created with a party-wide token. Among
     equally trusted records, a match on personal number or member number is preferred to a match on
@@ -134,14 +121,10 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     for index, member in trusted + uncontradicted:
         is_retired_number = index in NUMBER_INDEXES and index not in unmerged_indexes
         if member.status == "merged" and (is_retired_number or not unmerged):
-            return member
+            return [(index, member)]
     candidates = [each for each in unmerged if each in trusted]
     candidates = candidates or [each for each in unmerged if each in uncontradicted]
-    candidates = [(index, m) for index, m in candidates if index in NUMBER_INDEXES] or candidates
-    members = {member.id: member for _, member in candidates}
-    if len(members) > 1:
-        return Ambiguous([ERROR_TEXTS[index][0] for index, _ in candidates], set(members))
-    return next(iter(members.values()), None)
+    return [(index, m) for index, m in candidates if index in NUMBER_INDEXES] or candidates
 
 
 def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:

@@ -8,8 +8,13 @@ from itertools import islice
 from services.membership.importing.spreadsheets.cells import clean
 from services.membership.importing.spreadsheets.encodings import detect_encoding
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.files import File, open_text
-from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, IsHeader, Sheet
+from services.membership.importing.spreadsheets.sheets import (
+    MAX_HEADER_ROW,
+    File,
+    IsHeader,
+    Sheet,
+    open_text,
+)
 
 DELIMITERS = ",;\t"
 DELIMITER_LINE = re.compile(r'\ufeff?"?sep=(.)"?[,;\s]*', re.IGNORECASE)

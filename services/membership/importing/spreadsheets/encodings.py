@@ -6,14 +6,10 @@ from charset_normalizer import from_bytes
 
 from infra.localisation.texts import TEXTS
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.files import File
+from services.membership.importing.spreadsheets.sheets import File
 
-OLD_ENCODINGS = {
-    "cp1252": "Windows",
-    "mac_roman": "Macintosh",
-    "cp850": "MS-DOS",
-}
-"""Legacy encodings in which Excel saves CSV, mapped to their names in Excel's menu."""
+OLD_ENCODINGS = ["cp1252", "mac_roman", "cp850"]
+"""Legacy encodings in which Excel saves CSV, for Windows, Macintosh and MS-DOS."""
 
 USUAL_LETTERS = frozenset(TEXTS["letters"] + "\xa0–")
 """Non-ASCII characters expected in the party's main language, such as å, ä and ö.
@@ -62,7 +58,7 @@ def _choose_old_encoding(path: File) -> str:
     """
     words = _words_with_old_letters(path)
     sample = b"\n".join(words)
-    best = from_bytes(sample, cp_isolation=list(OLD_ENCODINGS)).best()
+    best = from_bytes(sample, cp_isolation=OLD_ENCODINGS).best()
     readings = {name: sample.decode(name, errors="replace") for name in OLD_ENCODINGS}
     likely = [name for name, text in readings.items() if _share_of_usual(text) >= MIN_SHARE]
     if best is not None and likely == [best.encoding]:

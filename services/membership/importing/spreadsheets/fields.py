@@ -1,19 +1,16 @@
-"""Converts a row's cells to a request body."""
+"""Converts a cell's text to the type of the field that it is mapped to."""
 
 import re
-from collections.abc import Mapping
 from typing import Any
 
 from marshmallow import Schema, fields
 
-from infra.core.errors import Invalid
 from infra.validation.fields import IsoDate, StrictBool, StrictInt
 from infra.validation.partial_dates import PartialDay
 from services.membership.importing.spreadsheets.cells import (
     DateOrder,
     iso_day,
     plain_number,
-    restore,
 )
 
 TYPES = {
@@ -28,32 +25,6 @@ BOOLEANS = {
     **dict.fromkeys(("true", "yes", "ja", "sant", "1"), True),
     **dict.fromkeys(("false", "no", "nej", "falskt", "0"), False),
 }
-
-
-class BodyFields:
-    """The field types of a request body. Nested fields have dotted names: `union.official`."""
-
-    def __init__(self, types: Mapping[str, str]) -> None:
-        self.types = types
-
-    def body(self, cells: Mapping[str, str], date_order: DateOrder | None = None) -> dict[str, Any]:
-        """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
-        body: dict[str, Any] = {}
-        errors: dict[str, list[str]] = {}
-        for name, text in cells.items():
-            if text == "":
-                continue
-            *parents, key = name.split(".")
-            target = body
-            for parent in parents:
-                target = target.setdefault(parent, {})
-            try:
-                target[key] = convert(restore(name, text), self.types[name], date_order)
-            except ValueError as error:
-                errors[name] = [str(error)]
-        if errors:
-            raise Invalid("Some fields are wrong.", errors)
-        return body
 
 
 def types_of(schema: Schema, prefix: str = "") -> dict[str, str]:

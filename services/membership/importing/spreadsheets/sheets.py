@@ -1,13 +1,37 @@
-"""The cells of a CSV file, or of one sheet of a workbook."""
+"""A file to read a table from, and the sheets of cells that it holds."""
 
+import io
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from pathlib import Path
 from string import ascii_uppercase
+from typing import IO, Literal
 
 IsHeader = Callable[[str], bool]
 """A predicate that tests whether a cell's text is a known column header."""
 
 MAX_HEADER_ROW = 100
+
+
+@dataclass(frozen=True)
+class MemoryFile:
+    """An upload, kept in memory because a temporary file could leave personal data on disk."""
+
+    name: str
+    content: bytes
+
+    def open(self, _mode: Literal["rb"]) -> IO[bytes]:
+        return io.BytesIO(self.content)
+
+
+File = Path | MemoryFile
+
+
+def open_text(file: File, encoding: str) -> IO[str]:
+    """Open the file with its line ends unchanged. Raises LookupError for an unknown encoding."""
+    # The lookup comes first, so that its error leaves no file open.
+    "".encode(encoding)
+    return io.TextIOWrapper(file.open("rb"), encoding, newline="")
 
 
 @dataclass(frozen=True)

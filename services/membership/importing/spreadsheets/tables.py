@@ -10,10 +10,10 @@ from typing import NamedTuple
 from services.membership.importing.spreadsheets.cells import clean
 from services.membership.importing.spreadsheets.csv_files import read_csv
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.files import File
 from services.membership.importing.spreadsheets.lists import name_rows
 from services.membership.importing.spreadsheets.sheets import (
     MAX_HEADER_ROW,
+    File,
     IsHeader,
     Sheet,
     column_letters,
@@ -85,12 +85,6 @@ class Table:
     def records(self) -> Iterator[Row]:
         """Yield the rows, except totals and repeated headers."""
         return (row for row in self.rows() if row.problem not in (IS_TOTAL, IS_HEADER))
-
-    def require(self, *columns: str) -> None:
-        """Raise TableError if a column is missing."""
-        missing = [column for column in columns if column not in self.columns]
-        if missing:
-            raise TableError("columns", f"{self.path.name} lacks the column {', '.join(missing)}.")
 
     def _problem(self, texts: list[str]) -> str:
         first, *others = filter(None, texts)

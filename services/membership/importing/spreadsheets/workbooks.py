@@ -10,9 +10,8 @@ from zipfile import BadZipFile
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum
 
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.files import File
 from services.membership.importing.spreadsheets.lists import list_some
-from services.membership.importing.spreadsheets.sheets import Sheet, column_letters
+from services.membership.importing.spreadsheets.sheets import File, Sheet, column_letters
 from services.membership.importing.spreadsheets.workbook_markup import Markup, read_markup
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")

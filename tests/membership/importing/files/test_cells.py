@@ -8,7 +8,7 @@ from infra.localisation import clock
 from services.membership.importing.files.columns import propose_columns
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.member_cells import Cells
-from services.membership.importing.rows.schemas import FIELD_TYPES
+from services.membership.importing.register_row import FIELD_TYPES
 
 DAY = date(2019, 3, 25)
 

@@ -29,11 +29,12 @@ def test_update_changes_only_fields_that_differ(membership: Client) -> None:
     del moved["phone"]
 
     assert membership.import_rows(SVEA, preview=True) == ["created"]
-    assert membership.import_rows(SVEA, SVEA) == ["created", "exists"]
+    assert membership.import_rows(SVEA, SVEA) == ["created", "rejected"]
     assert membership.import_rows(moved, preview=True) == ["changed"]
     assert find_member(membership, phone="0701740620")["unit"] == "1280"
     assert membership.import_rows(moved) == ["changed"]
-    assert membership.import_rows(moved, SVEA) == ["exists", "changed"]
+    assert membership.import_rows(moved) == ["unchanged"]
+    assert membership.import_rows(SVEA) == ["changed"]
 
     member = find_member(membership, email="svea@example.org")
     assert (member["unit"], member["personal"]["phone"]) == ("1280", "+46701740620")

@@ -109,11 +109,6 @@ def test_unusable_file_gives_readable_error(tmp_path: Path, content: bytes, sent
         table_from(tmp_path, content)
 
 
-def test_missing_column_is_named_in_error(tmp_path: Path) -> None:
-    with pytest.raises(TableError, match="lacks the column unit"):
-        table_from(tmp_path, b"id,name\n").require("id", "unit")
-
-
 @pytest.mark.parametrize(
     ("above", "notes"),
     [

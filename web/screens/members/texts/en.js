@@ -387,7 +387,6 @@ export default {
   "import.field.roles": "Roles",
   "import.field.role_unit": "The role's unit",
   "import.field.role_started_on": "Role since",
-  "import.field.prospect_id": "Id as a prospect",
   "import.wrong_year":
     "The file seems to be for another year. Many of its “paid until” dates are earlier than those in Samtal, or years ahead. Check that it is the right file.",
   "import.year_checked": "I have checked the year, and it is the right file",

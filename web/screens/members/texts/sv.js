@@ -392,7 +392,6 @@ export default {
   "import.field.roles": "Uppdrag",
   "import.field.role_unit": "Uppdragets enhet",
   "import.field.role_started_on": "Uppdrag sedan",
-  "import.field.prospect_id": "Id som intresserad",
   "import.wrong_year":
     "Filen verkar gälla ett annat år. Många avgifter är betalda till ett tidigare datum än i Samtal, eller flera år framåt. Kontrollera att det är rätt fil.",
   "import.year_checked": "Jag har kontrollerat året, och det är rätt fil",

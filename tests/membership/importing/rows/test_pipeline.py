@@ -8,7 +8,7 @@ import pytest
 
 from infra.database import Database
 from infra.localisation import clock
-from services.membership.importing.rows.schemas import OWN_FIELDS, RegisterRow
+from services.membership.importing.register_row import OWN_FIELDS, RegisterRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -60,16 +60,17 @@ DIFFERENCES: list[Row] = [
 
 def test_every_updatable_field_has_test_case() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
-    assert covered | {"id", "member_number", "prospect_id", *OWN_FIELDS} == set(
-        RegisterRow.__dataclass_fields__
-    )
+    assert covered | {"id", "member_number", *OWN_FIELDS} == set(RegisterRow.__dataclass_fields__)
 
 
 @pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)
 def test_changed_field_is_applied_once(register: Register, changes: Row) -> None:
     register.add(person())
 
-    assert [register.status(person(**changes)) for _ in range(2)] == ["changed", "exists"]
+    assert [register.status(person(**changes)) for _ in range(2)] == [
+        "ended" if changes == DEPARTURE else "changed",
+        "unchanged",
+    ]
 
 
 def test_row_with_another_id_is_rejected_whole(register: Register) -> None:
@@ -82,19 +83,19 @@ def test_row_with_another_id_is_rejected_whole(register: Register) -> None:
 @pytest.mark.parametrize(
     ("stored", "row", "status", "findings"),
     [
-        ({}, {"prospect_id": str(uuid4())}, "exists", ["impossible:prospect_id"]),
-        ({}, {"left_on": "2024-12-01"}, "changed", ["departures", "no_reason"]),
-        ({}, {"reason": "death"}, "changed", ["departures", "no_leaving_day:left_on"]),
-        ({}, {**DEPARTURE, "left_on": "2999-01-01"}, "exists", ["impossible:left_on"]),
+        ({}, {"left_on": "2024-12-01"}, "ended", ["departures", "no_reason"]),
+        ({}, {"reason": "death"}, "ended", ["departures", "no_leaving_day:left_on"]),
+        ({}, {**DEPARTURE, "left_on": "2999-01-01"}, "unchanged", ["impossible:left_on"]),
         (
             {},
             {**DEPARTURE, "joined_on": "2025-01-01"},
-            "changed",
+            "ended",
             ["departures", "impossible:joined_on"],
         ),
-        ({"birth_date": "1990"}, {"joined_on": "1980"}, "exists", ["impossible:joined_on"]),
-        ({}, {"joined_on": "2020"}, "exists", []),
-        ({**DEPARTURE, "reason": "death"}, {"left_on": "2024-12-01"}, "exists", []),
+        ({"birth_date": "1990"}, {"joined_on": "1980"}, "unchanged", ["impossible:joined_on"]),
+        ({"birth_date": "1990"}, {"joined_on": "1980", "birth_date": "1960"}, "changed", []),
+        ({}, {"joined_on": "2020"}, "unchanged", []),
+        ({**DEPARTURE, "reason": "death"}, {"left_on": "2024-12-01"}, "unchanged", []),
     ],
 )
 def test_incomplete_or_impossible_cell_is_reported(
@@ -115,12 +116,12 @@ def test_replayed_row_is_compared_with_current_member_data(register: Register) -
             register.vault,
         )
 
-    assert register.status(row) == "changed"
+    assert (register.status(row), register.findings) == ("unchanged", ["newer_here:phone"])
 
 
 def test_row_without_source_keeps_existing_source(register: Register) -> None:
     register.add(person(source="digital", interests=["skola", "klimat"]))
-    assert register.status(person(interests=["klimat", "skola"])) == "exists"
+    assert register.status(person(interests=["klimat", "skola"])) == "unchanged"
 
 
 def test_member_number_alone_identifies_member_for_update(register: Register) -> None:
@@ -182,11 +183,12 @@ def test_each_kind_of_update_publishes_expected_events(
     member = register.add(person(**number))
     register.store(person(**number, **before))
 
-    assert register.status(person(**number, **row)) == "changed"
+    has_ended = "left_on" in row and not before
+    assert register.status(person(**number, **row)) == ("ended" if has_ended else "changed")
 
     assert register.events == events
     assert tuple(map(str, register.read(member, "status", "unit", "joined_on"))) == state
-    assert register.status(person(**number, **row)) == "exists"
+    assert register.status(person(**number, **row)) == "unchanged"
 
 
 def test_member_stays_in_association_when_row_specifies_parent_branch(register: Register) -> None:
@@ -201,7 +203,10 @@ def test_member_stays_in_association_when_row_specifies_parent_branch(register: 
 def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
     register.add(person())
     statuses = [register.status(person(unit=unit)) for unit in ("0180", "1266", "0180")]
-    assert (statuses, register.findings) == (["changed", "changed", "exists"], ["impossible:unit"])
+    assert (statuses, register.findings) == (
+        ["changed", "changed", "unchanged"],
+        ["impossible:unit"],
+    )
 
 
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
@@ -251,9 +256,11 @@ def test_row_matching_two_different_members_is_rejected(register: Register) -> N
     assert set(errors) == {"member_number", "personal_number"}
 
 
-def test_later_row_finds_member_created_in_same_batch(register: Register) -> None:
-    rows = [person(), person(), {"member_number": "7003", **DEPARTURE}]
-    assert [each.status for each in register.store(*rows)] == ["created", "exists", "changed"]
+@pytest.mark.parametrize("number", ["7003", None])
+def test_newcomer_in_two_rows_is_created_once(register: Register, number: str | None) -> None:
+    first, second = register.store(person(member_number=number), person(member_number=number))
+    assert (first.status, second.status, second.member_id) == ("created", "rejected", None)
+    assert register.events.count("member_joined") == 1
 
 
 @pytest.mark.parametrize(

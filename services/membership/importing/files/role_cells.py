@@ -9,10 +9,10 @@ from typing import Any
 from rapidfuzz import fuzz, process
 
 from infra.programme.current import PROGRAMME
-from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import ROLES, WORDS, fold_words
 from services.membership.importing.files.unit_names import is_misspelling
+from services.membership.importing.findings import SKIP, Finding, ask
 
 OTHER_ROLE = "elected_office"
 """The role used for an unrecognised title in an imported file. It grants no permissions."""
@@ -37,41 +37,29 @@ def read_roles(
     follows_former = False
     parts = [part.strip() for part in WORDS["between_roles"].split(text)[:MAX_ROLES]]
     qualifiers = set()
-    # The number of roles that a lone "former" cannot end, because another part stands in between.
-    settled = 0
     for part in filterfalse(WORDS["nothing"].fullmatch, parts):
         if WORDS["member"].fullmatch(part):
-            settled = len(roles)
-        elif WORDS["former_role"].search(part):
+            continue
+        if WORDS["former_role"].search(part):
             findings.append(Finding("former_role", "roles", part))
-            # In "chair, former", the word "former" applies to the preceding role.
+            # In "chair, treasurer, former", nobody can tell which of the roles have ended.
             if not fold_words(re.sub(r"\d", "", WORDS["former_role"].sub("", part))):
-                _end_last(roles, settled)
-            settled, follows_former = len(roles), True
+                return []
+            follows_former = True
         elif len(part) > MAX_TITLE_CHARACTERS or not re.search(r"[^\W\d]{2}", part):
             findings.append(Finding("unreadable", "roles", part))
         elif roles and (where := _read_where(fold_words(part), place, places)):
             roles[-1] |= where
-        else:
-            settled = len(roles)
-            if held_role := _read_role(part, place, places, answers, findings):
-                # In "former chair and treasurer", both may have ended.
-                is_doubtful = follows_former or place.is_guess or "?" in part
-                roles.append(held_role | {"is_doubtful": is_doubtful})
-                if not held_role.keys() & {"unit", "level"} and _is_qualifier(part, places):
-                    qualifiers.add(len(roles) - 1)
+        elif held_role := _read_role(part, place, places, answers, findings):
+            # In "former chair and treasurer", both may have ended.
+            is_doubtful = follows_former or place.is_guess or "?" in part
+            roles.append(held_role | {"is_doubtful": is_doubtful})
+            if not held_role.keys() & {"unit", "level"} and _is_qualifier(part, places):
+                qualifiers.add(len(roles) - 1)
     # In "chair, nominating committee", the chair may be that of the committee.
     for index, held_role in enumerate(roles):
         held_role["is_doubtful"] |= any(other != index for other in qualifiers)
     return roles
-
-
-def _end_last(roles: list[dict[str, Any]], settled: int) -> None:
-    if len(roles) > settled:
-        roles.pop()
-    elif roles:
-        # In "treasurer, member, former", the role may or may not have ended.
-        roles[-1]["is_doubtful"] = True
 
 
 def _is_qualifier(text: str, places: Places) -> bool:
@@ -91,7 +79,9 @@ def _read_role(
         for name, rest in ((start, end), (end, start)):
             if name in ROLES and (where := _read_where(rest, place, places)):
                 return {"role": ROLES[name], **where}
-    title = {"role": OTHER_ROLE, "title": text[0].upper() + text[1:]}
+    sphere = "off_board" if WORDS["off_board"].search(text) else "party"
+    sphere = "public" if WORDS["public_office"].search(text) else sphere
+    title = {"role": OTHER_ROLE, "title": text[0].upper() + text[1:], "sphere": sphere}
     if WORDS["branch"].fullmatch(words[-1]):
         title["level"] = "branch"
     likeness = process.extractOne(

@@ -1,7 +1,9 @@
+"""The validated values of an imported row, which `files` produces and `rows` imports."""
+
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated, Any, cast
+from typing import Annotated, Any, Literal, cast
 from uuid import UUID
 
 from infra.localisation import clock
@@ -11,7 +13,7 @@ from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import provided_fields, schema_of
-from services.membership.importing.files.findings import Rejected
+from services.membership.importing.findings import Rejected
 from services.membership.importing.spreadsheets.fields import types_of
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import normalise_address
@@ -31,6 +33,9 @@ OWN_FIELDS = (
 )
 """The fields that only an imported row has, and that a member does not have."""
 
+RowStatus = Literal["created", "changed", "ended", "rejected", "unchanged"]
+
+LOCAL_KINDS = ("association", "club")
 DEPARTURE_FIELDS = ("left_on", "reason", "has_left")
 
 MEMBER_KEYS: tuple[str, ...] = ("id", "member_number", "email", "phone")
@@ -47,6 +52,7 @@ class RowRole:
 
     role: str
     title: str | None = None
+    sphere: str | None = None
     unit: UnitCode | None = None
     level: str | None = None
     is_doubtful: bool = False
@@ -73,7 +79,6 @@ class RegisterRow(MemberPatch):
     unit: UnitCode | None = None
     joined_on: PartialDate | None = None
     source: Annotated[str | None, ChoiceField(*SOURCES)] = None
-    prospect_id: UUID | None = None
     left_on: date | None = None
     reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)] = None
     roles: list[RowRole] | None = None
@@ -113,14 +118,16 @@ class RegisterRow(MemberPatch):
         address = cast("PersonalData", {"country": personal.get("country"), **fields})
         return {name: value for name, value in normalise_address(address).items() if name in fields}
 
-    def as_member_request(self) -> MemberRequest:
-        """Convert the row to a MemberRequest. Raises Rejected if it lacks a name or a unit."""
+    def check_can_join(self) -> None:
+        """Raise Rejected unless the row has what a new member needs."""
         self.check_has_begun()
         text = "No member matches this row, and a new one needs this field."
         if not self.name:
             raise Rejected("no_member", "name", text)
         if not self.unit:
             raise Rejected("no_unit", "unit", text)
+
+    def as_member_request(self) -> MemberRequest:
         return MemberRequest(**{"source": "import", "joined_on": None, **self.member_fields})
 
 

@@ -1,0 +1,72 @@
+"""Restores the leading zeros that a spreadsheet has removed from member numbers."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from itertools import chain
+from typing import Any
+
+from sqlalchemy import select, true
+
+from infra.database.queries import is_among
+from services.membership.importing.chunks import Chunk
+from services.membership.member_details.formats import other_paddings, typed_words
+from services.membership.member_details.identities import ErasedIndex
+from services.membership.member_details.member import Member
+
+ERASED = b""
+"""Stands for the details of an erased person, who may be any row's."""
+
+
+def restore_zeros(chunk: Chunk, rows: Sequence[dict[str, Any]]) -> None:
+    """Give the rows' member numbers the leading zeros that they have in the register.
+
+    `rows` holds each row's validated values. A number is changed only if nobody has it as it is
+    written, and exactly one other spelling belongs to a person who may be the row's.
+    """
+    numbered = [row for row in rows if row.get("member_number", "").isdecimal()]
+    has_number = select(Member.id).where(Member.member_number_index.is_not(None)).limit(1)
+    if not numbered or chunk.session.scalar(has_number) is None:
+        return
+    known = _find_holders(chunk, [row["member_number"] for row in numbered])
+    unknown = [row for row in numbered if row["member_number"] not in known]
+    paddings = [other_paddings(row["member_number"]) for row in unknown]
+    holders = _find_holders(chunk, [*chain(*paddings)]) if unknown else {}
+    if not holders:
+        return
+    for row, numbers in zip(unknown, paddings, strict=True):
+        spellings = [
+            number
+            for number in numbers
+            if any(_may_be(chunk, row, personal) for personal in holders.get(number, ()))
+        ]
+        if len(spellings) == 1:
+            row["member_number"] = spellings[0]
+
+
+def _find_holders(chunk: Chunk, numbers: list[str]) -> dict[str, list[bytes]]:
+    """Map the numbers that are in use to their holders' encrypted details, or to ERASED."""
+    by_index = {chunk.vault.index("member_number", each): each for each in numbers}
+    holders, uploader = defaultdict(list), chunk.upload.uploader
+    members = select(Member.member_number_index, Member.personal, Member.unit).where(
+        is_among(chunk.session, Member.member_number_index, by_index),
+        Member.is_current() | (Member.departure_reason == "unpaid")
+        if chunk.upload.is_fees_only
+        else true(),
+    )
+    for blind_index, personal, unit in chunk.session.execute(members):
+        if uploader.can_access(chunk.tree, unit):
+            holders[by_index[blind_index or b""]].append(personal)
+    # Without this, a file that has lost its zeros would bring back a person who was erased.
+    unused = [index for index, number in by_index.items() if number not in holders]
+    if unused and not chunk.upload.is_fees_only:
+        is_erased = is_among(chunk.session, ErasedIndex.blind_index, unused)
+        for erased in chunk.session.scalars(select(ErasedIndex).where(is_erased)):
+            if uploader.can_access(chunk.tree, erased.unit):
+                holders[by_index[erased.blind_index]].append(ERASED)
+    return holders
+
+
+def _may_be(chunk: Chunk, row: dict[str, Any], personal: bytes) -> bool:
+    if not (personal and "name" in row):
+        return True
+    return bool(typed_words(row["name"]) & typed_words(chunk.vault.decrypt(personal)["name"]))

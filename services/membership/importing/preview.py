@@ -1,0 +1,85 @@
+"""Previews an import: imports its rows, rolls the changes back, and stores each row's result."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from infra.database import insert_all
+from infra.domain.organisation.units import Unit
+from infra.localisation import clock
+from infra.programme.tree import Node, Tree
+from services.membership.importing.chunks import (
+    WRITING_STATUSES,
+    Chunk,
+    import_chunk,
+    result_columns,
+    with_result,
+)
+from services.membership.importing.comparison import count_absent
+from services.membership.importing.erasure import index_row
+from services.membership.importing.leading_zeros import restore_zeros
+from services.membership.importing.models import ImportRow, findings_of
+from services.membership.importing.other_numbering import report_other_numbering
+from services.membership.importing.totals import add_row
+
+WRONG_FEES = ("older_fee", "distant_fee")
+
+
+def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
+    """Work out what the next rows from the file's reader would change, and store their results."""
+    session, vault, upload = chunk.session, chunk.vault, chunk.upload
+    restore_zeros(chunk, [each["content"]["values"] for each in read_rows])
+    planned = {code: unit for each in read_rows for code, unit in each["new_units"].items()}
+    contents = {each["number"]: each["content"] for each in read_rows}
+    with session.begin_nested() as savepoint:
+        rows = import_chunk(_with_units(chunk, planned), contents)
+        savepoint.rollback()
+    chunk.log({each for row in rows for each in row.revealed_ids}, "duplicate")
+    stored: list[dict[str, Any]] = []
+    totals, new_units = chunk.details["findings"], chunk.details["new_units"]
+    for read, row in zip(read_rows, rows, strict=True):
+        content = with_result(read["content"], row)
+        add_row(totals, findings_of(content), person=read["person"])
+        if row.status in WRITING_STATUSES:
+            new_units |= read["new_units"]
+        stored.append(
+            {
+                "import_id": upload.id,
+                "attempt": upload.attempt,
+                "position": upload.rows_done + len(stored) + 1,
+                "number": row.number,
+                **result_columns(vault, content, row),
+                **index_row(vault, read["person"], None if row.problem else row.indexes),
+            }
+        )
+    insert_all(session, ImportRow, stored)
+    upload.update_details(vault, findings=totals, new_units=new_units)
+    upload.count(Counter(row.status for row in rows))
+    upload.count({"mailed": sum(row.is_mailed for row in rows)})
+    upload.rows_done = upload.rows_listed = upload.rows_done + len(rows)
+
+
+def finish_preview(chunk: Chunk) -> None:
+    upload = chunk.upload
+    report_other_numbering(chunk)
+    totals = upload.read_details(chunk.vault)["findings"].values()
+    upload.open_questions = sum(each["first"]["is_open"] for each in totals)
+    upload.wrong_fees = sum(each["rows"] for each in totals if each["first"]["cause"] in WRONG_FEES)
+    upload.absent, upload.missing = count_absent(chunk.session, chunk.tree, upload)
+    upload.status = "previewed"
+    upload.has_leftovers |= upload.is_file_erased
+
+
+def _with_units(chunk: Chunk, planned: dict[str, dict[str, str]]) -> Chunk:
+    """Insert the `planned` associations for a preview, and return a chunk that knows them."""
+    common = {"kind": "association", "population": None, "open": True, "valid_from": clock.today()}
+    units: list[dict[str, Any]] = [
+        {"code": code, **unit, **common}
+        for code, unit in planned.items()
+        if not chunk.tree.get(code)
+    ]
+    if not units:
+        return chunk
+    chunk.session.add_all(Unit(**unit, version=1) for unit in units)
+    return replace(chunk, tree=Tree([*chunk.tree, *(Node(**unit) for unit in units)]))

@@ -1,0 +1,47 @@
+"""The order of the stages that import a chunk of rows, for a preview and for real alike."""
+
+from services.membership.importing.findings import Rejected
+from services.membership.importing.rows.appointments import start_roles
+from services.membership.importing.rows.fees_only import match_payers
+from services.membership.importing.rows.matching import match_members
+from services.membership.importing.rows.new_members import check_newcomers, create_members
+from services.membership.importing.rows.updates import compare_members, flush_renewals, write_row
+from services.membership.importing.rows.wishes import grant_exemption, store_wishes
+from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
+from services.membership.member_details.identities import lock_identities
+
+
+def import_rows(run: Run, rows: list[WorkingRow]) -> None:
+    """Import the rows, and leave each row's result in it. After a preview, roll back."""
+    lock_identities(run.session)
+    if run.is_fees_only:
+        match_payers(run, accepted(rows))
+    else:
+        matches = match_members(run, accepted(rows))
+        check_newcomers(run, [row for row in accepted(rows) if not row.member_id], matches)
+    compare_members(run, [row for row in accepted(rows) if row.member_id])
+    _reject_repeats(run, accepted(rows))
+
+    # The stages above write nothing, and from here on no two rows have the same member.
+    create_members(run, accepted(rows))
+    for row in accepted(rows):
+        write_row(run, row)
+        start_roles(run, row)
+    flush_renewals(run, accepted(rows))
+    for row in accepted(rows):
+        grant_exemption(run, row)
+    store_wishes(run, accepted(rows))
+
+
+def _reject_repeats(run: Run, rows: list[WorkingRow]) -> None:
+    """Reject each row that has the same member as an earlier row of the file.
+
+    Rows with equal identifying cells never get here. The file's reader rejects those, because a
+    preview has rolled back the members that its earlier chunks created.
+    """
+    first_rows = run.find_earlier_rows({row.member_id for row in rows if row.member_id})
+    for row in rows:
+        first = first_rows.setdefault(row.member.id, row.number)
+        if first != row.number:
+            text = f"Row {first} is the same member. Keep one of them."
+            row.reject(Rejected("same_person", "", text, example=str(first)))

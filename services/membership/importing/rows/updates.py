@@ -1,0 +1,118 @@
+"""Compares rows with the existing members that they matched, and writes the differences."""
+
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import undefer
+
+from infra.core.errors import Problem
+from infra.database.bulk import flush_all
+from infra.database.queries import is_among
+from infra.validation.partial_dates import last_day
+from services.membership.importing.findings import Finding, Rejected
+from services.membership.importing.rows.changes import apply_row, find_changes, stored_value
+from services.membership.importing.rows.first_chair import awaits_import
+from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
+from services.membership.importing.rows.stale_cells import drop_stale_cells
+from services.membership.importing.rows.working_row import Run, WorkingRow
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.fee_status import record_payment
+from services.membership.member_details.member import Member
+from services.membership.register.fee_system.changes import (
+    PLAIN_FIELDS,
+    delete_changes,
+    read_replaced,
+)
+from services.membership.register.notices import with_notice
+from services.membership.register.updates import GUARDED_FIELDS
+
+MEMBERSHIP_FIELDS = {"unit", "joined_on", "source", "left_on", "reason"}
+
+
+def compare_members(run: Run, rows: list[WorkingRow]) -> None:
+    """Set each row's `fields` to those that it would change, or reject the row."""
+    _lock_payers(run, rows)
+    replaced = read_replaced(run.session, [row.member.id for row in rows])
+    for row in rows:
+        row.has_unsent_changes = row.member.id in replaced
+        drop_stale_cells(run, row, replaced.get(row.member.id, {}))
+        complete_departure(run, row, row.member)
+        try:
+            row.fields = find_changes(run, row.member, row.values)
+        except Rejected as problem:
+            row.reject(problem)
+
+
+def _lock_payers(run: Run, rows: list[WorkingRow]) -> None:
+    """Lock and reload the payers at once, so that a renewal needs no statement of its own."""
+    ids = [
+        row.member.id
+        for row in rows
+        if row.values.paid_until and row.values.paid_until != stored_value(row.member, "paid_until")
+    ]
+    query = select(Member).where(is_among(run.session, Member.id, ids)).order_by(Member.id)
+    query = query.options(undefer("*")).execution_options(populate_existing=True)
+    run.session.scalars(query.with_for_update()).all()
+
+
+def write_row(run: Run, row: WorkingRow) -> None:
+    """Write the row's changes to an existing member, except cells that the register refuses."""
+    if row.status == "created":
+        return
+    member = row.member
+    had_number, was_confirmed = member.member_number_index is not None, member.confirmed_at
+    if row.fields:
+        _write_changes(run, row)
+    if row.status == "rejected":
+        return
+    if run.is_fees_only and member.confirmed_at and not was_confirmed:
+        record(run.session, "member_confirmed", member.unit, [member.id])
+    if row.values.paid_until and member.awaits_reinstatement:
+        row.findings.append(Finding("awaits_reinstatement", "paid_until"))
+    if row.values.is_name_partial:
+        row.findings.append(Finding("half_name", "name"))
+    # Warn, because a wrongly mapped column would pass as a valid name or number.
+    for name in row.fields:
+        if name == "name" or (name == "member_number" and had_number):
+            row.findings.append(Finding("replaced", name))
+
+
+def _write_changes(run: Run, row: WorkingRow) -> None:
+    """Write the row, and after each refusal try again without the faulty cells."""
+    while row.status != "rejected":
+        is_renewal = row.fields == ["paid_until"] and row.values.paid_until
+        try:
+            if is_renewal and not awaits_import(row.member):
+                record_payment(run.session, row.member, last_day(row.values.paid_until))
+                row.status = "changed"
+            else:
+                _write_under_lock(run, row)
+        except Problem as problem:
+            suspects = MEMBERSHIP_FIELDS.union(GUARDED_FIELDS).intersection(row.fields)
+            drop_faulty_cells(row, problem, problem.errors or suspects)
+        else:
+            return
+
+
+def _write_under_lock(run: Run, row: WorkingRow) -> None:
+    member, mailed = row.member, set[UUID]()
+    with run.session.begin_nested():
+        # Another request may have changed the member since the comparison.
+        run.session.refresh(member, with_for_update=True)
+        row.fields = find_changes(run, member, row.values)
+        if not row.fields:
+            return
+        was_member = member.status == "member"
+        with with_notice(run.session, member, mailed):
+            apply_row(run, member, row.values)
+        if not MEMBERSHIP_FIELDS.isdisjoint(row.fields):
+            # These changes came from the fee system, so they need not be sent to it.
+            delete_changes(run.session, member.id, row.fields if was_member else PLAIN_FIELDS)
+    row.status = "ended" if was_member and member.status == "left" else "changed"
+    row.is_mailed = bool(mailed)
+
+
+def flush_renewals(run: Run, rows: list[WorkingRow]) -> None:
+    """Write the renewals in one statement, which a flush would not."""
+    renewed = {row.member for row in rows}.intersection(run.session.dirty)
+    flush_all(run.session, Member, renewed, "paid_until", "fee_recorded_on")

@@ -37,7 +37,9 @@ def count_unwarned(session: Session, page: DebtorPage) -> int:
 
     Further reminders do not restart the wait, or a diligent treasurer would prolong it for ever.
     """
-    times = last_reminded(session, page.to_end, IS_ORDERED & (clock.now() - INTERVAL >= _AT))
+    # A server that refuses every reminder would otherwise hold up its member's whole branch.
+    was_tried = MAY_HAVE_BEEN_SENT | Delivery.reason.in_(("refused", "blocked"))
+    times = last_reminded(session, page.to_end, was_tried & (clock.now() - INTERVAL >= _AT))
     warned = {each for each, at in times.items() if clock.day_of(at) >= page.due_on[str(each)]}
     opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, page.reachable)
     return len(set(page.to_end) - warned - opted_out)

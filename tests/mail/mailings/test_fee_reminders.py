@@ -7,6 +7,7 @@ from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
+from sqlalchemy import update
 
 from infra.contracts.recipients import Fee
 from infra.localisation import clock
@@ -17,6 +18,7 @@ from services.mail.mailings.fee_reminders import (
     preview_reminder,
     suggest_reminder,
 )
+from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.templates import TemplateRequest, replace_template
@@ -115,6 +117,31 @@ def test_lapsed_members_get_30_days_after_the_first_reminder_that_is_due(
         assert count_unwarned(mail_harness) == unwarned
     mail_harness.lookups.reminder_due_on = clock.today()
     assert count_unwarned(mail_harness) == 3
+
+
+@pytest.mark.parametrize(
+    ("state", "reason", "unwarned"),
+    [
+        ("waiting", None, 1),
+        ("failed", "expired", 1),
+        ("failed", "refused", 0),
+        ("bounced", "blocked", 0),
+    ],
+)
+def test_refused_reminder_starts_the_wait_but_an_untried_one_does_not(
+    mail_harness: MailHarness,
+    travel: Callable[..., None],
+    state: str,
+    reason: str | None,
+    unwarned: int,
+) -> None:
+    mail_harness.person()
+    order_reminder(mail_harness)
+    with mail_harness.database.transaction() as session:
+        session.execute(update(Delivery).values(state=state, reason=reason))
+    assert count_unwarned(mail_harness) == 1
+    travel(days=31)
+    assert count_unwarned(mail_harness) == unwarned
 
 
 def test_nobody_waits_for_a_lapsed_member_who_refuses_reminders(mail_harness: MailHarness) -> None:

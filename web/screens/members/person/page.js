@@ -9,7 +9,7 @@ import { button, deadEnd, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { Vocabulary } from "../../../subjects/members/vocabulary.js";
-import { formatDay } from "../../../texts/formats.js";
+import { formatDay, today } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { t } from "../texts/index.js";
 import { memberActions, voidMerge } from "./actions.js";
@@ -22,13 +22,17 @@ import { optOutActions } from "./opt_out.js";
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
 function banners(member, canWrite) {
-  const { left_on: leftOn, reason } = member;
+  const { left_on: leftOn, erases_on: erasesOn, reason } = member;
   const all = member.has_code_name ? [banner("info", t("person.has_code_name"))] : [];
   if (leftOn) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
   }
-  if (member.erases_on) all.push(banner("warning", t("person.erases_on", { day: formatDay(member.erases_on) })));
+  if (erasesOn) {
+    // The person's own waiting application postpones the erasure beyond its day.
+    const when = erasesOn < today() ? t("person.erases_soon") : t("person.erases_on", { day: formatDay(erasesOn) });
+    all.push(banner("warning", `${when} ${t("person.cancel_erasure")}`));
+  }
   return all;
 }
 

@@ -633,7 +633,9 @@ export default {
   "person.end_first": "A member cannot be erased. End the membership first, and then erase.",
   "person.erased": "The person has been erased.",
   "person.erasure_waits": "The person will be erased on {day}.",
-  "person.erases_on": "Will be erased on {day}. To cancel that, take back the ending or undo the merge.",
+  "person.erases_on": "Will be erased on {day}.",
+  "person.erases_soon": "Will be erased as soon as possible.",
+  "person.cancel_erasure": "To cancel that, take back the ending or undo the merge.",
   "person.declined": "Declined on {day}, and must not be contacted again.",
   "person.reopen": "Take back the refusal",
   "person.reopen_consequence":

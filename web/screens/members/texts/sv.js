@@ -639,8 +639,9 @@ export default {
   "person.end_first": "En medlem kan inte raderas. Avsluta medlemskapet först, och radera sedan.",
   "person.erased": "Personen är raderad.",
   "person.erasure_waits": "Personen raderas {day}.",
-  "person.erases_on":
-    "Raderas {day}. Vill du stoppa raderingen tar du tillbaka avslutet eller ångrar sammanslagningen.",
+  "person.erases_on": "Raderas {day}.",
+  "person.erases_soon": "Raderas så snart som möjligt.",
+  "person.cancel_erasure": "Vill du stoppa raderingen tar du tillbaka avslutet eller ångrar sammanslagningen.",
   "person.declined": "Tackade nej {day}, och ska inte kontaktas igen.",
   "person.reopen": "Ta tillbaka nejet",
   "person.reopen_consequence":

@@ -173,7 +173,13 @@ class RegisterEntrypoints(EntrypointsBase):
         member: Member,
         body: CorrectionRequest,
     ) -> MemberResponse:
-        """Correct how a membership started or ended. Membership statistics are updated too."""
+        """Correct how a membership started or ended. Membership statistics are updated too.
+
+        `joined_on` also needs the scope `membership:personal`, because it is checked against the
+        date of birth, which a caller could otherwise find by trying.
+        """
+        if "joined_on" in changed_fields(body):
+            self.caller.require(PERSONAL_SCOPE)
         check_revision(member, body.revision)
         self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)

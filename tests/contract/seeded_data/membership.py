@@ -750,6 +750,7 @@ EXAMPLES = {
             "reason": "unpaid",
         },
         path={"member_id": lambda seeded: seeded.membership.former_member()},
+        extra_scope="membership:personal",
         replay="harmless",
     ),
     "membership POST /members/{member_id}/erase": Example(

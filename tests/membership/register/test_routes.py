@@ -118,6 +118,18 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
         assert status == 200, action
 
 
+def test_birth_date_cannot_be_found_by_trying_joining_days(membership: Client) -> None:
+    path = f"/members/{membership.post_member(birth_date='1990-06-15')['id']}/correct"
+    writer = membership.token("membership:write")
+
+    for day in ("1989", "1991", None):
+        status, refusal = membership.post(path, {"joined_on": day}, writer)
+        assert status == 403
+        assert "membership:personal" in refusal["detail"]
+    assert membership.post(path, {"source": "union"}, writer)[0] == 200
+    assert membership.post(path, {"joined_on": "1991"})[0] == 200
+
+
 def test_new_vocabulary_word_is_usable_immediately(membership: Client) -> None:
     word = {"kind": "interest", "word": f"ord {uuid4().hex}", "label": "Ett ord"}
     joining = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}

@@ -4,9 +4,9 @@
 
 1. Read. `spreadsheets` finds the table, and `files` turns each of its rows into the values of a
    `RegisterRow`, with a `Finding` for every doubtful cell. Neither sees the register's members.
-2. Preview. `preview` passes the rows, a chunk at a time, through `rows.pipeline`, which matches
-   each row and then creates or updates its member. The preview rolls those changes back, and
-   records each row's result as an `ImportRow`.
+2. Preview. `preview` and `chunks` pass the rows, a chunk at a time, through `rows.pipeline`, which
+   matches each row and then creates or updates its member. The preview rolls those changes back,
+   records each row's result as an `ImportRow`, and counts the findings in `totals`.
 3. Apply. `applying` passes the recorded rows through the same pipeline, and commits. Afterwards,
    `comparison` looks for what the register has and the file lacks.
 """

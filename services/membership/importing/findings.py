@@ -43,6 +43,12 @@ def ask(answers: Mapping[str, str], question: Finding) -> Finding:
     return Finding(**vars(question) | {"answer": question.choices[0]})
 
 
+def ask_and_record(answers: Mapping[str, str], findings: list[Finding], question: Finding) -> str:
+    """Record a question, and return its answer or, until it has one, its first choice."""
+    findings.append(ask(answers, question))
+    return findings[-1].answer or question.choices[0]
+
+
 class Rejected(Invalid):
     """Raised to reject a whole imported row, as opposed to skipping one invalid cell.
 

@@ -11,7 +11,7 @@ from infra.localisation.texts import CATALOGUES
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from services.membership.importing import schemas
-from services.membership.importing.files.fee_days import last_paid_day
+from services.membership.importing.files.fee_cells import last_paid_day
 from services.membership.importing.findings import MAX_DETAIL_CHARACTERS, Finding
 from services.membership.member_details.vault import Vault
 

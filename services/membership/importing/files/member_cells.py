@@ -3,10 +3,8 @@
 import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import replace
 from datetime import date
-from enum import Enum, auto
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 from marshmallow import ValidationError
@@ -16,8 +14,9 @@ from infra.localisation import clock
 from infra.localisation.country.countries import find_country
 from infra.validation.partial_dates import first_day, with_precision
 from infra.validation.schema import schema_of
-from services.membership.importing.files import fee_days, meanings, spellings
+from services.membership.importing.files import meanings, spellings
 from services.membership.importing.files.days import Day, Days
+from services.membership.importing.files.fee_cells import FeeCells
 from services.membership.importing.files.meanings import (
     DEPARTURES,
     EFFECTS,
@@ -26,12 +25,11 @@ from services.membership.importing.files.meanings import (
     Mark,
     Reading,
 )
-from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
-from services.membership.importing.findings import SKIP, Finding, ask
+from services.membership.importing.files.spellings import WORDS, fold_words
+from services.membership.importing.findings import SKIP, Finding, ask_and_record
 from services.membership.importing.register_row import DEPARTURE_FIELDS, FIELD_TYPES, RegisterRow
 from services.membership.importing.spreadsheets.cells import restore
 from services.membership.importing.spreadsheets.fields import convert
-from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_paid_until
 from services.membership.member_details.schemas import UnionRequest
 
 FIELDS = schema_of(RegisterRow).fields | {
@@ -50,7 +48,6 @@ SEVERAL = {
 
 POSTAL_LINE = re.compile(r"(\d[\d ]{2,6}\d) (\D{3,})")
 WHOLE_ADDRESS = re.compile(rf"(.+), ?{POSTAL_LINE.pattern}")
-YEARS = re.compile(r"\b20\d\d\b")
 
 EPOCH = date(1970, 1, 1)
 """The date that many programs write in place of an unknown date."""
@@ -64,63 +61,14 @@ def _parse_plain(field: str, text: str) -> object:
     return FIELDS[field].deserialize(convert(text, FIELD_TYPES.get(field, "string"), None))
 
 
-class FeeCell(Enum):
-    """What a cell about a paid fee states."""
-
-    PERIOD_END = auto()
-    """As under "Paid until", or in a cell that has a period's first and last days."""
-    PAYMENT_FOR_YEAR = auto()
-    """As under "Fee 2025", where a date is only the day of that year's payment."""
-    UNSPECIFIED = auto()
-
-
-def _kind_of_fee_cell(text: str, header: str) -> FeeCell:
-    if WORDS["until"].search(fold_header(header)) or end_of_period(text):
-        return FeeCell.PERIOD_END
-    return FeeCell.PAYMENT_FOR_YEAR if YEARS.search(header) else FeeCell.UNSPECIFIED
-
-
-def end_of_period(text: str) -> str | None:
-    """Return the second date of a text such as "2026-07-01 - 2027-06-30", or else None."""
-    parts = WORDS["between_days"].split(text)
-    are_dates = (len(YEARS.findall(part)) == 1 and not part.isdecimal() for part in parts)
-    return parts[1] if len(parts) == 2 and all(are_dates) else None
-
-
-def _latest_in(text: str, kind: FeeCell) -> str:
-    """Shorten a period to its end, and a list of years to the latest."""
-    years: list[str] = YEARS.findall(text)
-    if len(years) <= 1:
-        return text
-    if end := end_of_period(text):
-        return end
-    if kind is not FeeCell.PAYMENT_FOR_YEAR and re.search(r"\d+[-/.]\d\d?[-/.]\d+", text):
-        raise ValueError("several dates, which need not end with a year")
-    return max(years)
-
-
-def _is_positive(amount: str) -> bool:
-    return bool(re.search("[1-9]", amount)) and not WORDS["negative"].search(amount)
-
-
-def _year_in(header: str) -> str:
-    return max(YEARS.findall(header), default="")
-
-
-def _is_short_year(text: str) -> bool:
-    return text.isdecimal() and len(text) == 2 and int(text) <= clock.today().year % 100 + 2
-
-
 class Cells:
     """Parses one imported row's cells into member fields (`values`) and warnings (`findings`)."""
 
     def __init__(self, days: Days, answers: Mapping[str, str]) -> None:
         self.values: dict[str, Any] = {}
         self.findings: list[Finding] = []
-        self._days, self._answers = days, answers
-        self._has_fee_end = self._has_amount = False
-        self._unpaid_years: set[str] = set()
-        """The years for which a cell shows a debt. An empty string stands for an unnamed year."""
+        self._days, self._ask = days, partial(ask_and_record, answers, self.findings)
+        self.fee = FeeCells(days, self.values, self.findings, self._ask)
         self._consents: dict[str, Reading] = {}
         """The cells, by header, in which a mark means that the person wants mail."""
 
@@ -141,7 +89,7 @@ class Cells:
         try:
             text = restore("name" if field.endswith("_name") else field, text)
             if field == "paid_until":
-                self.read_paid(text, header)
+                self.fee.read(text, header)
             elif field not in self.values:
                 READERS.get(field, Cells.read_plain)(self, field, text)
         except (ValueError, OverflowError, ValidationError, Invalid):
@@ -151,16 +99,6 @@ class Cells:
                     fold_words(text)[: meanings.MAX_VALUE_CHARACTERS], "left", "doubtful"
                 )
                 self._settle("meaning", "reason", header, reading)
-
-    def note_debt(self, text: str, header: str) -> None:
-        """Note an amount that is still owed, or a payment of nothing, even in a left-out column."""
-        is_blank = not (text or self._has_fee_end) and WORDS["paid_header"].fullmatch(header)
-        if not (is_blank or WORDS["money"].fullmatch(text)):
-            return
-        # Systems differ in the sign that they give a debt.
-        is_balance = WORDS["unpaid_header"].search(fold_header(header))
-        if re.search("[1-9]", text) if is_balance else not _is_positive(text):
-            self._unpaid_years.add(_year_in(header))
 
     def read_free_text(self, text: str, header: str) -> None:
         """Ask about each phrase in a note that could change the person's standing."""
@@ -189,7 +127,8 @@ class Cells:
         # A departure before the joining date means that the person has since rejoined.
         if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
             self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
-        self._ask_about_contradictions()
+        self._settle_consents()
+        self.fee.ask_if_owed()
         if "house_number" in values:
             self._add_house_number()
         if care_of := values.pop("care_of", None):
@@ -229,24 +168,14 @@ class Cells:
             del self.values["street"]
             self.read("street", " ".join(parts), "")
 
-    def _ask_about_contradictions(self) -> None:
-        """Ask if the row's cells disagree about mail, or about whether the fee is paid."""
+    def _settle_consents(self) -> None:
+        """Store a refusal of mail, but ask first if the row's cells disagree."""
         # A no beside a yes may concern only one kind of mail, and an opt-out is hard to undo.
         is_disputed = meanings.HARMLESS in self._consents.values()
         for header, reading in self._consents.items():
             if reading != meanings.HARMLESS:
                 doubted = reading._replace(certainty="doubtful") if is_disputed else reading
                 self._settle("meaning", "refuses_mail", header, doubted)
-        is_undecided = any(each.cause == "paid_day" and each.is_open for each in self.findings)
-        if is_undecided or not (day := self.values.get("paid_until")):
-            return
-        may_be_owed = "" in self._unpaid_years and (self._has_amount or day >= clock.today())
-        if may_be_owed or str(day.year) in self._unpaid_years:
-            question = Finding(
-                "unpaid_period", "paid_until", str(day), choices=[SKIP, "until"], is_open=True
-            )
-            if self._ask(question) == SKIP:
-                del self.values["paid_until"]
 
     def _read_meaning(self, field: str, text: str, header: str) -> None:
         reading = meanings.interpret(field, header, text)
@@ -256,7 +185,7 @@ class Cells:
             return
         if reading == meanings.HARMLESS:
             if WORDS["unpaid"].fullmatch(text):
-                self._unpaid_years.add("")
+                self.fee.unpaid_years.add("")
             return
         if field == "reason" and "left_on" in self.values and reading.certainty == "doubtful":
             # The leaving date shows that the person has left, so only the reason is unknown.
@@ -291,11 +220,6 @@ class Cells:
         if meaning == "death" or "reason" not in EFFECTS[meaning].keys() & self.values.keys():
             self.values |= EFFECTS[meaning]
         return meaning
-
-    def _ask(self, question: Finding) -> str:
-        """Record a question, and return its answer or, until it has one, its first choice."""
-        self.findings.append(ask(self._answers, question))
-        return self.findings[-1].answer or question.choices[0]
 
     def _store(self, field: str, value: object) -> None:
         self.values[field] = FIELDS[field].deserialize(value)
@@ -359,81 +283,6 @@ class Cells:
             self._store(field, text)
         except ValidationError:
             self.read_day(field, text)
-
-    def read_paid(self, text: str, header: str) -> None:
-        """Parse a cell about a paid fee into `paid_until`. With several cells, the latest wins.
-
-        A mark or a day of payment is ignored if an earlier cell has said when the period ends.
-        """
-        header_year, words, cell = _year_in(header), fold_header(header), text
-        is_amount = bool(WORDS["money"].fullmatch(text))
-        is_debt = WORDS["unpaid_header"].search(words)
-        if is_debt:
-            is_denied = WORDS["fee_not_paid"].fullmatch(text)
-            text = "paid" if is_denied and not WORDS["unpaid"].fullmatch(text) else "unpaid"
-        if WORDS["fee_not_paid"].fullmatch(text):
-            if text[0].isalpha():
-                self._unpaid_years.add(header_year)
-            return
-        if is_amount and not is_debt and not _is_positive(text):
-            return
-        kind = _kind_of_fee_cell(text, header)
-        if self._has_fee_end and kind is FeeCell.UNSPECIFIED:
-            return
-        # Five digits are a spreadsheet's date, or an amount in cents.
-        is_amount |= kind is FeeCell.PAYMENT_FOR_YEAR and bool(re.fullmatch(r"\d{5}", text))
-        # Unless the header names a year, 25 means the year 2025 and not an amount.
-        if not header_year and _is_short_year(text):
-            day = self._confirm_year(f"20{text}", date(2000 + int(text), 12, 31), header)
-        elif is_amount or WORDS["fee_paid"].fullmatch(text):
-            is_doubtful = is_amount and (is_debt or not WORDS["paid_header"].search(words))
-            question = Finding("paid_amount", "paid_until", cell, header, [SKIP, "paid"])
-            if is_doubtful and self._ask(replace(question, is_open=True)) == SKIP:
-                return
-            self._has_amount |= is_amount
-            year = header_year or self._ask_for_year(cell)
-            day = None if year == SKIP else date(int(year), 12, 31)
-        else:
-            day = self._read_fee_date(_latest_in(text, kind), header, kind)
-        if day:
-            check_paid_until(day)
-            self._has_fee_end |= kind is FeeCell.PERIOD_END
-            self.values["paid_until"] = max(day, self.values.get("paid_until", day))
-
-    def _ask_for_year(self, mark: str) -> str:
-        year = clock.today().year
-        choices = [*map(str, (year, year - 1, year + 1)), SKIP]
-        return self._ask(Finding("paid_mark", "paid_until", mark, choices=choices, is_open=True))
-
-    def _confirm_year(self, text: str, end: date, doubted_header: str) -> date | None:
-        """Ask about a year. With a `doubted_header`, it may be an amount, and needs an answer."""
-        question = Finding("paid_year", "paid_until", text, doubted_header, ["year_end", SKIP])
-        if doubted_header:
-            question = replace(question, cause="year_or_amount", is_open=True)
-        return None if self._ask(question) == SKIP else end
-
-    def _read_fee_date(self, text: str, header: str, kind: FeeCell) -> date | None:
-        """Return the last day that is paid, or None if the uploader says to skip the cell."""
-        cell_decides = kind is not FeeCell.PAYMENT_FOR_YEAR
-        day = self._days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=cell_decides)
-        end = day.last if cell_decides else date(int(_year_in(header)), 12, 31)
-        if day.precision == "year":
-            return self._confirm_year(text, end, "" if end == day.last else header)
-        return self._ask_about_day(end, header) if kind is FeeCell.UNSPECIFIED else end
-
-    def _ask_about_day(self, day: date, header: str) -> date | None:
-        """Return the last day that is paid, for a date whose header does not say that it is so."""
-        is_payment = WORDS["payment"].search(fold_header(header))
-        # Nobody has paid on a future day, and 31 December ends the period in either reading.
-        if is_payment and (day > clock.today() or (day.month, day.day) == (12, 31)):
-            return day
-        choices = [*fee_days.READINGS, SKIP] if is_payment else ["until", "left", SKIP]
-        answer = self._ask(
-            Finding("paid_day", "paid_until", str(day), header, choices, is_open=True)
-        )
-        if answer == "left":
-            self.values.setdefault("left_on", day)
-        return fee_days.last_paid_day(day, answer) if answer in fee_days.READINGS else None
 
     def read_gender(self, field: str, text: str) -> None:
         known = (gender for gender in ("woman", "man", "other") if WORDS[gender].fullmatch(text))

@@ -13,8 +13,9 @@ from infra.validation.partial_dates import PartialDate, agree, first_day
 from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.days import Days
+from services.membership.importing.files.fee_cells import end_of_period
 from services.membership.importing.files.meanings import MEANING_FIELDS, find_exemption
-from services.membership.importing.files.member_cells import Cells, end_of_period
+from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.role_cells import read_roles
@@ -190,7 +191,7 @@ class MemberRows:
             if exemption := find_exemption(header, row.cells[header]):
                 cells.values.setdefault("exemption", exemption)
         for header in self._balances:
-            cells.note_debt(row.cells[header], header)
+            cells.fee.note_debt(row.cells[header], header)
         # In a file that has countries, a town without one is in the party's own country.
         if "city" in cells.values and any(field == "country" for _, field in self._plain):
             cells.values.setdefault("country", HOME_COUNTRY)

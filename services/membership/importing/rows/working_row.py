@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session, object_session
 
 from infra.core.errors import Problem
 from infra.programme.tree import Tree
-from services.membership.importing.findings import Finding, Rejected, ask
+from services.membership.importing.findings import Finding, Rejected, ask_and_record
 from services.membership.importing.register_row import RegisterRow, RowStatus
 from services.membership.member_details.identities import Duplicate, Erased, Indexes
 from services.membership.member_details.member import Member
@@ -65,10 +65,8 @@ class WorkingRow:
             self.member_id = member.id
             self.revealed_ids.add(member.id)
 
-    def ask(self, run: Run, question: Finding) -> str | None:
-        """Record a question, and return its answer or, until it has one, its first choice."""
-        self.findings.append(ask(run.answers, question))
-        return self.findings[-1].answer
+    def ask(self, run: Run, question: Finding) -> str:
+        return ask_and_record(run.answers, self.findings, question)
 
     def note_changes(self, *fields: str) -> None:
         """Record that the row has changed these fields. A new member's fields are not listed."""

@@ -109,8 +109,14 @@ def join_all(
     """Register a batch of members in order, with one outcome per request."""
     memberships = prepare_new_memberships(session, vault, requests)
     rules = NewMembershipRules(session, tree, memberships, caller_unit(), can_access)
-    outcomes = rules.accept_all()
-    store_new_memberships(session, vault, rules.accepted)
+    outcomes = []
+    for new in memberships:
+        try:
+            outcomes.append(CreateResult(new.member.id, *rules.accept(new)))
+        except Problem as problem:
+            outcomes.append(CreateResult(new.member.id, problem=problem))
+    accepted = [new for new, outcome in zip(memberships, outcomes, strict=True) if outcome.created]
+    store_new_memberships(session, vault, accepted)
     return outcomes
 
 
@@ -162,7 +168,6 @@ class NewMembershipRules:
 
         Only records in `visible_unit` can cause a refusal. None stands for the whole party.
         """
-        self.accepted: list[NewMembership] = []
         self._session, self._tree, self._memberships = session, tree, memberships
         self._visible_unit, self._can_access = visible_unit, can_access
         members = [member for _, member in memberships]
@@ -192,17 +197,7 @@ class NewMembershipRules:
         self._check_new_person(member)
         self._by_id[member.id] = member
         self._matches.add(member)
-        self.accepted.append(new)
         return member, True
-
-    def accept_all(self) -> list[CreateResult[Member]]:
-        outcomes = []
-        for new in self._memberships:
-            try:
-                outcomes.append(CreateResult(new.member.id, *self.accept(new)))
-            except Problem as problem:
-                outcomes.append(CreateResult(new.member.id, problem=problem))
-        return outcomes
 
     def _check_new_person(self, member: Member) -> None:
         indexes = identifying_indexes(member)

@@ -41,6 +41,18 @@ def test_repeated_row_lends_nothing_to_the_first(
     assert results(upload) == results(upload.apply()) == expected
 
 
+def test_newcomer_with_only_a_name_is_rejected_when_repeated_with_other_details(
+    database: Database, vault: Vault
+) -> None:
+    content = b"Namn;Kommun;Medlem sedan\nCia Ek;Lund;2020\nCia Ek;Lund;2021"
+    upload = Upload(database, vault, content=content).preview()
+    expected = [
+        ("created", [], [], None),
+        ("rejected", [], [], "Row 2 is the same member. Keep one of them."),
+    ]
+    assert results(upload) == results(upload.apply()) == expected
+
+
 HEADER = "Medlemsnr;Namn;E-post;Kommun;Telefon;Medlem sedan;Betald till;Utträdesdatum;Uppdrag"
 PEOPLE = [
     ("1", "Bo Ek", "bo@example.org"),

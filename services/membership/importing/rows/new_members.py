@@ -1,9 +1,12 @@
 """Creates members for the imported rows that match no existing member."""
 
+from uuid import UUID
+
 from infra.core.errors import Problem
 from infra.database import insert_ignore
 from infra.localisation import clock
 from services.membership.importing.findings import SKIP, Finding, Rejected
+from services.membership.importing.register_row import OWN_FIELDS
 from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
 from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
 from services.membership.member_details.identities import Matches, caller_unit, identity_indexes_of
@@ -37,8 +40,12 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
     indexes = [row.indexes for row in rows]
     memberships = prepare_new_memberships(run.session, run.vault, requests, indexes)
     rules = NewMembershipRules(run.session, run.tree, memberships, caller_unit(), matches=matches)
-    refused = []
+    refused, linked = [], dict[UUID, Member]()
     for row, new in zip(rows, memberships, strict=True):
+        # Rows with only a name can derive the same id. The pipeline then rejects the repeat.
+        if new.member.id in linked:
+            row.link(linked[new.member.id])
+            continue
         try:
             member, is_new = rules.accept(new)
         except Problem as problem:
@@ -46,7 +53,7 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
             row.indexes = identity_indexes_of(run.vault, personal_part(row.values))
             refused.append(row)
             continue
-        row.link(member)
+        row.link(linked.setdefault(member.id, member))
         if is_new:
             row.status, row.new_membership, member.imported_on = "created", new, clock.today()
             if not row.values.joined_on:
@@ -55,11 +62,11 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
 
 
 def create_members(run: Run, rows: list[WorkingRow]) -> None:
-    memberships = [row.new_membership for row in rows if row.new_membership]
     if run.is_preview:
-        # The later stages need the members, but not their events or their search index.
-        insert_ignore(run.session, Member, [new.member for new in memberships])
-    elif memberships:
+        # The later stages need a member only for the row's OWN_FIELDS, such as its roles.
+        needed = [row for row in rows if any(getattr(row.values, name) for name in OWN_FIELDS)]
+        insert_ignore(run.session, Member, [row.member for row in needed if row.new_membership])
+    elif memberships := [row.new_membership for row in rows if row.new_membership]:
         store_new_memberships(run.session, run.vault, memberships)
         for row in rows:
             row.member_id = row.member.id

@@ -92,7 +92,8 @@ def test_page_preloads_the_modules_of_its_screen_and_no_others(path: str, screen
 
 def test_home_preloads_its_styles_and_no_texts_of_other_places() -> None:
     page = text_of(load_web_files().find_page("/me", None))
-    assert re.findall(r'/web/@\w+/([^"]+)" as="style"', page) == ["screens/me/home.css"]
+    styles = re.findall(r'/web/@\w+/([^"]+)" as="style"', page)
+    assert styles == ["screens/me/forms.css", "screens/me/home.css"]
     assert re.findall(r"screens/(\w+)/texts/", page) == ["me"]
 
 

@@ -70,9 +70,11 @@ def bool_filter(condition: ColumnElement[bool], flag: bool | None) -> ColumnElem
     return condition if flag else ~condition
 
 
-def is_within(column: SQLColumnExpression[str], tree: Tree, unit: str) -> ColumnElement[bool]:
-    """Build a filter for rows that belong to `unit` or one of its descendants."""
-    return true() if unit == ROOT else column.in_(tree.subtree(unit))
+def is_within(
+    column: SQLColumnExpression[str], tree: Tree, unit: str, without: Collection[str] = ()
+) -> ColumnElement[bool]:
+    """Build a filter for rows that belong to `unit` or its descendants. See `Tree.subtree`."""
+    return true() if unit == ROOT and not without else column.in_(tree.subtree(unit, without))
 
 
 def is_related(column: SQLColumnExpression[str], tree: Tree, unit: str) -> ColumnElement[bool]:

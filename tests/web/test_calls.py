@@ -24,7 +24,7 @@ from tests.support.course_sessions import plan_session
 from tests.support.process import DATA_KEY, eventually
 from tests.web.conftest import check_accessibility, sign_in, site_of
 from tests.web.controls import press_last, row_with
-from tests.web.menus import choose_more
+from tests.web.menus import choose_list, choose_more
 from tests.web.steps.goal_board import figures
 from tests.web.steps.mailbox import recipients
 from tests.web.steps.members import add_interest, add_member, create, open_list
@@ -128,15 +128,17 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     sign_in(page, embedded, unit=unit)
     before = figures(embedded, unit)
     page.goto("/calls")
-    expect(row_with(page, name)).to_contain_text(
-        re.compile("Bli medlem.*Komma på möte.*Kafé", re.DOTALL)
-    )
+    expect(row_with(page, name)).to_contain_text("Vill bli medlem")
     number = page.get_by_role("link", name="070-174 06 31")
     expect(number).to_have_attribute("href", "tel:+46701740631")
+    press_last(page, "Ring nästa")
+    expect(page.get_by_role("dialog", name=name)).to_contain_text(
+        re.compile("Bli medlem.*Komma på möte.*Kafé", re.DOTALL)
+    )
     message = re.compile(r"^sms:\+46701740631\?&body=Hej%20.*intresse")
     expect(page.get_by_role("link", name="Skicka sms")).to_have_attribute("href", message)
 
-    answer(page, name, "Tackade nej")
+    page.get_by_label("Tackade nej").check()
     press_last(page, "Spara")
     expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
@@ -191,7 +193,9 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     press_last(page, "Ångra")
     expect(page.get_by_text("Ångrat.")).to_be_visible()
     press_last(page, "Visa listan igen")
-    expect(row_with(page, name)).to_contain_text(re.compile("Introduktion.*Utbildning", re.DOTALL))
+    press_last(page, f"Vad hände?: {name}")
+    for step in offered:
+        expect(page.get_by_label(f"Jag erbjöd {step}")).to_be_visible()
     stored = embedded.call("GET", "membership", f"/members/{member}").json()
     assert stored["interests"] == ["klimat"]
     assert figures(embedded, unit) == before
@@ -216,6 +220,19 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     open_list(page, "Vill lämna", 1)
     expect(row_with(page, "Bo Avgift")).to_be_visible()
     expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
+
+
+def test_party_gets_a_branchs_calls_only_on_request(page: Page, embedded: System) -> None:
+    unit, name = unused_branch(), "Nils Närmast"
+    sign_in(page, embedded, "welcome_officer", unit)
+    send_form(embedded, unit, name=name)
+    sign_in(page, embedded, unit="SE")
+    with page.expect_response("**/call-list?*") as first:
+        page.goto("/calls")
+    assert unit not in {person["unit"] for person in first.value.json()["items"]}
+    expect(page.get_by_role("button", name="Lista: Era att ringa")).to_be_visible()
+    with page.expect_request(re.compile(r"/call-list\?.*list=all")):
+        choose_list(page, "Alla att ringa")
 
 
 def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> None:
@@ -339,5 +356,6 @@ def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> No
     send_form(embedded, unit, phone="+46846500400")
     sign_in(page, embedded, unit=unit)
     page.goto("/calls")
-    expect(page.locator("a[href='tel:+46846500400']")).to_be_visible()
+    press_last(page, "Ring nästa")
+    expect(page.locator("dialog a[href='tel:+46846500400']")).to_be_visible()
     expect(page.locator("a[href^='sms:']")).to_have_count(0)

@@ -98,7 +98,7 @@ def test_person_from_paper_list_gets_mail_and_withdraws(
     check_accessibility(page)
     press(page, "Klar")
 
-    press(page, "Skriv till dem")
+    choose_more(page, "Skriv till dem")
     expect(page.get_by_text("1 intresserad får mejlet")).to_be_visible()
     page.get_by_label("Ämne").fill("Nytt från oss")
     page.get_by_label("Text", exact=True).fill("Välkommen!")

@@ -67,11 +67,14 @@ from services.membership.welcome.onboarding import (
     journey_steps,
 )
 
-ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
+ListName = Literal[
+    "own", "all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"
+]
 
 DUE_LISTS: tuple[ListName, ...] = ("newcomers", "prospects", "offers", "fees")
 """The call lists that make up the list `all`, in order. A person is on at most one of them."""
 
+CALLERS = PROGRAMME.roles_with("welcome")
 DONE_DAYS = 30
 WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
 """How long after joining a member is listed for the welcome call."""
@@ -96,9 +99,10 @@ class CallCounts:
 
     `leaving` members said that they want to leave. `done` people were called or offered training in
     the last 30 days, and need no call now. `requests` are the prospects from the public form whom
-    nobody has called, and may be spam.
+    nobody has called, and may be spam. `own` is `all` without the units below that can make calls.
     """
 
+    own: int
     all: int
     newcomers: int
     prospects: int
@@ -212,7 +216,7 @@ class MentorsResponse:
 
 def list_people(session: Session, tree: Tree, query: CallListQuery) -> Page[UUID]:
     """Return a page of the ids of members and prospects on a list, the most urgent first."""
-    statement = list_statement(tree, query.unit, query.list).subquery()
+    statement = _select_list(session, tree, query.unit, query.list).subquery()
     ascending = query.list not in ("done", "requests")
     page = page_of_rows(session, select(statement), list(statement.c), query, ascending=ascending)
     return Page([row.id for row in page.items], page.next)
@@ -221,9 +225,15 @@ def list_people(session: Session, tree: Tree, query: CallListQuery) -> Page[UUID
 def count_people(session: Session, tree: Tree, unit: str) -> CallCounts:
     counts = {}
     for name in set(get_args(ListName)) - {"all"}:
-        rows = list_statement(tree, unit, name).subquery()
+        rows = _select_list(session, tree, unit, name).subquery()
         counts[name] = session.scalar(select(func.count()).select_from(rows)) or 0
     return CallCounts(all=sum(counts[name] for name in DUE_LISTS), **counts)
+
+
+def _select_list(session: Session, tree: Tree, unit: str, name: ListName) -> Statement:
+    """Select a call list. `own` leaves out the units below whose officers can make the calls."""
+    callers = select(HeldRole.unit).where(HeldRole.role.in_(CALLERS), HeldRole.ended_on.is_(None))
+    return list_statement(tree, unit, name, set(session.scalars(callers)) if name == "own" else ())
 
 
 def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
@@ -261,10 +271,12 @@ def may_be_called() -> ColumnElement[bool]:
     return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
 
 
-def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
+def list_statement(
+    tree: Tree, unit: str, name: ListName, without: Collection[str] = ()
+) -> Statement:
     """Select the people on a call list. The columns form the sort key, with the id last."""
-    members = and_(is_within(Member.unit, tree, unit), Member.status == "member")
-    prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
+    members = and_(is_within(Member.unit, tree, unit, without), Member.status == "member")
+    prospects = and_(is_within(Prospect.unit, tree, unit, without), is_to_contact())
 
     def due(rank: int, key: ColumnElement[int], *conditions: ColumnElement[bool]) -> Statement:
         keys = select(literal(rank).label("rank"), key.label("key"), Member.id).select_from(Member)
@@ -272,8 +284,8 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
         return journeys.where(members, *conditions, may_be_called())
 
     match name:
-        case "all":
-            lists = (list_statement(tree, unit, each) for each in DUE_LISTS)
+        case "all" | "own":
+            lists = (list_statement(tree, unit, each, without) for each in DUE_LISTS)
             return select(union_all(*lists).subquery())
         case "newcomers":
             return due(0, -_seconds(Member.joined_on), awaits_welcome())
@@ -492,10 +504,7 @@ def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, OpenMent
 
 
 def _contact(view: MemberView, personal: bytes | None) -> ContactResponse:
-    contact: ContactResponse = UNSET
-    if view.vault is not None:
-        contact = contact_of(view.vault.decrypt(personal or b""))
-    return contact
+    return UNSET if view.vault is None else contact_of(view.vault.decrypt(personal or b""))
 
 
 def _branch_name(tree: Tree, unit: str) -> str:

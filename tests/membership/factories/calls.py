@@ -21,7 +21,7 @@ from services.membership.welcome.calls import MemberCall, MemberCallRequest, rec
 TODAY = clock.today()
 
 
-def lists(database: Database, unit: str = "SE") -> dict[str, list[UUID]]:
+def lists(database: Database, unit: str = "SE", *, with_own: bool = False) -> dict[str, list[UUID]]:
     """Return the lists that are not empty, read in pages of two and checked against the counts."""
     people: dict[str, list[UUID]] = {}
     with database.read_only() as session:
@@ -36,7 +36,7 @@ def lists(database: Database, unit: str = "SE") -> dict[str, list[UUID]]:
         counts = count_people(session, tree, unit)
     assert vars(counts) == {name: len(ids) for name, ids in people.items()}
     assert people.pop("all") == [each for name in DUE_LISTS for each in people[name]]
-    return {name: ids for name, ids in people.items() if ids}
+    return {name: ids for name, ids in people.items() if ids and (with_own or name != "own")}
 
 
 def call_member(database: Database, member_id: UUID, answer: str, days_ago: int = 0) -> MemberCall:

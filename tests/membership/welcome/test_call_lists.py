@@ -11,6 +11,7 @@ from infra.localisation import clock
 from services.membership.joining.prospects.asks import RecruitmentContact, void_ask
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vault
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_lists import (
     list_mentors,
 )
@@ -18,7 +19,9 @@ from services.membership.welcome.calls import MemberCall
 from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.held_roles import (
     create_mentorship,
+    create_role,
     mentorship_request,
+    role_request,
     seed_mentor,
 )
 from tests.membership.factories.journeys import (
@@ -66,6 +69,33 @@ def test_newest_unanswered_wish_to_join_is_first(any_database: Database, vault: 
         "prospects": ids,
         "requests": [ids[index] for index in (0, 5, 1, 3)],
     }
+
+
+def test_call_belongs_to_the_nearest_unit_with_a_caller(
+    any_database: Database, vault: Vault
+) -> None:
+    database = any_database
+    newcomer = seed_member(database, vault, unit="1280", joined_on=TODAY)
+    near, far = (prospect(database, vault, 1, unit=unit) for unit in ("1280", "2403"))
+
+    def appoint(role: str, unit: str) -> UUID:
+        request = role_request(seed_member(database, vault), role=role, unit=unit)
+        return create_role(database, request)[0].id
+
+    def own() -> list[set[UUID]]:
+        people = (lists(database, unit, with_own=True) for unit in ("SE", "skane", "1280"))
+        return [set(each.get("own", ())) for each in people]
+
+    branch = {newcomer, near}
+    appoint("treasurer", "1280")
+    assert own() == [{far, *branch}, branch, branch]
+    appoint("chair", "skane")
+    assert own() == [{far}, branch, branch]
+    role_id = appoint("welcome_officer", "1280")
+    assert own() == [{far}, set(), branch]
+    with database.transaction() as session:
+        session.get_one(HeldRole, role_id).ended_on = TODAY
+    assert own() == [{far}, branch, branch]
 
 
 @pytest.mark.parametrize(("answer", "days"), [("later", 7), (None, 2)])

@@ -7,4 +7,10 @@ import { get } from "../../api/client.js";
 export const readCounts = (unit) => get("/membership/call-list/counts", { query: { unit: unit.code } });
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await readCounts(unit)).all;
+export const isAboveBranches = ({ kind }) => kind === "party" || kind === "district";
+
+/** The list that opens first. Above the branches, it leaves out the calls that others make. @param {Unit} unit */
+export const firstList = (unit) => (isAboveBranches(unit) ? "own" : "all");
+
+/** @param {Unit} unit */
+export const count = async (unit) => (await readCounts(unit))[firstList(unit)];

@@ -14,7 +14,7 @@ import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cel
 import { openPerson } from "../../subjects/calls/person.js";
 import { writeTo } from "../../subjects/mail/selection.js";
 import { addresses, programme } from "../../texts/programme.js";
-import { readCounts } from "./counts.js";
+import { firstList, isAboveBranches, readCounts } from "./counts.js";
 import { enterPaperList } from "./paper_list.js";
 import { posterButton } from "./poster.js";
 import { Search } from "./search.js";
@@ -24,43 +24,41 @@ import { t } from "./texts/index.js";
 const PAGE_ROWS = 50;
 const { welcome_call, digital_introduction, member_education } = programme.obligations;
 const IS_OWED = { newcomers: welcome_call, offers: digital_introduction || member_education };
-const LISTS = /** @type {const} */ (["all", "newcomers", "prospects", "offers", "fees", "leaving", "done"]).filter(
-  (list) => (list !== "newcomers" && list !== "offers") || IS_OWED[list],
-);
+const LISTS = /** @type {const} */ ([
+  "own",
+  "all",
+  "newcomers",
+  "prospects",
+  "offers",
+  "fees",
+  "leaving",
+  "done",
+]).filter((list) => (list !== "newcomers" && list !== "offers") || IS_OWED[list]);
 /** @typedef {typeof LISTS[number]} List */
 
-const OWN_COLUMNS = {
-  all: [COLUMNS.toDoSince],
-  prospects: [COLUMNS.wishes, COLUMNS.since],
-  newcomers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
-  offers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
-  fees: [COLUMNS.fee],
-  leaving: [COLUMNS.fee],
-  done: [COLUMNS.status, COLUMNS.task],
+/** The columns of the lists in which nobody is due for a call. @type {Partial<Record<List, Column<Person>[]>>} */
+const FOLLOW_UP_COLUMNS = {
+  leaving: [COLUMNS.fee, COLUMNS.latest],
+  done: [COLUMNS.status, COLUMNS.task, COLUMNS.latest],
 };
 
 /** @param {Unit} unit */
-const whoColumns = ({ kind }) =>
-  kind === "party" || kind === "district" ? [COLUMNS.name, COLUMNS.branch] : [COLUMNS.name];
+const whoColumns = (unit) => (isAboveBranches(unit) ? [COLUMNS.name, COLUMNS.branch] : [COLUMNS.name]);
 
 /**
  * @param {{unit: Unit, session: Session, list: List, label: string, none: Content}} options
  * @returns {Table<Person>}
  */
 function peopleTable({ unit, session, list, label, none }) {
-  const action = t(list === "done" || list === "leaving" ? "calls.open" : "calls.what_happened");
-  /** @type {Column<Person>[]} */
-  const who = whoColumns(unit);
+  const action = t(list in FOLLOW_UP_COLUMNS ? "calls.open" : "calls.what_happened");
   // After a tap on the number, the question is waiting when the call ends.
   const dial = (/** @type {Person} */ person) => (/** @type {Event} */ event) =>
     event.target instanceof HTMLAnchorElement && openPerson(person, session);
   /** @type {Column<Person>[]} */
   const columns = [
-    ...who,
+    ...whoColumns(unit),
+    ...(FOLLOW_UP_COLUMNS[list] ?? [COLUMNS.reason]),
     { ...COLUMNS.contact, cell: (person) => html`<span @click=${dial(person)}>${contactCell(person)}</span>` },
-    // There is no room for both the branch and the day of joining.
-    ...OWN_COLUMNS[list].filter((column) => column !== COLUMNS.joined || !who.includes(COLUMNS.branch)),
-    COLUMNS.latest,
     {
       cell: (person) =>
         button(action, () => openPerson(person, session), { variant: "tertiary", about: nameOf(person) }),
@@ -70,14 +68,16 @@ function peopleTable({ unit, session, list, label, none }) {
 }
 
 /**
+ * @param {Unit} unit
  * @param {List | null} current
  * @param {Membership["CallCounts"] | undefined} counts
  */
-function chooseList(current, counts) {
-  const shown = LISTS.filter((list) => list !== "leaving" || list === current || counts?.leaving);
+function chooseList(unit, current, counts) {
+  const isOffered = { own: isAboveBranches(unit), leaving: counts?.leaving };
+  const shown = LISTS.filter((list) => (list !== "own" && list !== "leaving") || list === current || isOffered[list]);
   const entry = (/** @type {List} */ list) => ({
     label: t(`calls.list.${list}`),
-    address: addressWith({ list: list === "all" ? null : list }),
+    address: addressWith({ list: list === firstList(unit) ? null : list }),
     isCurrent: list === current,
     count: counts?.[list],
   });
@@ -89,21 +89,16 @@ function chooseList(current, counts) {
  * @param {List} list
  */
 function emptyList(unit, list) {
+  if (list === "own") return empty(t("calls.empty.own"), button(t("calls.list.all"), addressWith({ list: "all" })));
   const address = unit.kind === "branch" ? `${addresses.meet}/${unit.code}` : addresses.meet;
   const action = list === "all" || list === "prospects" ? button(t("calls.public_page"), address) : nothing;
   return empty(t(`calls.empty.${list}`), action);
 }
 
-/** Says what the whole list is made up of, since other screens count its parts. @param {Membership["CallCounts"] | undefined} counts */
-const describeAll = (counts) =>
-  /** @type {const} */ (["newcomers", "prospects", "offers", "fees"])
-    .flatMap((list) => (counts?.[list] ? t(`calls.part.${list}`, { count: counts[list] }) : []))
-    .join(", ");
-
 /** @type {Screen} */
 export default function calls({ session, unit, query }) {
   if (query.get("list") === "requests") return spamScreen(unit, whoColumns(unit));
-  const list = LISTS.find((name) => name === query.get("list")) ?? "all";
+  const list = LISTS.find((name) => name === query.get("list")) ?? firstList(unit);
   const people = loadPages(
     (cursor) =>
       get("/membership/call-list", {
@@ -118,26 +113,28 @@ export default function calls({ session, unit, query }) {
   const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
   const none = empty(t("calls.search_none", { unit: unit.name }));
   const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });
-  const about = () =>
-    html`<p class="soft">${list === "all" ? describeAll(counts.value) : t(`calls.about.${list}`)}</p>`;
+  const about = list === "all" ? nothing : html`<p class="soft">${t(`calls.about.${list}`)}</p>`;
   const rows = () =>
     part(
       people,
       ({ items, more }) =>
-        html`${items.length ? about() : nothing}${table.view(items, { more, total: counts.value?.[list] })}`,
+        html`${items.length ? about : nothing}${table.view(items, { more, total: counts.value?.[list] })}`,
     );
 
   return () => {
     const { value } = counts;
     const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash" });
-    const content = html`<div class="toolbar">${chooseList(search.text ? null : list, value)}${search.box()}</div>
+    const content = html`<div class="toolbar">${chooseList(unit, search.text ? null : list, value)}${search.box()}</div>
       ${search.text ? search.results(hits) : rows()}`;
     const enter = button(t("paper_list.open"), () => enterPaperList(unit), { icon: "user-plus" });
     const write = () => writeTo(session, unit.code, { member_list: "prospects" });
     const canWrite = list === "prospects" && session.scopes.includes("mail:send");
-    const actions = canWrite && button(t("members.write"), write, { icon: "mail" });
+    const mail = canWrite && button(t("members.write"), write, { icon: "mail" });
+    const next = search.text || list in FOLLOW_UP_COLUMNS ? undefined : people.value?.items[0];
+    const actions =
+      next && button(t("calls.next"), () => openPerson(next, session), { variant: "primary", icon: "phone" });
     return page(
-      { title: t("calls.title"), actions, more: [enter, posterButton(unit), value?.requests ? spam : null] },
+      { title: t("calls.title"), actions, more: [mail, enter, posterButton(unit), value?.requests ? spam : null] },
       html`${card({}, content)}<p class="soft">${t("calls.logged")}</p>`,
     );
   };

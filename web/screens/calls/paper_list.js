@@ -13,6 +13,7 @@ import { button } from "../../parts/layout.js";
 import { pickUnit } from "../../parts/pickers.js";
 import { addDays, instantOf, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
+import { isAboveBranches } from "./counts.js";
 import { t } from "./texts/index.js";
 
 const MAX_AGE_DAYS = 90;
@@ -30,7 +31,7 @@ function register(id, unit, values) {
 
 /** @param {Unit} top */
 export async function enterPaperList(top) {
-  const unit = ["party", "district"].includes(top.kind) ? await pickUnit(t("paper_list.where"), top) : top;
+  const unit = isAboveBranches(top) ? await pickUnit(t("paper_list.where"), top) : top;
   if (!unit) return;
   const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
   const day = { type: "date", value: today(), min: addDays(today(), -MAX_AGE_DAYS), max: today() };

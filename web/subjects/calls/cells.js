@@ -9,12 +9,12 @@ import { mailLink, phoneLink, tag } from "../../parts/layout.js";
 import { formatDate, formatDay, today } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { STEPS } from "./entries.js";
-import { textMessageLink } from "./text_message.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["PersonToCall"]} Person */
 
 export const PURPOSES = {
+  own: storedText("purpose.calls"),
   all: storedText("purpose.calls"),
   prospects: storedText("purpose.prospects"),
   newcomers: storedText("purpose.newcomers"),
@@ -54,7 +54,7 @@ export function contactCell(person) {
   const flags = [];
   if (person.do_not_call) flags.push(tag(t("calls.do_not_call"), "danger"));
   if (person.email_bounced) flags.push(tag(t("calls.bounced"), "warning"));
-  return html`${contactLink(person)}${textMessageLink(person)}${tags(flags)}`;
+  return html`${contactLink(person)}${tags(flags)}`;
 }
 
 /** @param {string} when */
@@ -88,6 +88,7 @@ function describeActivity(activity_id) {
   return html`<small class="detail">${t(key, { title: activity.title, time: formatDate(activity.starts_at, ACTIVITY_TIME) })}</small>`;
 }
 
+const URGENT_WISHES = /** @type {const} */ (["join", "come"]);
 const WISH_COLOURS = /** @type {const} */ ({ join: "success", come: "info", know_more: "neutral" });
 
 /** @param {Person} person */
@@ -99,39 +100,40 @@ function wishes({ prospect }) {
   return html`${tags([...kinds].map((wish) => tag(t(`calls.wish.${wish}`), WISH_COLOURS[wish])))}${ids.map(describeActivity)}`;
 }
 
-/**
- * @param {string} step
- * @param {string | null | undefined} dueOn
- */
-const stepTag = (step, dueOn, late = t("calls.late", { step })) =>
-  dueOn && dueOn < today() ? tag(late, "warning") : tag(step, "info");
-
-/** @param {Person} person */
-function toDo(person) {
-  if (person.prospect) return wishes(person);
-  const dueOn = person.member?.welcome_due_on;
-  const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
-  const welcome = dueOn && stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late"));
-  const reminder = person.member?.fee_due_on && tag(t("calls.fee_due"), "warning");
-  return tags([welcome, ...offers, reminder].filter(Boolean));
-}
-
 /** @param {NonNullable<Person["prospect"]>} prospect */
 const prospectSince = (prospect) => prospect.wishes[0]?.sent_on ?? prospect.registered_on;
 
-/** For the list that mixes members and prospects. @param {Person} person */
-function toDoSince(person) {
+/** @param {Person} person */
+const fee = ({ member }) =>
+  member?.fee_due_on && !member.left ? t("calls.fee_lapsed", { day: formatDay(member.fee_due_on) }) : null;
+
+/**
+ * Returns the most urgent reason to call a person, with its deadlines and background. The dialog has the others.
+ * @param {Person} person
+ * @returns {{text: string, deadlines?: (string | null | undefined)[], about: string | null}}
+ */
+function mainReason(person) {
   const { prospect, member } = person;
-  const since = prospect ? prospectSince(prospect) : member?.joined_on;
-  const text = since && t(prospect ? "calls.prospect_since" : "calls.member_since", { day: formatDay(since) });
-  return html`${toDo(person)}${text ? html`<small class="detail">${text}</small>` : nothing}`;
+  if (prospect) {
+    const wish = URGENT_WISHES.find((urgent) => prospect.wishes.some((each) => each.wish === urgent)) ?? "know_more";
+    const about = t("calls.prospect_since", { day: formatDay(prospectSince(prospect)) });
+    return { text: t(`calls.reason.${wish}`), about };
+  }
+  const about =
+    fee(person) ?? (member?.joined_on ? t("calls.member_since", { day: formatDay(member.joined_on) }) : null);
+  if (member?.welcome_due_on) return { text: t("calls.welcome_call"), deadlines: [member.welcome_due_on], about };
+  const deadlines = missingSteps(person).map((step) => member?.[step]?.due_on);
+  if (member?.fee_due_on && !deadlines.length) return { text: t("calls.fee_due"), about };
+  return { text: t("calls.reason.offer"), deadlines, about };
 }
 
 /** @param {Person} person */
-function fee({ member }) {
-  const dueOn = member?.fee_due_on;
-  if (!dueOn || member.left) return null;
-  return tag(t("calls.fee_lapsed", { day: formatDay(dueOn) }), "warning");
+function reason(person) {
+  const { call } = person;
+  const { text, deadlines = [], about } = mainReason(person);
+  const isLate = deadlines.some((dueOn) => dueOn && dueOn < today());
+  const note = call ? `${t(`calls.answer.${call.answer}`)}, ${formatDay(call.called_on)}` : about;
+  return html`${isLate ? tag(t("calls.late", { step: text }), "warning") : text}<small class="detail">${note}</small>`;
 }
 
 /** @param {Person} person */
@@ -165,8 +167,7 @@ export const COLUMNS = {
     label: t("calls.joined_on"),
     cell: ({ member }) => member && (member.joined_on ? day(member.joined_on) : t("person.unknown")),
   },
-  toDo: { label: t("calls.to_do"), cell: toDo, onPhone: "unlabelled" },
-  toDoSince: { label: t("calls.to_do"), cell: toDoSince, onPhone: "unlabelled" },
+  reason: { label: t("calls.reason"), cell: reason, onPhone: "unlabelled" },
   fee: { label: t("calls.fee"), cell: fee, onPhone: "unlabelled" },
   status: { label: t("calls.status"), cell: status, onPhone: "unlabelled" },
   task: { label: t("calls.tasks"), cell: task },

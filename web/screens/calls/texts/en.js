@@ -22,6 +22,11 @@ export default {
   "applications.sent": "Applied",
   "applications.waiting": "Waiting for approval",
 
+  "calls.next": "Call next",
+  "calls.list.own": "Yours to call",
+  "calls.about.own":
+    "These people have no officer closer to them who can call. {Branch.other} with a board make their own calls.",
+  "calls.empty.own": "Nobody is waiting for a call from you. People appear here if no officer closer to them can call.",
   "calls.list.prospects": "Prospects to call",
   "calls.list.all": "Everybody to call",
   "calls.list.newcomers": "New members to welcome",
@@ -51,10 +56,6 @@ export default {
   "calls.logged": "Each time a name is shown here, Samtal logs who saw it.",
   "calls.search_label": "Name, phone or e-mail",
   "calls.hits": "Results",
-  "calls.part.newcomers": { one: "{count} new member", other: "{count} new members" },
-  "calls.part.prospects": { one: "{count} prospect", other: "{count} prospects" },
-  "calls.part.offers": "{count} about training",
-  "calls.part.fees": "{count} about the fee",
   "calls.open": "Open",
   "calls.spam": "Clear spam",
   "calls.spam_about":

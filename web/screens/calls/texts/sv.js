@@ -21,6 +21,12 @@ export default {
   "applications.sent": "Ansökte",
   "applications.waiting": "Väntar på godkännande",
 
+  "calls.next": "Ring nästa",
+  "calls.list.own": "Era att ringa",
+  "calls.about.own":
+    "De här har ingen funktionär närmare sig som kan ringa. {Branch.other} med styrelse ringer själva.",
+  "calls.empty.own":
+    "Ingen väntar på att ni ska ringa. Hit kommer de som inte har någon funktionär närmare sig som kan ringa.",
   "calls.list.prospects": "Intresserade att ringa",
   "calls.list.all": "Alla att ringa",
   "calls.list.newcomers": "Nya att välkomna",
@@ -48,10 +54,6 @@ export default {
   "calls.logged": "Varje gång ett namn visas här loggar Samtal vem som såg det.",
   "calls.search_label": "Namn, telefon eller e-post",
   "calls.hits": "Träffar",
-  "calls.part.newcomers": { one: "{count} ny", other: "{count} nya" },
-  "calls.part.prospects": { one: "{count} intresserad", other: "{count} intresserade" },
-  "calls.part.offers": "{count} om utbildning",
-  "calls.part.fees": "{count} om avgiften",
   "calls.open": "Öppna",
   "calls.spam": "Rensa skräp",
   "calls.spam_about":

@@ -463,6 +463,13 @@ const CAMPAIGN = {
       screen: () => import("./screens/campaign/districts/page.js"),
     },
     {
+      path: "/doors/day",
+      title: "results.title",
+      help: "officers/canvass#run-a-canvass",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/results/day.js"),
+    },
+    {
       path: "/doors/reports",
       title: "reports.title",
       help: "officers/canvass#report-other-conversations",

@@ -27,7 +27,7 @@ def knock(system: System, area_id: str) -> None:
 
 def create_campaign(page: Page) -> None:
     page.goto("/doors/results")
-    press(page, "Ny kampanj")
+    choose_more(page, "Ny kampanj")
     page.get_by_label("Namn", exact=True).fill("Vi lyssnar")
     page.get_by_label("Sista dag").fill(str(today() + timedelta(days=30)))
     page.get_by_label("Mål, antal samtal").fill("40")
@@ -59,6 +59,7 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
     expect(page.get_by_text("25 % av målet")).to_be_visible()
 
     page.goto("/doors/results")
+    choose_more(page, "Resultat vid dörrarna")
     expect(page.locator(".door-figures dd")).to_have_text(["10", "24", "9", "3", "2"])
     check_accessibility(page)
     page.get_by_role("button", name="Stryk rapporterna: ").click()
@@ -80,7 +81,7 @@ def test_english_reader_gets_party_and_topics_in_english(
         sign_in(page, embedded, unit="SE")
         page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
         page.goto(f"/doors/results?year={today().year}")
-        expect(page.locator(".door-topics li").first).to_contain_text("School")
+        expect(page.locator(".count-bars li").first).to_contain_text("School")
         expect(page.locator(".office")).to_contain_text("The party")
         expect(page.locator(".office")).not_to_contain_text("Partiet")
 
@@ -98,7 +99,7 @@ def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: Sys
     page.goto(f"/doors/results?year={today().year - 1}")
     topics = page.locator(".card").first
     expect(topics.get_by_role("combobox", name="År")).to_have_value(str(today().year - 1))
-    expect(topics.locator(".rows b")).to_have_text(["Skola 403", "Vård 120"])
+    expect(topics.locator(".count-bars li")).to_have_text(["Skola 403", "Vård 120"])
     page.get_by_text("månad för månad").click()
     expect(topics.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])
 

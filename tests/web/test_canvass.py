@@ -15,7 +15,7 @@ from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server, process
 from tests.web.conftest import expect_on_board, new_page, sign_in
 from tests.web.controls import click, row_of
-from tests.web.menus import open_tab
+from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT, outlast_double_tap
 from tests.web.steps.doors import choose_file, send_file, start_canvass, workbook
 
@@ -122,7 +122,7 @@ def follow_up(page: Page, system: System) -> None:
     sign_in(page, system, "programme_officer", UNIT)
     expect_on_board(page, system, conversations=5)
     page.goto("/doors")
-    open_tab(page, "Samtal")
+    choose_more(page, "Resultat vid dörrarna")
     first, second = (row_of(page, "Telefon för telefon", f"Vasastan {n}") for n in (1, 2))
     expect(first.get_by_role("cell")).to_contain_text(["4", "3"])
     expect(second.get_by_role("cell")).to_contain_text(["2", "1"])

@@ -86,7 +86,8 @@ def test_door_topic_begins_a_draft_with_its_proposals(page: Page, embedded: Syst
     items = [{"month": f"{today().year}-01-01", "topic": "skola", "conversations": 3}]
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
     page.goto("/doors/results")
-    press_last(page, "Fråga medlemmarna om det här: Skola")
+    press_last(page, "Fråga medlemmarna om ett ämne")
+    press_last(page, "Fortsätt")
     press_last(page, "Skapa utkast")
     expect(page.locator("h1")).to_have_text("Väljarna tar upp skola. Vad ska vi göra?")
     expect(page.get_by_role("button", name="Ta med")).to_have_count(1)

@@ -3,6 +3,7 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
 import { getAll, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
 import { openDialog } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
 import { openForm } from "../../parts/form.js";
@@ -113,7 +114,10 @@ export class Canvass {
     return part(this.state, ({ links: [link], phones }) => {
       if (!link) return nothing;
       const title = t("doors.canvass_until", { time: formatNear(link.until) });
-      const actions = button(t("doors.end"), () => this.#end(), { variant: "tertiary" });
+      const actions = [
+        button(t("results.title"), addressOf("/doors/day")),
+        button(t("doors.end"), () => this.#end(), { variant: "tertiary" }),
+      ];
       return card({ title, actions }, html`${shortage(totals)}${this.table.view(phones)}`);
     });
   }

@@ -41,6 +41,7 @@ export default function doors({ unit, query }) {
     const actions = canvass.button(isFirst ? "secondary" : "primary", sums);
     const more = [
       button(t("addresses.title"), () => openAddressForm(unit.code)),
+      button(t("results.title"), addressOf("/doors/day")),
       button(t("phones.link"), addressOf("/doors/phones")),
     ];
     const paste = isFirst

@@ -3,7 +3,6 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Resource } from "../../parts/loading.js" */
 import { get, getAll } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, page } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
@@ -11,6 +10,7 @@ import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
 import { formatInstant } from "../../texts/formats.js";
 import { phoneName } from "./phone_name.js";
+import { backTo } from "./sections.js";
 import { t } from "./texts/index.js";
 import { withdrawPhone } from "./withdraw.js";
 
@@ -22,7 +22,7 @@ export default function phones({ unit }) {
   // In an election week, the party has thousands of phones.
   const devices = loadPages((cursor) => get("/access/sessions", { query: { ...query, limit: 100, cursor } }));
   const table = deviceTable(load(() => getAll("/campaign/areas", { query: { ...query, status: "assigned" } })));
-  const back = { label: t("tab.doors"), address: addressOf("/doors") };
+  const back = backTo("doors");
   return () =>
     page(
       { title: t("phones.title"), back },

@@ -16,8 +16,11 @@ await loadStyles(new URL("doors.css", import.meta.url));
  */
 export const sectionPage = (buttons, content) => page({ title: t("place.campaign"), ...buttons }, content);
 
-/** The way back to a tab. @param {"results" | "workplaces"} name */
-export const backTo = (name) => ({ label: t(`doors.section.${name}`), address: addressOf(`/doors/${name}`) });
+/** The way back to a tab. @param {"doors" | "results" | "workplaces"} name */
+export const backTo = (name) =>
+  name === "doors"
+    ? { label: t("tab.doors"), address: addressOf("/doors") }
+    : { label: t(`doors.section.${name}`), address: addressOf(`/doors/${name}`) };
 
 /**
  * Whether a unit is the given one or below it. What units above have made can be used, but not changed.

@@ -462,6 +462,7 @@ export default {
   "annual_report.title": "Annual report",
 
   "reports.title": "All reports",
+  "results.title": "Results at the doors",
   "result.all": "All {count} statements",
   "result.board_answer": "The board’s answer",
   "result.board_of": "The board of {unit}",

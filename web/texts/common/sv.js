@@ -466,6 +466,7 @@ export default {
   "annual_report.title": "Uppföljning",
 
   "reports.title": "Alla rapporter",
+  "results.title": "Resultat vid dörrarna",
   "result.all": "Alla {count} påståenden",
   "result.board_answer": "Styrelsens svar",
   "result.board_of": "Styrelsen i {unit}",

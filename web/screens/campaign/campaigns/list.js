@@ -1,17 +1,15 @@
 /** The campaigns that a unit takes part in, with its progress. */
 
-/** @import { Context } from "../../../types.js" */
 /** @import { Stored } from "./campaign_form.js" */
 import { get } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
-import { html } from "../../../parts/html.js";
-import { button, card, empty } from "../../../parts/layout.js";
+import { html, nothing } from "../../../parts/html.js";
+import { card } from "../../../parts/layout.js";
 import { loadPages, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
-import { createCampaign } from "./campaign_form.js";
 import { countCell, periodOf, shareCell, stageTag } from "./progress.js";
 
 /** @typedef {Stored & {progress: Campaign["CampaignProgressResponse"]}} Row */
@@ -27,9 +25,8 @@ export async function withProgress(campaign, chosen) {
   return { ...campaign, progress: await get("/campaign/campaigns/{campaign_id}/progress", options) };
 }
 
-/** Starts to load the campaigns, and returns the function that draws them. @param {Context} context */
-export function campaignsCard(context) {
-  const unit = context.unit.code;
+/** Starts to load the campaigns, and returns the function that draws them if there are any. @param {string} unit */
+export function campaignsCard(unit) {
   const list = loadPages(async (cursor) => {
     const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 3, cursor } });
     return { items: await Promise.all(items.map((each) => withProgress(each, unit))), next };
@@ -41,7 +38,7 @@ export function campaignsCard(context) {
   const table = new Table({
     label: t("doors.section.campaigns"),
     key: (row) => row.id,
-    empty: empty(t("campaigns.none")),
+    empty: nothing,
     columns: [
       { label: t("campaigns.campaign"), cell: nameCell },
       { label: t("doors.status"), cell: stageTag, onPhone: "unlabelled" },
@@ -50,10 +47,7 @@ export function campaignsCard(context) {
       { label: t("campaigns.of_goal"), cell: (row) => shareCell(row, row.progress) },
     ],
   });
-  const actions = button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus" });
+  const view = () => part(list, ({ items, more }) => table.view(items, { more }));
   return () =>
-    card(
-      { title: t("doors.section.campaigns"), actions },
-      part(list, ({ items, more }) => table.view(items, { more })),
-    );
+    list.error || list.value?.items.length ? card({ title: t("doors.section.campaigns") }, view()) : nothing;
 }

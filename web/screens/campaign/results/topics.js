@@ -1,10 +1,11 @@
 /** What voters bring up, by topic and month. */
 
-/** @import { Context } from "../../../types.js" */
+/** @import { Context, Unit } from "../../../types.js" */
 /** @import { TopicYear as Row } from "../../../subjects/topics.js" */
 import { addressWith } from "../../../parts/address.js";
-import { html } from "../../../parts/html.js";
-import { bar, button, card, empty, rows } from "../../../parts/layout.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { askMembers } from "../../../subjects/consultations/asking.js";
@@ -18,26 +19,22 @@ const FIRST_YEAR = 2000;
 const TOP = 7;
 
 /**
- * The topics as bars. An officer who may hold consultations gets a button beside each.
- * @param {{topic: string, conversations: number}[]} topics
- * @param {Context} context
+ * Asks which topic, and then opens the form for a consultation about it.
+ * @param {Unit} unit
+ * @param {Row[]} topics
  */
-export function topicList(topics, { session, unit }) {
-  if (!["membership:organise", "mail:send"].every((scope) => session.scopes.includes(scope))) return topicBars(topics);
-  const most = Math.max(1, ...topics.map(({ conversations }) => conversations));
-  const entries = topics.map(({ topic, conversations }) => {
-    const name = capitalise(topicName(topic));
-    return {
-      title: html`<span class="heading"><span>${name}</span> ${formatNumber(conversations)}</span>`,
-      about: bar(conversations / most),
-      end: button(t("topics.ask"), () => askMembers(unit, topic), {
-        variant: "tertiary",
-        icon: "megaphone",
-        about: name,
-      }),
-    };
+async function askAboutTopic(unit, topics) {
+  const choices = topics.map(({ topic }) => ({ value: topic, label: capitalise(topicName(topic)) }));
+  let chosen = "";
+  await openForm({
+    title: t("topics.ask"),
+    submit: t("topics.continue"),
+    fields: (fields) => fields.select("topic", t("topics.topic"), choices),
+    save: async (values) => {
+      chosen = values.text("topic");
+    },
   });
-  return html`<div class="door-topics">${rows(entries)}</div>`;
+  if (chosen) await askMembers(unit, chosen);
 }
 
 /**
@@ -80,11 +77,13 @@ export function yearTopics(context) {
   const yearMenu = loadYearMenu();
   const years = () => yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
   const title = t("topics.title", { year: String(year) });
+  const mayAsk = ["membership:organise", "mail:send"].every((scope) => context.session.scopes.includes(scope));
   /** @param {Row[]} all */
   const view = (all) =>
     all.length
-      ? html`<p class="soft">${t("topics.about")}</p>${topicList(all.slice(0, TOP), context)}
-          <details class="months"><summary>${t("topics.by_month")}</summary>${table.view(all)}</details>`
+      ? html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}
+          <details class="months"><summary>${t("topics.by_month")}</summary>${table.view(all)}</details>
+          ${mayAsk ? html`<div>${button(t("topics.ask"), () => askAboutTopic(context.unit, all), { icon: "megaphone" })}</div>` : nothing}`
       : empty(t("topics.none"));
   return () => card({ title, actions: years() }, part(topics, view));
 }

@@ -66,7 +66,6 @@ export default {
   "addresses.too_many":
     "The file has {count} addresses, which is too many at once. Import it for a smaller area that has a border.",
   "addresses.twice": "{text} on line {line} is already in the list. Remove one of them.",
-  "campaigns.none": "There is no campaign yet. With “New campaign”, you count conversations towards a shared goal.",
   "campaigns.new": "New campaign",
   "campaigns.change_title": "Change the campaign",
   "campaigns.saved": "The campaign is saved.",
@@ -529,7 +528,8 @@ export default {
   "topics.title": "What people bring up, {year}",
   "topics.about":
     "The number of conversations about the most common topics. Today’s reports are included from tomorrow.",
-  "topics.ask": "Ask the members about this",
+  "topics.ask": "Ask the members about a topic",
+  "topics.continue": "Continue",
   "topics.by_month": "All topics, month by month",
   "topics.topic": "Topic",
   "topics.total": "Total",

@@ -64,7 +64,6 @@ export default {
   "addresses.too_many":
     "Filen har {count} adresser, och det är för många på en gång. Läs in den för ett mindre område som har en gräns.",
   "addresses.twice": "{text} på rad {line} står redan i listan. Ta bort den ena.",
-  "campaigns.none": "Här finns ingen kampanj än. Med ”Ny kampanj” samlar ni samtal mot ett gemensamt mål.",
   "campaigns.new": "Ny kampanj",
   "campaigns.change_title": "Ändra kampanjen",
   "campaigns.saved": "Kampanjen är sparad.",
@@ -512,7 +511,8 @@ export default {
 
   "topics.title": "Det här tar folk upp, {year}",
   "topics.about": "Antal samtal om de vanligaste ämnena. Dagens rapporter kommer med i morgon.",
-  "topics.ask": "Fråga medlemmarna om det här",
+  "topics.ask": "Fråga medlemmarna om ett ämne",
+  "topics.continue": "Fortsätt",
   "topics.by_month": "Alla ämnen, månad för månad",
   "topics.topic": "Ämne",
   "topics.total": "Totalt",

@@ -171,7 +171,9 @@ SECTIONS: Mapping[str, Mapping[str, Section]] = {
 
 FILLERS: Mapping[type, object] = {
     bool: False,
-    bytes: VAULT.encrypt({"member": {}, "member_consent": {}, "member_number": "1"}),
+    bytes: VAULT.encrypt(
+        {"member": {"personal": {}, "columns": {}}, "member_consent": {}, "member_number": "1"}
+    ),
     date: date(2020, 1, 1),
     datetime: datetime(2020, 1, 1, tzinfo=UTC),
     float: 1.0,
@@ -328,5 +330,5 @@ def test_readable_export_has_words_for_every_section_and_field(store: Store) -> 
     exports = [store.export(each, person_in(each)) for each in store.columns.values()]
     keys = {key for key in keys_in(exports) if not key.endswith("_id")}
     unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "revision"}
-    unprinted.add("member_consent")  # Only the filler of encrypted columns has this key.
+    unprinted |= {"columns", "member_consent"}  # Only the filler of encrypted columns has these.
     assert keys - unprinted - set(words) == set()

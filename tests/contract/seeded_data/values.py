@@ -92,6 +92,7 @@ INSTEAD: dict[str, Any] = {
     "title": "Revisor",
     "sphere": "party",
     "outgoing": [str(uuid4())],
+    "sent_as": "summons",
 }
 """Valid values for the optional request fields that are left out of `EXAMPLES`.
 

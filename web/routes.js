@@ -35,14 +35,13 @@ const GOALS = {
   icon: "target",
   rank: 10,
   guide: "leadership",
-  keeps: ["year"],
   routes: [
     {
       path: "/goals",
       title: "goals.title",
       help: "officers/goals#see-how-you-are-doing",
       scope: "metrics:read",
-      tab: "tab.goals",
+      tab: "goals.title",
       levels: MEASURED,
       screen: () => import("./screens/goals/page.js"),
     },
@@ -51,8 +50,6 @@ const GOALS = {
       title: "targets.title",
       help: "officers/goals#set-targets",
       scope: "metrics:read",
-      tab: "tab.targets",
-      levels: MEASURED,
       screen: () => import("./screens/goals/targets/page.js"),
     },
     {
@@ -60,8 +57,6 @@ const GOALS = {
       title: "annual_report.title",
       help: "officers/goals#print-a-report",
       scope: "metrics:targets",
-      tab: "tab.annual_report",
-      levels: MEASURED,
       screen: () => import("./screens/goals/annual_report/page.js"),
     },
   ],

@@ -84,8 +84,6 @@ export interface Place {
   rank: number;
   /** The party's advice that "Help" links to: a guide's key, a responsibility for the guide of its role, or "all". */
   guide?: string;
-  /** The values in the query that follow from tab to tab. */
-  keeps?: string[];
   routes: OfficerRoute[];
 }
 

@@ -113,9 +113,9 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     (goal,) = (each for each in board["goals"] if each["key"] == "member_education_offered")
     assert (goal["split"]["due"], goal["split"]["took_part"]) == (4, 1)
     assert board["counters"]["courses_completed"] == 1
-    page.goto("/goals")
+    page.goto("/goals?goal=member_education_offered")
     shown = page.locator("[data-goal=member_education_offered]")
-    expect(shown).to_contain_text(re.compile(r"100\s%.*Av de 4 .* har 1 gått", re.DOTALL))
+    expect(shown).to_contain_text(re.compile(r"100\s%.*1 av 4", re.DOTALL))
 
 
 @pytest.mark.story(26)

@@ -149,12 +149,13 @@ def expect_new_party(page: Page) -> None:
 
 def set_targets(page: Page) -> None:
     follow(page, "Sätt mål")
-    expect(page.get_by_text("saknar medlemmar i 287 av 290 arbetarekommuner")).to_be_visible()
-    click(page, f"Sätt mål för {today().year}")
     for goal, target in {"members_recruited": "120", "members_total": "900"}.items():
-        page.get_by_role("dialog").locator(f"[name={goal}]").fill(target)
+        page.locator(f"[name={goal}]").fill(target)
+    expect(page.get_by_role("link", name="Fördela")).to_have_count(0)
     click(page, "Spara")
     expect(page.locator(".notice")).to_contain_text("Målen är sparade.")
+    follow(page, "Fördela: Värvade medlemmar")
+    expect(page.get_by_text("saknar medlemmar i 287 av 290 arbetarekommuner")).to_be_visible()
     follow(page, "Översikt")
     page.wait_for_load_state("networkidle")
     expect(page.locator(FIRST_STEPS)).to_have_count(0)
@@ -248,8 +249,8 @@ def test_checklist_leads_from_setup_to_branch_officers(
     follow(party, "Mål")
     for goal, value in {"members_total": 5, "welcome_officers": 1, "programme_officers": 0}.items():
         expect(party.locator(f"[data-goal={goal}] .figure b")).to_have_text(str(value))
-    for goal, target in {"members_recruited": "120", "members_total": "över 900"}.items():
-        expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(f"mål {target}")
+    for goal, target in {"members_recruited": "120", "members_total": "mer än 900"}.items():
+        expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(f"av {target}")
 
 
 def test_untidy_register_gets_in_at_first_try(

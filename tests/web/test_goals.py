@@ -5,14 +5,19 @@ from datetime import timedelta
 from uuid import uuid4
 from zipfile import ZipFile
 
-from playwright.sync_api import Page, Route, expect
+import pytest
+from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.localisation.clock import today
+from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.panel import answered_wave
-from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
-from tests.web.menus import choose_more
+from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
+from tests.web.controls import expect_notice, follow, press
+from tests.web.menus import choose_more, open_place
 from tests.web.own_installation import embedded
+from tests.web.steps.conversations import report_from_home
 
 __all__ = ["embedded"]
 
@@ -29,6 +34,99 @@ def expect_unit(page: Page, name: str) -> None:
     expect(page.locator(".trail > b")).to_have_text(name)
 
 
+@pytest.mark.story(27)
+def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) -> None:
+    unit, year = unused_branch(), today().year
+    sign_in(page, embedded, "member", unit)
+    # On any day of the year, one conversation meets its target, and a vacant role is behind.
+    given = {"conversations": 1, "welcome_officers": 1}
+    listed = ok(embedded.call("GET", "metrics", f"/targets?unit={unit}"))["items"]
+    goals = [{"key": goal["key"], "target": given.get(goal["key"], 0)} for goal in listed]
+    own = {"key": "conversations", "local_target": 10}
+    for changes in (goals, [own]):
+        ok(embedded.call("PATCH", "metrics", f"/targets/{year}/{unit}", {"goals": changes}))
+    report_from_home(page)
+
+    page.context.clear_cookies()
+    sign_in(page, embedded, "chair", unit)
+    page.goto("/")
+    open_place(page, "Mål")
+    conversations = page.locator("[data-goal=conversations]")
+    expect(conversations.locator(".figure")).to_have_text("1 av 1")
+    behind = page.locator("[data-goal]", has=page.get_by_text("Efter", exact=True))
+    expect(behind).to_have_text([re.compile(r"Medlemsansvarig finns\s+Efter\s+0 av 1")])
+    expect(page.locator(".goal-rows .ds-tag")).to_have_count(1)
+    check_accessibility(page)
+
+    follow(page, "Ändra måltal")
+    target = page.get_by_role("spinbutton", name="Eget mål: Väljarsamtal")
+    expect(target).to_have_value("10")
+    expect(page.get_by_role("link", name="Fördela")).to_have_count(0)
+    target.fill("50")
+    check_accessibility(page)
+    press(page, "Spara")
+    expect_notice(page, "Målen är sparade.")
+    follow(page, "Alla mål")
+    expect(conversations).to_contain_text("Eget mål: 50")
+
+
+@pytest.mark.parametrize("locale", ["sv-SE", "en-GB"])
+def test_branch_sees_all_its_goals_without_scrolling(
+    browser: Browser, embedded: System, locale: str
+) -> None:
+    def fall_behind(route: Route) -> None:
+        """Labels and own targets take the most room."""
+        board = route.fetch().json()
+        for goal in board["goals"]:
+            value, target = (0.5, 1) if goal["kind"] == "share" else (120, 250)
+            goal |= {"value": value, "target": target, "local_target": target, "status": "behind"}
+        route.fulfill(json=board | {"current": True})
+
+    with new_page(browser, embedded, viewport=DESK, locale=locale) as page:
+        sign_in(page, embedded, "chair", BRANCH)
+        page.route("**/metrics/goals?*", fall_behind)
+        page.goto("/goals")
+        wait_until_loaded(page)
+        goals = page.locator("[data-goal]")
+        expect(goals).to_have_count(15)
+        bottom = "goals => Math.max(...goals.map((goal) => goal.getBoundingClientRect().bottom))"
+        assert goals.evaluate_all(bottom) <= DESK["height"]
+        page.unroute_all(behavior="ignoreErrors")
+
+
+def test_long_title_is_not_broken_inside_a_word(page: Page, embedded: System) -> None:
+    page.set_viewport_size({"width": 390, "height": 800})
+    page.goto(with_token(embedded, "?goal=member_education_offered"))
+    expect(page.locator("h1")).to_contain_text("medlemsutbildning")
+    lines_of_word = """(title) => {
+      const text = [...title.childNodes].find((node) => node.data?.includes("medlemsutbildning"));
+      const word = new Range();
+      word.setStart(text, text.data.indexOf("medlemsutbildning"));
+      word.setEnd(text, word.startOffset + "medlemsutbildning".length);
+      return word.getClientRects().length;
+    }"""
+    assert page.locator("h1").evaluate(lines_of_word) == 1
+
+
+def test_pause_holds_on_the_overview_until_it_is_resumed(
+    browser: Browser, embedded: System
+) -> None:
+    with new_page(browser, embedded, reuse=False) as page:
+        sign_in(page, embedded, "treasurer", BRANCH)
+        page.goto("/goals")
+        choose_more(page, "Pausa uppdateringen")
+        page.clock.install()
+        page.goto("/")
+        expect(page.get_by_text("Uppdateringen är pausad.")).to_be_visible()
+        polls: list[str] = []
+        page.on("request", lambda request: polls.extend(re.findall(r"/goals\?", request.url)))
+        page.clock.run_for(10_000)
+        wait_until_loaded(page)
+        assert polls == []
+        with page.expect_request("**/metrics/goals?*"):
+            press(page, "Fortsätt uppdatera")
+
+
 def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System) -> None:
     page.goto(with_token(embedded, f"?unit={BRANCH}"))
     cards = page.locator(".goal-card")
@@ -36,7 +134,7 @@ def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System)
         ["Värvade medlemmar", "Väljarsamtal", "Lokala aktiviteter"]
     )
     assert "token" not in page.url
-    value, link = cards.nth(1).locator("b"), cards.nth(1).get_by_role("link")
+    value, link = cards.nth(1).locator(".figure b"), cards.nth(1).get_by_role("link")
     before = int(value.inner_text())
     expect(cards.nth(1)).to_contain_text("Inget mål satt")
     expect(cards.nth(1).locator(".bar")).to_have_count(0)
@@ -74,7 +172,7 @@ def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: Syst
     expect_unit(page, "Jämtland")
     page.locator(".map [data-unit='2303']").click()
     expect_unit(page, "Ragunda")
-    expect(page.locator(".goal-card .figure")).to_have_text("0 mål 100")
+    expect(page.locator(".goal-card .figure")).to_have_text("0 av 100")
     page.go_back()
     expect_unit(page, "Jämtland")
     with page.expect_download() as download:
@@ -115,7 +213,7 @@ def test_unmeasured_and_suppressed_figures_get_no_verdict(page: Page, embedded: 
     expect(page.locator("[data-goal=commitments_fulfilled]")).to_have_count(0)
     page.goto("/goals?unit=gotland")
     expect(page.locator("[data-goal=voice_matters] .figure b")).to_have_text("–")
-    expect(page.locator("[data-goal=voice_matters] a")).to_have_count(0)
+    expect(page.locator("[data-goal=voice_matters] :is(.ds-tag, .bar)")).to_have_count(0)
 
 
 def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None:
@@ -129,7 +227,7 @@ def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> N
     embedded.settle()
     page.emulate_media(color_scheme="dark")
     page.goto(with_token(embedded, "?goal=local_participation"))
-    expect(page.locator(".goal-card .figure")).to_have_text("0 %, mål 50 %")
+    expect(page.locator(".goal-card .figure")).to_have_text("0 % av 50 %")
     page.get_by_text("Visa som tabell").click()
     latest = page.get_by_role("table", name="Omgångar").locator("tbody tr").first
     expect(latest.locator("[data-label=Svar]")).to_have_text("12")

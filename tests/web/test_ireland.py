@@ -151,8 +151,7 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
 
     # East also has a member, so the step is not done until East has a convenor too.
     next_step(5, "Set targets")
-    leader.click(f"Set targets for {today().year}")
-    leader.page.get_by_role("dialog").locator("[name=public_meetings]").fill("80")
+    leader.page.locator("[name=public_meetings]").fill("80")
     leader.save("Save", "The targets are saved.")
 
 
@@ -287,7 +286,7 @@ def test_irish_installation_runs_three_stories_without_anything_swedish(
         expect(ranking.get_by_role("link", name="West", exact=True)).to_be_visible()
         expect(leader.page.locator(".map")).to_have_count(0)
         expect_on_board(leader.page, system, new_members=1, public_meetings=1)
-        expect(leader.page.locator("[data-goal=public_meetings]")).to_contain_text("target 80")
+        expect(leader.page.locator("[data-goal=public_meetings]")).to_contain_text("of 80")
         expect(leader.page.locator("[data-goal]")).to_have_count(6)
         assert {"/settings", "/annual-report", "/units/*"} <= leftovers.follow_links(
             leader.page, "/"

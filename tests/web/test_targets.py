@@ -10,7 +10,7 @@ from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import click, row_of
+from tests.web.controls import click, expect_notice, row_of, row_with
 
 YEAR = today().year
 DISTRICT = "blekinge"
@@ -61,8 +61,8 @@ def test_district_chair_supports_branch_and_breaks_target_down(
     support_branch(page)
 
     follow(page, "Enheter")
-    follow(page, "Bryt ner målen")
-    follow(page, "Bryt ner: Värvade medlemmar")
+    follow(page, "Fördela måltalen")
+    follow(page, "Fördela: Värvade medlemmar")
     click(page, "Fördela lika")
     expect(part_of(page, "Ronneby")).to_have_value("20")
     part_of(page, "Ronneby").fill("40")
@@ -85,7 +85,7 @@ def test_district_chair_supports_branch_and_breaks_target_down(
 
     for unit, target in {"1081": 40, "1080": 15}.items():
         page.goto(f"/goals?unit={unit}")
-        expect(page.locator("[data-goal=members_recruited]")).to_contain_text(f"mål {target}")
+        expect(page.locator("[data-goal=members_recruited]")).to_contain_text(f"av {target}")
 
 
 def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded: System) -> None:
@@ -94,25 +94,30 @@ def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded
     sign_in(page, embedded, unit="SE")
     embedded.settle()
     page.goto(f"/goals/targets?unit=2583&year={YEAR + 1}")
+    follow(page, "Utgångslägen och tidigare ändringar")
     click(page, "Ändra: Utträden")
     page.get_by_role("spinbutton", name="Utgångsläge").fill("50")
     click(page, "Spara")
     expect(page.get_by_role("alert")).to_contain_text("Skriv var siffran kommer från")
     page.get_by_role("textbox", name="Utgångslägets källa").fill("Årsmötet")
     click(page, "Spara")
-    departures = row_of(page, "Årets mål", "Utträden")
-    expect(departures).to_contain_text(re.compile(r"50\s*Årsmötet\s*40\s*Från utgångsläget"))
-    page.get_by_text("Programmets övriga mål").click()
+    departures = row_of(page, "Utgångslägen", "Utträden")
+    expect(departures).to_contain_text(re.compile(r"50\s*Årsmötet"))
     check_accessibility(page)
 
     other = page.context.new_page()
-    other.goto(f"/goals/targets?unit=2583&year={YEAR + 1}&goal=members_left")
+    other.goto(f"/goals/targets?unit=2583&year={YEAR + 1}")
+    expect(row_with(other, "Utträden")).to_contain_text("Från utgångsläget")
+    expect(other.get_by_label("Tilldelat mål: Utträden")).to_have_attribute("placeholder", "40")
+    other.get_by_text("Programmets övriga mål").click()
+    check_accessibility(other)
+    follow(other, "Fördela: Utträden")
     click(other, "Fördela efter medlemmar")
     expect(other.get_by_role("alert")).to_contain_text("Importera medlemmarna först")
     expect(part_of(other, "Norr")).to_have_value("")
     other.close()
     click(page, "Ångra")
-    expect(departures).to_contain_text("Inget mål")
+    expect(departures).not_to_contain_text("Årsmötet")
 
 
 @pytest.mark.usefixtures("district_target")
@@ -136,11 +141,18 @@ def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) 
     sign_in(page, embedded, unit="2583")
     page.goto("/roles/commitments")
     page.get_by_role("link", name="Sätta lokala mål").click()
-    click(page, f"Sätt egna mål för {YEAR}")
-    page.get_by_role("spinbutton", name="Väljarsamtal").fill("750")
+    own = page.get_by_role("spinbutton", name="Väljarsamtal")
+    own.fill("700")
     click(page, "Spara")
-    expect(row_of(page, "Ändringar", "Väljarsamtal")).to_contain_text("Eget mål: 750")
-    follow(page, "Läget")
+    click(page, "Ångra")
+    expect(own).to_have_value("")
+    own.fill("750")
+    click(page, "Spara")
+    expect_notice(page, "Målen är sparade.")
+    follow(page, "Utgångslägen och tidigare ändringar")
+    expect(row_of(page, "Ändringar", "Väljarsamtal").first).to_contain_text("Eget mål: 750")
+    follow(page, "Måltal")
+    follow(page, "Alla mål")
     expect(page.locator("[data-goal=conversations]")).to_contain_text("Eget mål: 750")
 
 
@@ -148,11 +160,12 @@ def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded:
     ok(embedded.call("PUT", "metrics", f"/targets/members_total/{YEAR - 1}/2584", {"target": 23}))
     mark = f"Gäller vidare från {YEAR - 1}"
     sign_in(page, embedded, unit="SE")
-    page.goto("/goals?unit=2584")
+    page.goto("/goals?unit=2584&goal=members_total")
     expect(page.locator("[data-goal=members_total]")).to_contain_text(mark)
     page.goto("/goals/targets?unit=2584")
-    expect(page.get_by_role("row").filter(has_text=mark)).to_contain_text("23")
-    page.get_by_role("row").filter(has_text=mark).get_by_role("button", name="Ändra").click()
+    expect(row_with(page, mark).get_by_label("Tilldelat mål")).to_have_value("23")
     click(page, "Spara")
+    expect_notice(page, "Målen är sparade.")
+    expect(row_with(page, mark)).to_have_count(0)
+    follow(page, "Utgångslägen och tidigare ändringar")
     expect(page.get_by_text("Mål: 23")).to_be_visible()
-    expect(page.get_by_role("row").filter(has_text=mark)).to_have_count(0)

@@ -17,7 +17,7 @@ from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check_accessibility, expect_on_board
-from tests.web.controls import click, row_of
+from tests.web.controls import click, follow, row_of
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.mailbox import wait_for_mail
@@ -78,8 +78,9 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(page.get_by_role("main")).to_contain_text("Ingen rings upp om avgiften förrän")
     open_place(page, "Mål")
     recruited = page.locator("[data-goal=members_recruited]")
-    expect(recruited).to_contain_text(f"mål 12Gäller vidare från {OLD_YEAR}")
+    recruited.get_by_role("link").click()
     expect(recruited).to_contain_text("För tidigt att säga")
+    expect(recruited).to_contain_text(f"Gäller vidare från {OLD_YEAR}")
     open_place(page, "Översikt")
     expect(recruited).to_contain_text(f"0 av 12 under {NEW_YEAR}Gäller vidare från {OLD_YEAR}")
     expect(recruited).to_contain_text(f"{OLD_YEAR}: 2")
@@ -102,7 +103,7 @@ def begin_year(page: Page, branch: Branch) -> None:
     open_place(page, "Översikt")
     expect(page.locator(".week li", has_text="Årsskiftet")).to_contain_text("Håll årsmötet")
     open_place(page, "Mål")
-    open_tab(page, "Rapport")
+    follow(page, "Rapport")
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
 
 
@@ -174,7 +175,8 @@ def find_only_counts(page: Page, branch: Branch) -> None:
     assert leaver.name not in page.content()
     expect_on_board(page, branch.system, members_total=4)
     expect_on_board(page, branch.system, f"year={OLD_YEAR}", members_recruited=2, members_left=2)
-    expect(page.locator("[data-goal=members_left]")).not_to_contain_text("Preliminärt")
+    follow(page, "Utträden")
+    expect(page.locator(".goal-card[data-goal=members_left]")).not_to_contain_text("Preliminärt")
 
 
 @pytest.mark.story(18)

@@ -1,7 +1,7 @@
 /** The places and tabs that a session opens, as entries for the menu. */
 
 import { canOpen } from "../api/session.js";
-import { addressOf, readQuery } from "../parts/address.js";
+import { addressOf } from "../parts/address.js";
 import { button, tabs } from "../parts/layout.js";
 import { load, whenLoaded } from "../parts/loading.js";
 import { PLACES } from "../routes.js";
@@ -65,10 +65,9 @@ export function placeTabs(place, current) {
     ({ isOptional, count, hasContent }) => !isOptional || count?.value || hasContent?.value,
   );
   if (!current.tab || shown.length < 2) return null;
-  const kept = Object.fromEntries([...readQuery()].filter(([name]) => place.keeps?.includes(name)));
   const entries = shown.map(({ route, label, count }) => ({
     label,
-    address: addressOf(route.path, kept),
+    address: addressOf(route.path),
     isCurrent: route === current,
     count: count?.value || undefined,
   }));

@@ -11,8 +11,6 @@ import {
   appliesTo,
   carriedNote,
   figure,
-  formatTarget,
-  formatValue,
   goalBar,
   isShare,
   statusTag,
@@ -41,16 +39,9 @@ function unitTable(goal) {
       { label: t("goals.unit"), cell: (row) => unitLink(goal, row), sortBy: (row) => row.name },
       {
         label: t("goals.value"),
-        cell: (row) => formatValue(goal, row.value),
+        cell: ({ value, target, carried_from }) =>
+          html`${figure({ ...goal, value, target })}${carriedNote(carried_from)}`,
         sortBy: (row) => row.value,
-        isNumber: true,
-      },
-      {
-        label: t("goals.target"),
-        cell: ({ target, carried_from }) =>
-          target === null ? "" : html`${formatTarget(goal, target)}${carriedNote(carried_from)}`,
-        sortBy: (row) => row.target,
-        isNumber: true,
       },
       {
         label: t("goals.progress"),
@@ -74,7 +65,7 @@ export function unitsBelow({ board, goal, request, load }) {
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
     const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
-      ${figure({ ...goal, value: own_part.value, target: own_part.target || null, target_from: null, carried_from: null })}</p>`;
+      ${figure({ ...goal, value: own_part.value, target: own_part.target })}</p>`;
     const hasRest = own_part.value || own_part.target;
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;

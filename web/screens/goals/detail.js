@@ -9,6 +9,7 @@ import { load, part } from "../../parts/loading.js";
 import {
   carriedNote,
   figure,
+  figureText,
   formatValue,
   goalBar,
   isOffer,
@@ -26,6 +27,7 @@ import { formatNumber } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { unitsBelow } from "./breakdown.js";
 import { goalMap } from "./map.js";
+import { originNote } from "./targets/origin.js";
 import { t } from "./texts/index.js";
 import { trend } from "./trend.js";
 import { waves } from "./waves.js";
@@ -49,7 +51,9 @@ function figures(goal) {
   const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
   const own = format(goal.local_target);
   const all = due + waiting;
+  const origin = originNote(goal);
   return facts([
+    [t("goals.target"), goal.target && origin !== nothing ? html`${format(goal.target)}${origin}` : null],
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
     [t("goals.rate_needed"), format(goal.rate_needed)],
     [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
@@ -61,6 +65,12 @@ function figures(goal) {
     ],
   ]);
 }
+
+/** An offer counts in the year in which it is due, which may leave the goal without a value. @param {Goal} goal */
+const noneDueNote = (goal) =>
+  isOffer(goal) && !goal.split.due && !goal.counts.endsWith("leader_education")
+    ? html`<small class="soft">${t("goals.none_due")}</small>`
+    : nothing;
 
 /** @param {Goal} goal */
 function split(goal) {
@@ -114,7 +124,7 @@ export function goalDetail(board, goal) {
   };
   poll(async () => {
     if (JSON.stringify(shown) === JSON.stringify(loaded)) return;
-    [loaded, news] = [shown, `${nameOf(goal.key)}: ${formatValue(shown, shown.value)}`];
+    [loaded, news] = [shown, `${nameOf(goal.key)}: ${figureText(shown)}`];
     await Promise.all(reloads.map((reload) => reload()));
   }, DETAILS_INTERVAL_MS);
 
@@ -134,6 +144,7 @@ export function goalDetail(board, goal) {
 /** @type {typeof figures} */
 const summary = (goal) => html`
   <section class="card goal-card" data-goal=${goal.key}>
-    <div class="heading">${figure(goal, { isLarge: true })}${statusTag(goal)}</div>
-    ${goalBar(goal)}${lapseNote(goal)}${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal)}
+    <div class="heading">${figure(goal)}${statusTag(goal)}</div>
+    ${goalBar(goal)}${lapseNote(goal)}${noneDueNote(goal)}
+    ${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal)}
   </section>`;

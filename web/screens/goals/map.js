@@ -8,7 +8,7 @@ import { addressWith } from "../../parts/address.js";
 import { html, nothing, svg } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { formatValue, STATES, stateOf, withMembers } from "../../subjects/goals/goal_card.js";
+import { figureText, STATES, stateOf, withMembers } from "../../subjects/goals/goal_card.js";
 import { readMap } from "../../subjects/goals/map_shapes.js";
 import { programme } from "../../texts/programme.js";
 import { t } from "./texts/index.js";
@@ -70,7 +70,8 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
     const isPale = !own && result && !isOutside;
     if (isPale) hasPale = true;
     const about =
-      result && `${result.name}: ${formatValue(goal, result.value)}. ${t(`goals.state.${stateOf(result)}`)}`;
+      result &&
+      `${result.name}: ${figureText({ ...goal, value: result.value, target: result.target })}. ${t(`goals.state.${stateOf(result)}`)}`;
     const notStarted = isPale && name ? `${name}: ${t("goals.state.not_started")}. ` : "";
     return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
       data-state=${result ? stateOf(result) : nothing}

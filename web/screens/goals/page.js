@@ -1,10 +1,10 @@
 /** The goal board of any unit and year. With `?goal=`, the page of one goal. */
 
-/** @import { Content, Screen } from "../../types.js" */
-/** @import { Board } from "../../subjects/goals/goal_card.js" */
+/** @import { Content, Context, Screen } from "../../types.js" */
+/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
 import { download } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
-import { addressWith } from "../../parts/address.js";
+import { addressOf, addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
 import { button, card, deadEnd, page } from "../../parts/layout.js";
@@ -15,39 +15,54 @@ import {
   appliesTo,
   counterOf,
   definitionOf,
+  figure,
   goalAddress,
-  goalRows,
+  goalBar,
+  goalLink,
+  isBehind,
   isMeasured,
   isOffer,
   labelOf,
-  mainGoals,
   nameOf,
   notMeasured,
+  statusTag,
 } from "../../subjects/goals/goal_card.js";
-import { lagNotice, loadBoard, updateControl } from "../../subjects/goals/live_board.js";
+import { freshnessNotice, loadBoard, pauseButton } from "../../subjects/goals/live_board.js";
+import { mainGoals } from "../../subjects/goals/main_goals.js";
+import { targetsAddress } from "../../subjects/goals/target_links.js";
 import { loadYearMenu } from "../../subjects/years.js";
 import { formatNumber, thisYear } from "../../texts/formats.js";
 import { goalDetail } from "./detail.js";
+import { rightsOf } from "./targets/rights.js";
 import { t } from "./texts/index.js";
 
-const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);
-
-/** @param {Metrics["GoalResponse"]} goal */
+/** @param {Goal} goal */
 function groupOf(goal) {
   const counter = counterOf(goal) ?? "";
   if (counter === "panel") return "panel";
   if (counter === "courses" || isOffer(goal)) return "learning";
   if (["members", "recruited", "left", "prospects", "mentorships", "obligations"].includes(counter)) return "members";
-  return counter === "roles" ? "officers" : "local";
+  return "organisation";
 }
 
-/** @param {Board} board */
+/** @type {(board: Board, goal: Goal) => Content} */
+const goalLine = (board, goal) => html`<li class="goal" data-goal=${goal.key}>
+  <span>${goalLink(board, goal)} ${isBehind(goal) ? statusTag(goal) : nothing}</span>
+  ${figure(goal)}${goalBar(goal)}${icon("chevron-right")}</li>`;
+
+/** One line for each goal that is not a main goal. @param {Board} board */
 function otherGoals(board) {
-  const cards = GROUPS.map((group) => {
-    const goals = board.goals.filter((goal) => !goal.main && appliesTo(goal) && groupOf(goal) === group);
-    return goals.length ? card({ title: t(`goals.group.${group}`) }, goalRows(board, goals)) : nothing;
-  });
-  return html`<div class="goal-groups">${cards}</div>`;
+  /** @param {ReturnType<typeof groupOf>} name */
+  const group = (name) => {
+    const goals = board.goals.filter((goal) => !goal.main && appliesTo(goal) && groupOf(goal) === name);
+    const lines = html`<ul class="goal-rows">${goals.map((goal) => goalLine(board, goal))}</ul>`;
+    return goals.length ? card({ title: t(`goals.group.${name}`) }, lines) : null;
+  };
+  const cards = [group("members"), group("learning"), group("organisation"), group("panel")].filter(Boolean);
+  const half = Math.ceil(cards.length / 2);
+  return html`<div class="columns goal-groups">
+    <div class="stack">${cards.slice(0, half)}</div><div class="stack">${cards.slice(half)}${otherFigures(board)}</div>
+  </div>`;
 }
 
 /** The figures without a target. Each opens to say what it counts. @param {Board} board */
@@ -86,12 +101,30 @@ function downloadButton(query) {
   return button(t("goals.download"), () => act(save), { icon: "download" });
 }
 
+/**
+ * The ways to the targets and the annual report. A reader who cannot change the targets finds them among the rare actions.
+ * @param {Context} context
+ * @param {{unit: string, year: number}} view
+ */
+function boardButtons(context, view) {
+  // The targets of earlier years are settled.
+  const targets = (/** @type {string} */ label) =>
+    view.year < thisYear() ? null : button(label, targetsAddress(view));
+  if (!rightsOf(context).canEdit) return { actions: nothing, rare: targets(t("targets.title")) };
+  // Unless the reader has chosen a year, the report does.
+  const report = addressOf("/annual-report", { year: context.query.get("year") });
+  const actions = [targets(t("goals.change_targets")), button(t("annual_report.title"), report, { icon: "file-text" })];
+  return { actions, rare: null };
+}
+
 /** @type {Screen} */
-export default function goals({ unit, query }) {
+export default function goals(context) {
+  const { session, unit, query } = context;
   const view = { unit: unit.code, year: Number.parseInt(query.get("year") || String(thisYear()), 10) };
   if (!(view.year >= 2000 && view.year <= 2100)) return () => deadEnd(t("goals.no_year"));
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
   const board = loadBoard(view);
+  const main = mainGoals(board);
   const yearMenu = loadYearMenu();
   /** @type {ReturnType<typeof goalDetail> | undefined} */
   let detail;
@@ -100,23 +133,19 @@ export default function goals({ unit, query }) {
     const goal = board.value?.goals.find(({ key }) => key === query.get("goal"));
     /** @type {(shown: Board) => Content} */
     const content = (shown) => {
-      if (!goal) return html`${mainGoals(shown)}${otherGoals(shown)}${otherFigures(shown)}`;
+      if (!goal)
+        return html`${unit.code === session.unit.code ? nothing : trail(shown)}${main.view(shown)}${otherGoals(shown)}`;
       detail ??= goalDetail(shown, goal);
-      return detail(goal);
+      return html`${trail(shown)}${freshnessNotice(shown)}${detail(goal)}`;
     };
+    const { actions, rare } = boardButtons(context, view);
+    const years = yearMenu(view.year, (year) => location.assign(addressWith({ year })));
     const heading = {
       title: goal ? nameOf(goal.key) : t("goals.title"),
       back: goal && { label: t("goals.all"), address: goalAddress(view) },
-      more: [button(t("goals.other_unit"), chooseUnit, { icon: "search" }), downloadButton(view)],
+      actions: html`${years}${goal ? nothing : actions}`,
+      more: [rare, button(t("goals.other_unit"), chooseUnit, { icon: "search" }), downloadButton(view), pauseButton()],
     };
-    const years = yearMenu(view.year, (year) => location.assign(addressWith({ year })));
-    return page(
-      heading,
-      part(
-        board,
-        (shown) => html`<div class="heading goal-view">${trail(shown)}${years}</div>
-          ${lagNotice(shown)}${content(shown)}${updateControl(shown)}`,
-      ),
-    );
+    return page(heading, part(board, content));
   };
 }

@@ -5,15 +5,15 @@ import { get } from "../../api/client.js";
 import { isKept } from "../../parts/address.js";
 import { cover } from "../../parts/cover.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
+import { html } from "../../parts/html.js";
 import { helpButton, page } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
+import { load, part } from "../../parts/loading.js";
 import { isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
-import { loadBoard, updateControl } from "../../subjects/goals/live_board.js";
+import { loadBoard } from "../../subjects/goals/live_board.js";
+import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { loadWeek } from "../../subjects/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { comingCard } from "./coming.js";
-import { mainFigures } from "./figures.js";
 import { pathCard, topicsCard } from "./people.js";
 import { searchButton } from "./search.js";
 import { supportCard } from "./support.js";
@@ -59,7 +59,7 @@ function loadBanner(context, isOwn) {
       html`<div class="headline">
         <h1 class="ds-sr-only">${t("overview.title")}</h1>
         <p class="soft">${pastWeek && !narrow.matches ? `${unit.name} · ${day}` : day}</p>
-        <p class="news">${pastWeek ?? unit.name}</p>
+        <p class="news">${pastWeek ? t("overview.past_week", { events: pastWeek }) : unit.name}</p>
         <div class="buttons">${search}${helpButton({ isIconOnly: true })}</div>
       </div>`,
     );
@@ -81,7 +81,7 @@ export default function overview(context) {
   const board = loadBoard({ unit: unit.code });
   const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
   const banner = loadBanner(context, isOwn);
-  const figures = mainFigures(board);
+  const figures = mainGoals(board);
   // This card has the slowest request, which should not queue behind the first day's many small ones.
   const support = isAbove ? supportCard(context, board, mayRead("membership:read")) : null;
   const things = week && toDoCard(context, week);
@@ -90,7 +90,7 @@ export default function overview(context) {
   const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
     const cards = {
-      figures: figures.view(),
+      figures: html`<div class="figures">${part(board, figures.view)}</div>`,
       week: things?.(),
       support: support?.(),
       coming: coming?.(),
@@ -98,6 +98,6 @@ export default function overview(context) {
       topics: topics?.(),
     };
     return html`${banner(figures.pastWeek())}
-      <div class="overview">${arrange(cards, isAbove)}</div>${board.value ? updateControl(board.value) : nothing}`;
+      <div class="overview">${arrange(cards, isAbove)}</div>`;
   };
 }

@@ -5,7 +5,7 @@
 import { addressOf } from "../../parts/address.js";
 import { html, nothing, repeat, svg } from "../../parts/html.js";
 import { bar } from "../../parts/layout.js";
-import { formatValue, isBehind, nameOf, STATES, stateOf, withoutLapsed } from "../../subjects/goals/goal_card.js";
+import { figureText, isBehind, nameOf, STATES, stateOf, withoutLapsed } from "../../subjects/goals/goal_card.js";
 import { boundsOf, readMap } from "../../subjects/goals/map_shapes.js";
 import { t } from "./texts/index.js";
 
@@ -44,11 +44,8 @@ export function rank({ year, as_of }, { kind }, results) {
   return ranked.sort((a, b) => (kind === "ceiling" ? a.share - b.share : b.share - a.share));
 }
 
-/** `103 of 228` @type {(goal: Goal, unit: Ranked) => string} */
-function resultText(goal, { value, target }) {
-  const part = formatValue(goal, value);
-  return target ? t("goals.part_of", { part, whole: formatValue(goal, target) }) : part;
-}
+/** @type {(goal: Goal, unit: Ranked) => string} */
+const resultText = (goal, { value, target }) => figureText({ ...goal, value, target });
 
 /** A unit's name, result, state and bar. @type {(goal: Goal, unit: Ranked) => Content} */
 const unitProgress = (goal, unit) => html`

@@ -10,9 +10,9 @@ import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { goalAddress, nameOf, withMembers } from "../../subjects/goals/goal_card.js";
 import { loadFollowing } from "../../subjects/goals/live_board.js";
+import { describeYear, isEarlyInYear } from "../../subjects/goals/months.js";
 import { reasonsOf } from "../../subjects/needs.js";
 import { programme } from "../../texts/programme.js";
-import { describeYear, isEarlyInYear } from "./months.js";
 import { legend, progressMap, rank, rankedChart, readAreas } from "./progress.js";
 import { t } from "./texts/index.js";
 

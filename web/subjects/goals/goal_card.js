@@ -1,4 +1,4 @@
-/** A goal as a card or a row, for every screen that shows goals. */
+/** A goal's name, figure, status and bar, for every screen that shows goals. */
 
 import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
@@ -13,7 +13,7 @@ await loadStyles(new URL("goals.css", import.meta.url));
 
 /** @typedef {Metrics["BoardResponse"]} Board */
 /** @typedef {Metrics["GoalResponse"]} Goal */
-/** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null, provisional?: boolean, kind?: string, lapsed?: number}} Result */
+/** @typedef {Pick<Goal, "value" | "target" | "status"> & {provisional?: boolean, kind?: string, lapsed?: number}} Result */
 
 const COLOURS = /** @type {const} */ ({
   met: "success",
@@ -118,7 +118,7 @@ export function statusTag(result, { hasIcon = false } = {}) {
 export function lapseNote({ kind, lapsed: count, provisional }) {
   const lapsed = count ? t(kind === "ceiling" ? "goals.lapsed.missing" : "goals.lapsed.included", { count }) : "";
   const text = `${provisional ? t("goals.provisional") : ""} ${lapsed}`.trim();
-  return text ? html`<small class="soft took-part">${text}</small>` : nothing;
+  return text ? html`<small class="soft">${text}</small>` : nothing;
 }
 
 /**
@@ -136,66 +136,34 @@ export function formatValue(goal, value) {
 export const carriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
-/** Marks a count that the programme sets as the target, or a target from an earlier year. @param {Goal} goal */
-const sourceNote = (goal) =>
-  goal.target_from === "programme" && !isShare(goal)
-    ? html`<small class="detail">${t("targets.from.programme")}</small>`
-    : carriedNote(goal.carried_from);
+/** Whether a result must be higher than the target, and not only reach it. @param {{key: string}} goal */
+export const mustExceed = ({ key }) => Boolean(programme.goals[key]?.must_exceed || programme.goals[key]?.must_grow);
 
-/** Returns the key of the text that introduces a goal's target. @param {{key: string, kind: string}} goal */
-export function targetText({ key, kind }) {
-  if (kind === "ceiling") return "goals.at_most";
-  const { must_exceed, must_grow } = programme.goals[key] ?? {};
-  return must_exceed || must_grow ? "goals.above_target" : "goals.of_target";
+/** @typedef {Pick<Goal, "kind" | "value" | "target"> & {key: string}} Figure */
+
+/** `of 23`, `of more than 27` or `of at most 7`. That a share is out of 100 % goes without saying. @param {Figure} goal */
+function targetWords(goal) {
+  if (!goal.target || (isShare(goal) && goal.target === 1)) return "";
+  const target = formatValue(goal, goal.target);
+  if (goal.kind === "ceiling") return t("goals.of_at_most", { target });
+  return t(mustExceed(goal) ? "goals.of_more_than" : "goals.of", { target });
 }
+
+/** Words a result with its target, as in `3 of 23`. Every screen uses this wording. @param {Figure} goal */
+export const figureText = (goal) => `${formatValue(goal, goal.value)} ${targetWords(goal)}`.trim();
 
 /**
- * Formats a target for a column that is headed "Target": `27`, `över 27` or `högst 27`.
- * @param {Pick<Goal, "kind"> & {key: string}} goal
- * @param {number | null} value
+ * As `figureText`, with the result in bold.
+ * @param {Figure} goal
+ * @param {number | null} year Named where another year's results are shown beside it.
  */
-export function formatTarget(goal, value) {
-  const [text, target] = [targetText(goal), formatValue(goal, value)];
-  if (!value || text === "goals.of_target") return target;
-  return t(text === "goals.at_most" ? text : "goals.above", { target });
-}
-
-/** @param {Goal} goal */
-const describeTarget = (goal) =>
-  goal.target === null ? "" : t(targetText(goal), { target: formatValue(goal, goal.target) });
-
-/** `61 %, mål 50 %`. A large count stands apart from its target without the comma. @param {Goal} goal */
-export function figure(goal, { isLarge = false, target = describeTarget(goal) } = {}) {
-  const hasComma = goal.value !== null && (isShare(goal) || !isLarge);
-  const after = target && `${hasComma ? "," : ""} ${target}`;
-  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}${sourceNote(goal)}</span>`;
+export function figure(goal, year = null) {
+  const words = `${targetWords(goal)} ${year ? t("goals.in_year", { year: String(year) }) : ""}`.trim();
+  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b> ${words}</span>`;
 }
 
 /** What to call those whose deadline has not passed. @param {{counts: string}} goal */
 export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offer" : "goals.not_yet_late");
-
-/**
- * Says how many do not count yet. Mail makes offering easy, so a goal about offers shows how many took part.
- * @param {Goal} goal
- */
-function shareNote({ counts, split: { due, took_part = 0, waiting } }) {
-  const waits = waiting
-    ? html`<small class="soft took-part">${waitingLabel({ counts })}: ${formatNumber(waiting)}</small>`
-    : nothing;
-  if (!isOffer({ counts })) return waits;
-  if (!due)
-    return counts.endsWith("leader_education")
-      ? nothing
-      : html`<small class="soft took-part">${t("goals.none_due")}</small>`;
-  const text = t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) });
-  return html`${waits}<small class="soft took-part">${text}</small>`;
-}
-
-/** @param {Result} result */
-const markOf = ({ expected, target, status }) =>
-  status !== "met" && status !== "not_started" && expected && target && expected !== target
-    ? expected / target
-    : undefined;
 
 /** Like the status, the bar treats lapsed members as having left. @param {Result} result */
 export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
@@ -203,7 +171,7 @@ export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (ki
 /** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
 export const goalBar = (result) =>
   result.target && result.value !== null
-    ? bar(withoutLapsed(result) / result.target, { mark: markOf(result), isBehind: isBehind(result) })
+    ? bar(withoutLapsed(result) / result.target, { isBehind: isBehind(result) })
     : nothing;
 
 /**
@@ -215,52 +183,14 @@ export const goalAddress = ({ unit, year }, goal) =>
   addressOf("/goals", { unit, year: year === thisYear() ? null : year, goal });
 
 /**
- * Leads to the parts that a value is the sum of. A suppressed or unknown value opens nothing.
+ * Leads to a goal's page, which has the parts that a count is the sum of.
  * @type {(goal: Pick<Goal, "kind" | "value">, address: string, text: string) => import("../../types.js").Content}
  */
-export function valueLink(goal, address, text) {
-  if (goal.value === null) return html`<span>${text}</span>`;
-  return isShare(goal) ? html`<a href=${address}>${text}</a>` : countLink(goal.value, address, text);
-}
+export const valueLink = (goal, address, text) =>
+  goal.value === null || isShare(goal) ? html`<a href=${address}>${text}</a>` : countLink(goal.value, address, text);
 
 /** @type {(board: Board, goal: Goal) => import("../../types.js").Content} */
-const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));
-
-/**
- * @param {Board} board
- * @param {Goal} goal
- * @param {{chart?: unknown, target?: string, hasStatus?: boolean}} extras A `chart` takes the place of the bar and its
- *   footnote, and `target` replaces the words after the value.
- */
-export const goalCard = (board, goal, { chart, target, hasStatus = true } = {}) => html`
-  <section class="card goal goal-card" data-goal=${goal.key}>
-    <div class="heading"><h2>${goalLink(board, goal)}</h2>${hasStatus ? statusTag(goal, { hasIcon: true }) : nothing}</div>
-    <div class="values">
-      ${figure(goal, { isLarge: true, target })}${chart ?? goalBar(goal)}${lapseNote(goal)}
-      ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}</small>` : nothing}
-      ${!chart && markOf(goal) ? html`<small class="soft">${t("goals.mark")}</small>` : nothing}
-    </div>
-  </section>`;
-
-/** The cards of the programme's main goals. @param {Board} board */
-export const mainGoals = (board) => html`
-  <div class="columns main-goals">
-    ${board.goals.filter((goal) => goal.main).map((goal) => goalCard(board, goal))}
-  </div>`;
-
-/**
- * @param {Board} board
- * @param {Goal[]} goals
- */
-export const goalRows = (board, goals) => html`
-  <ul class="goal-rows">
-    ${goals.map(
-      (goal) => html`<li class="goal" data-goal=${goal.key}>
-        ${goalLink(board, goal)}${statusTag(goal)}${figure(goal)}${goalBar(goal)}
-        ${shareNote(goal)}${lapseNote(goal)}
-      </li>`,
-    )}
-  </ul>`;
+export const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));
 
 /** @param {Metrics["WaveResponse"]} wave */
 export function describeChange({ change, more_than_noise }) {

@@ -11,7 +11,10 @@ import { t } from "./texts/index.js";
 
 const BOARD_INTERVAL_MS = 2000;
 
-let isPaused = false;
+const PAUSED = "goals_paused";
+
+/** Figures that change by themselves can be paused (WCAG 2.2.2). The device keeps the choice for every screen with goals. */
+const isPaused = () => localStorage.getItem(PAUSED) === "true";
 
 /**
  * Runs a task again and again, with a pause after each run.
@@ -20,7 +23,7 @@ let isPaused = false;
  */
 export function poll(task, intervalMs) {
   setTimeout(async () => {
-    if (!isPaused && !document.hidden) await task();
+    if (!document.hidden) await task();
     poll(task, intervalMs);
   }, intervalMs);
 }
@@ -29,7 +32,7 @@ export function poll(task, intervalMs) {
 export function loadBoard(query) {
   const board = load(() => get("/metrics/goals", { query }));
   // `load` itself tries again after a failure.
-  poll(() => board.error || !board.value || board.reload(), BOARD_INTERVAL_MS);
+  poll(() => isPaused() || board.error || !board.value || board.reload(), BOARD_INTERVAL_MS);
   return board;
 }
 
@@ -52,22 +55,16 @@ export function loadFollowing(read) {
   };
 }
 
-/** A warning if events wait to be counted. @param {Board} board */
-export function lagNotice({ current, behind_seconds: seconds }) {
-  if (current || !seconds) return nothing;
-  return html`<p class="ds-alert" data-color="warning">${t("goals.lagging", { seconds })}</p>`;
-}
-
 function togglePause() {
-  isPaused = !isPaused;
+  localStorage.setItem(PAUSED, String(!isPaused()));
   redraw();
 }
 
-/** Says how current the figures are, and lets the reader stop them from changing. @param {Board} board */
-export function updateControl({ current, behind_seconds }) {
-  const state = current ? t("goals.all_counted") : behind_seconds === null ? t("goals.lag_unknown") : "";
-  return html`<div class="heading">
-    <p class="soft">${isPaused ? t("goals.paused") : state}</p>
-    ${button(t(isPaused ? "goals.resume" : "goals.pause"), togglePause, { variant: "tertiary" })}
-  </div>`;
+export const pauseButton = () => button(t(isPaused() ? "goals.resume" : "goals.pause"), togglePause);
+
+/** Warns if the updates are paused, or if events wait to be counted. @param {Board} board */
+export function freshnessNotice({ current, behind_seconds: seconds }) {
+  if (isPaused()) return html`<div class="heading"><p class="soft">${t("goals.paused")}</p>${pauseButton()}</div>`;
+  if (current || !seconds) return nothing;
+  return html`<p class="ds-alert" data-color="warning">${t("goals.lagging", { seconds })}</p>`;
 }

@@ -145,12 +145,8 @@ export default {
   "fee_reminder.title": "Remind of the fee",
   "fee_reminder.nobody": "Nobody can be reminded now.",
   "duplicates.phone": "Telephone",
-  "goals.above_target": "target over {target}",
-  "goals.at_most": "at most {target}",
   "goals.interval": "Probably between",
   "goals.local_target": "Own target",
-  "goals.of_target": "target {target}",
-  "goals.took_part": "Of the {whole} whom the goal concerns, {part} have taken the course",
   "goals.part_of": "{part} of {whole}",
   "goals.too_few_answers": "Too few answers to show",
   "goals.unit": "Unit",
@@ -383,7 +379,6 @@ export default {
   "rights.erase_about.prospect":
     "Name, contact details, sign-ups and mailings are erased throughout Samtal. This cannot be undone. The counts do not change. If the person wants an export, download it first.",
 
-  "targets.from.programme": "From the programme",
   "targets.population": "Population",
   "tasks.change": "Change",
   "tasks.empty.willing": "Nobody has agreed to a task yet. Ask a member, then press Add somebody.",

@@ -142,12 +142,8 @@ export default {
   "fee_reminder.title": "Påminn om avgiften",
   "fee_reminder.nobody": "Ingen kan påminnas just nu.",
   "duplicates.phone": "Telefon",
-  "goals.above_target": "mål över {target}",
-  "goals.at_most": "högst {target}",
   "goals.interval": "Ligger troligen mellan",
   "goals.local_target": "Eget mål",
-  "goals.of_target": "mål {target}",
-  "goals.took_part": "Av de {whole} som målet gäller har {part} gått utbildningen",
   "goals.part_of": "{part} av {whole}",
   "goals.too_few_answers": "För få svar för att visas",
   "goals.unit": "Enhet",
@@ -380,7 +376,6 @@ export default {
   "rights.erase_about.prospect":
     "Namn, kontaktuppgifter, anmälningar och utskick raderas i hela Samtal. Det går inte att ångra. Siffrorna ändras inte. Vill personen ha ett registerutdrag måste du hämta det först.",
 
-  "targets.from.programme": "Från programmet",
   "targets.population": "Invånare",
   "tasks.change": "Ändra",
   "tasks.empty.willing": "Ingen har sagt ja till en syssla än. Fråga en medlem, och tryck sedan på Lägg till någon.",

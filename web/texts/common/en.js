@@ -535,10 +535,6 @@ export default {
   "statement.origin.meeting": "From a meeting in {unit}",
   "statement.origin.member": "From a member",
 
-  "tab.goals": "Progress",
-  "tab.targets": "Targets",
-  "tab.annual_report": "Report",
-
   "tab.calls": "Call list",
   "tab.members": "Lists",
 
@@ -566,7 +562,7 @@ export default {
   "table.sort": "Sort by",
   "table.total": "{count} in the list",
 
-  "targets.title": "Set and break down targets",
+  "targets.title": "Targets",
 
   "unit.association": "{Association.one}",
   "unit.branch": "{Branch.one}",

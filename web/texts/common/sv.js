@@ -463,7 +463,7 @@ export default {
   "refusal.workplace_name_in_use": "{Party.the} har redan en arbetsplats med det namnet. Lägg till orten i namnet.",
   "refusal.wrong_import_status": "Inläsningen är i ett annat steg nu. Ladda om sidan.",
   "refusal.wrong_round": "Området är i en annan omgång nu. Ladda om sidan.",
-  "annual_report.title": "Uppföljning",
+  "annual_report.title": "Rapport",
 
   "reports.title": "Alla rapporter",
   "results.title": "Resultat vid dörrarna",
@@ -539,10 +539,6 @@ export default {
   "statement.origin.meeting": "Från ett möte i {unit}",
   "statement.origin.member": "Från en medlem",
 
-  "tab.goals": "Läget",
-  "tab.targets": "Måltal",
-  "tab.annual_report": "Rapport",
-
   "tab.calls": "Ringlista",
   "tab.members": "Listor",
 
@@ -570,7 +566,7 @@ export default {
   "table.sort": "Sortera efter",
   "table.total": "{count} i listan",
 
-  "targets.title": "Sätt och bryt ner mål",
+  "targets.title": "Måltal",
 
   "unit.association": "{Association.one}",
   "unit.branch": "{Branch.one}",

@@ -208,7 +208,7 @@ def _check_remainder(reader: GoalReader, goal: Goal, unit: str, value: float) ->
         conflict = Conflict(
             "target_above_exceeded", "The target above is too small.", {"target": [message]}
         )
-        conflict.more["left"] = limit
+        conflict.more.update(goal=goal.key, left=limit)
         raise conflict
 
 

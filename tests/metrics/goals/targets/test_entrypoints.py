@@ -76,6 +76,7 @@ def test_party_target_is_divided_among_districts(client: Client) -> None:
     assigned = {child["unit"]: child["target"] for child in result["children"]}
     refused = client.request("PUT", f"{RECRUITED}/skane", {"target": assigned["skane"] + 1})
     assert (refused.status_code, refused.json()["left"]) == (409, assigned["skane"])
+    assert refused.json()["goal"] == "members_recruited"
     assert put_target(client, "skane", {"target": assigned["skane"] + 1, "force": True}) == 200
 
     shown = client.get("/goals/members_recruited/breakdown?year=2027").json()

@@ -8,7 +8,8 @@ import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, deadEnd, empty, facts, page, phoneLink, rows, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { isMeasured, mainGoals, notMeasured } from "../../../subjects/goals/goal_card.js";
+import { isMeasured, notMeasured } from "../../../subjects/goals/goal_card.js";
+import { mainGoals } from "../../../subjects/goals/main_goals.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { formatNumber } from "../../../texts/formats.js";
 import { FIRST_LEADER, ROLES, roleTitle } from "../../../texts/roles.js";
@@ -90,6 +91,7 @@ function belowCard(undone) {
  */
 function details(code, session) {
   const board = load(() => get("/metrics/goals", { query: { unit: code } }));
+  const goals = mainGoals(board);
   const need = load(() => get("/membership/units/{code}/support-need", { path: { code } }));
   const officers = load(() => getOfficers(code));
   const agreements = agreementList(code, session);
@@ -103,7 +105,7 @@ function details(code, session) {
   const agreementCard = () => card({ title: t("units.list.agreements") }, agreements());
   /** @param {Access["PlacedUnit"]} shown */
   const measured = (shown) => html`
-    ${part(board, mainGoals)}
+    ${part(board, goals.view)}
     <div class="columns">
       ${card(
         { title: t("units.state") },

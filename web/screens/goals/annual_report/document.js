@@ -6,7 +6,6 @@ import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { bar } from "../../../parts/layout.js";
 import { logoImage, organisation } from "../../../parts/organisation.js";
-import { carriedNote, formatValue, targetText } from "../../../subjects/goals/goal_card.js";
 import { capitalise, compareTexts, formatDate, formatDay } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
 import { t } from "../texts/index.js";
@@ -51,8 +50,7 @@ const isOver = ({ as_of }) => as_of.endsWith("-12-31");
 /** @param {Goal} goal */
 const headline = (goal) => html`<div data-goal=${goal.key}>
   <b>${translate(goal.name)}</b>
-  <p><span class="large">${result(goal)}</span>
-    ${goal.target ? t(targetText(goal), { target: formatValue(goal, goal.target) }) : nothing}${carriedNote(goal.carried_from)}</p>
+  <p class="large">${result(goal)}</p>
   ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${status(goal)}</div>`;
 
 /** @param {AnnualReport} report */

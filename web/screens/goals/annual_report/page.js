@@ -2,7 +2,7 @@
 
 /** @import { Content, Context, Screen } from "../../../types.js" */
 import { get, getAll, put } from "../../../api/client.js";
-import { addressWith } from "../../../parts/address.js";
+import { addressOf, addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
@@ -56,6 +56,7 @@ export default function reportScreen(context) {
   const askedYear = Number.parseInt(query.get("year") || String(thisYear()), 10);
   if (!(askedYear >= 2000 && askedYear <= 2100)) return () => deadEnd(t("goals.no_year"));
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
+  const back = { label: t("goals.all"), address: addressOf("/goals", { year: query.get("year") }) };
   const yearMenu = loadYearMenu();
   const asked = Number(query.get("from"));
   const since = Number.isInteger(asked) && asked >= 2000 && asked < askedYear ? asked : askedYear;
@@ -80,7 +81,7 @@ export default function reportScreen(context) {
       : nothing;
     const years = yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
     return page(
-      { title: t("goals.title"), tabTitle, actions },
+      { title: t("annual_report.title"), tabTitle, back, actions },
       html`<div class="buttons">${years}${periodMenu(yearMenu.first(), first_year, year)}</div>
         ${part(loaded, content)}`,
     );

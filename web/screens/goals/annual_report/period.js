@@ -3,7 +3,7 @@
 /** @import { Goal, AnnualReport } from "./tables.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
-import { carriedNote, formatValue, lapseNote, targetText } from "../../../subjects/goals/goal_card.js";
+import { formatValue, lapseNote } from "../../../subjects/goals/goal_card.js";
 import { translate } from "../../../texts/language.js";
 import { t } from "../texts/index.js";
 import { hasResult, isBrief, result, section, status, table } from "./tables.js";
@@ -37,12 +37,7 @@ export function periodMenu(earliest, chosen, year) {
 }
 
 /** @param {Goal | undefined} goal */
-function resultOfYear(goal) {
-  if (!goal) return "";
-  const value = formatValue(goal, goal.target);
-  const target = t(targetText(goal), { target: value });
-  return html`${result(goal)}${goal.target ? html`<small>${target}</small>${carriedNote(goal.carried_from)}` : nothing}${lapseNote(goal)}<div>${status(goal)}</div>`;
-}
+const resultOfYear = (goal) => (goal ? html`${result(goal)}${lapseNote(goal)}<div>${status(goal)}</div>` : "");
 
 /** Only what is counted anew each year has a sum. @param {Goal[]} years */
 function sumOf(years) {

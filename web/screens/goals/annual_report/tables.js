@@ -6,11 +6,12 @@ import { bar } from "../../../parts/layout.js";
 import {
   carriedNote,
   definitionOf,
-  formatTarget,
+  figure,
   formatValue,
   isOffer,
   labelOf,
   lapseNote,
+  mustExceed,
   statusTag,
   waitingLabel,
 } from "../../../subjects/goals/goal_card.js";
@@ -66,13 +67,27 @@ export function table(labels, rows, look = "") {
 /** @type {(name: string, meaning: string) => Content} */
 const defined = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${meaning}</small>` : nothing}`;
 
-/** @param {Goal} goal */
+/** Says why a goal has no result. @param {Goal} goal */
+function missingResult(goal) {
+  if (goal.status === "not_reported") return t("annual_report.not_reported");
+  if (goal.status === "not_measured") return t("goals.state.not_measured");
+  if (goal.split.waiting) return waitingLabel(goal);
+  return t(goal.wave ? "goals.too_few_answers" : "annual_report.nobody_due");
+}
+
+/** A target that has no result beside it: `27`, `more than 27` or `at most 27`. @param {Goal} goal */
+function loneTarget(goal) {
+  const target = formatValue(goal, goal.target);
+  if (goal.kind === "ceiling") return t("goals.at_most", { target });
+  return mustExceed(goal) ? t("goals.above", { target }) : target;
+}
+
+/** A goal's result and target. @param {Goal} goal */
 export function result(goal) {
-  if (goal.status === "not_reported") return notReported();
-  if (goal.status === "not_measured") return soft(t("goals.state.not_measured"));
-  if (goal.value === null && goal.split.waiting) return soft(waitingLabel(goal));
-  if (goal.value === null) return soft(t(goal.wave ? "goals.too_few_answers" : "annual_report.nobody_due"));
-  return html`<b>${formatValue(goal, goal.value)}</b>`;
+  const carried = carriedNote(goal.carried_from);
+  if (hasResult(goal)) return html`${figure(goal)}${carried}`;
+  const target = goal.target ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${carried}` : nothing;
+  return html`${soft(missingResult(goal))}${target}`;
 }
 
 /** What a share is a share of. @param {Goal} goal */
@@ -92,20 +107,18 @@ export const status = ({ status, value, target, provisional }) =>
   status === "not_reported" || value === null ? "" : statusTag({ status, value, target, provisional });
 
 /** @param {Goal} goal */
-function target(goal) {
-  const own = goal.local_target && `${t("goals.local_target")} ${formatValue(goal, goal.local_target)}`;
-  return html`${formatTarget(goal, goal.target)}
-    ${carriedNote(goal.carried_from)}${own ? html`<small>${own}</small>${carriedNote(goal.local_carried_from)}` : nothing}`;
-}
+const ownTarget = (goal) =>
+  goal.local_target
+    ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${carriedNote(goal.local_carried_from)}`
+    : nothing;
 
 /** @param {Goal[]} goals */
 export const goalTable = (goals) =>
   table(
-    [t("annual_report.measure"), t("goals.value"), t("goals.target"), t("annual_report.baseline"), t("goals.status")],
+    [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
       html`${defined(translate(goal.name), translate(goal.meaning))}${lapseNote(goal)}`,
-      html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${base(goal)}`,
-      target(goal),
+      html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${base(goal)}${ownTarget(goal)}`,
       formatValue(goal, goal.baseline),
       status(goal),
     ]),

@@ -98,11 +98,21 @@ function directMembers({ children }, members) {
   return html`<p class="ds-alert" data-color="info">${t("targets.direct_members", { count: direct, members })}</p>`;
 }
 
+/** Says whether the parts add up to the target. @param {number} remainder */
+export function describeRemainder(remainder) {
+  if (!remainder) return t("targets.divided");
+  return t(remainder > 0 ? "targets.left" : "targets.over", { rest: formatNumber(Math.abs(remainder)) });
+}
+
 /** @param {number} remainder */
-export function remainderTag(remainder) {
-  const rest = formatNumber(Math.abs(remainder));
-  if (!remainder) return tag(t("targets.divided"), "success");
-  return remainder > 0 ? tag(t("targets.left", { rest }), "warning") : tag(t("targets.over", { rest }), "danger");
+const remainderTag = (remainder) =>
+  tag(describeRemainder(remainder), remainder ? (remainder > 0 ? "warning" : "danger") : "success");
+
+/** A breakdown by members misleads while some of them are missing. @param {Metrics["RegisterResponse"]} register */
+function registerWarning({ members, branches, branches_without_members: count }) {
+  if (members && !count) return nothing;
+  const text = members ? t("targets.incomplete", { count, branches }) : t("targets.no_members");
+  return html`<p class="ds-alert" data-color="warning">${text}</p>`;
 }
 
 class Editor {
@@ -193,8 +203,5 @@ export function breakdownCard(view, key) {
   const editor = new Editor(view, key);
   const stored = load(() => get(ADDRESS, { path: editor.draft.path }));
   return (/** @type {Metrics["TargetsResponse"]} */ { register }) =>
-    card(
-      {},
-      part(stored, (shown) => editor.view(shown, register.members)),
-    );
+    card({}, html`${registerWarning(register)}${part(stored, (shown) => editor.view(shown, register.members))}`);
 }

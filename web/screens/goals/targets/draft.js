@@ -2,7 +2,7 @@
 
 /** @import { View } from "../../../subjects/goals/target_links.js" */
 import { post, put } from "../../../api/client.js";
-import { MAX_TARGET } from "./forms.js";
+import { MAX_TARGET } from "./changes.js";
 
 /** @typedef {Metrics["BreakDownResponse"]} Breakdown */
 /** @typedef {Metrics["PartResponse"]} Part */

@@ -1,6 +1,6 @@
 /** Who changed which target or baseline. */
 
-/** @import { Target } from "./forms.js" */
+/** @import { Target } from "./changes.js" */
 /** @import { View } from "../../../subjects/goals/target_links.js" */
 import { get } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";

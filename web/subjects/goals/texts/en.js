@@ -1,15 +1,19 @@
 /** The English texts that only `subjects/goals` uses. */
 
 export default {
-  "goals.all_counted": "Everything that has happened is counted. The figures update by themselves.",
-  "goals.above": "over {target}",
-  "goals.lag_unknown": "It is not known yet how current the figures are.",
+  "goals.curve":
+    "Chart: {name} from January until today, when the result is {value}. The goal's page has a table of the values.",
+  "goals.election_year": "{year}, an election year",
+  "goals.expected_so_far": "Expected",
+  "goals.in_year": "in {year}",
   "goals.lagging": "The figures lag behind by {seconds} s.",
   "goals.carried_over": "Carried over from {year}",
-  "goals.mark": "The line shows where you should be today",
+  "goals.months": "Chart: {name} in each month since January {year}. The goal's page has a table of the values.",
   "goals.not_measured":
     "Samtal counts no members or activity for this unit. What is done locally counts in each {branch.one}.",
-  "goals.none_due": "A member is counted in the year in which their offer is due.",
+  "goals.of": "of {target}",
+  "goals.of_at_most": "of at most {target}",
+  "goals.of_more_than": "of more than {target}",
   "goals.pause": "Pause the updates",
   "goals.paused": "The updates are paused.",
   "goals.real_change": "{points} percentage points, a real change",
@@ -89,5 +93,5 @@ export default {
       "{count} lapsed memberships are not included yet, but are added when the number is compared with the target.",
   },
   "goals.not_yet_late": "Can still be called in time",
-  "units.break_down": "Break the goals down",
+  "units.break_down": "Divide the targets",
 };

@@ -1,15 +1,19 @@
 /** The Swedish texts that only `subjects/goals` uses. */
 
 export default {
-  "goals.all_counted": "Allt som har hänt är räknat. Siffrorna uppdateras av sig själva.",
-  "goals.above": "över {target}",
-  "goals.lag_unknown": "Hur färska siffrorna är vet vi inte än.",
+  "goals.curve":
+    "Diagram: {name} från januari till i dag, då resultatet är {value}. Målets sida har värdena i en tabell.",
+  "goals.election_year": "{year}, ett valår",
+  "goals.expected_so_far": "Väntat hittills",
+  "goals.in_year": "under {year}",
   "goals.lagging": "Siffrorna släpar efter med {seconds} s.",
   "goals.carried_over": "Gäller vidare från {year}",
-  "goals.mark": "Strecket visar var ni bör ligga i dag",
+  "goals.months": "Diagram: {name} per månad sedan januari {year}. Målets sida har värdena i en tabell.",
   "goals.not_measured":
     "Samtal räknar inte medlemmar eller verksamhet för den här enheten. Det som görs lokalt räknas i varje {branch.one}.",
-  "goals.none_due": "En medlem räknas det år då erbjudandet senast ska ges.",
+  "goals.of": "av {target}",
+  "goals.of_at_most": "av högst {target}",
+  "goals.of_more_than": "av mer än {target}",
   "goals.pause": "Pausa uppdateringen",
   "goals.paused": "Uppdateringen är pausad.",
   "goals.real_change": "{points} procentenheter, säker förändring",
@@ -88,5 +92,5 @@ export default {
     other: "{count} förfallna medlemskap ingår inte än, men läggs till när antalet jämförs med målet.",
   },
   "goals.not_yet_late": "Kan ännu ringas i tid",
-  "units.break_down": "Bryt ner målen",
+  "units.break_down": "Fördela måltalen",
 };

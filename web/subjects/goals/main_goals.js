@@ -1,13 +1,24 @@
-/** The main goals as large figures with their curves, and the line about the past week. Both follow the goal board. */
+/** The main goals as large figures with their curves, and what they have gained in the past week. */
 
 /** @import { Resource } from "../../parts/loading.js" */
-/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Board, Goal } from "./goal_card.js" */
 import { get } from "../../api/client.js";
 import { html, nothing, svg } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
-import { formatValue, goalCard, isBehind, isShare, isSum, nameOf, targetText } from "../../subjects/goals/goal_card.js";
-import { lagNotice, loadFollowing } from "../../subjects/goals/live_board.js";
 import { formatNumber } from "../../texts/formats.js";
+import {
+  carriedNote,
+  figure,
+  formatValue,
+  goalBar,
+  goalLink,
+  isBehind,
+  isSum,
+  lapseNote,
+  nameOf,
+  statusTag,
+} from "./goal_card.js";
+import { freshnessNotice, loadFollowing } from "./live_board.js";
 import { isEarlyInYear, monthBars, shortMonth } from "./months.js";
 import { t } from "./texts/index.js";
 
@@ -26,7 +37,7 @@ const WORDED = /** @type {const} */ (["recruited", "conversations", "activities"
  * @returns {Promise<Point[]>}
  */
 async function readPoints(board, { key, kind }) {
-  if (kind === "panel") return [];
+  if (kind === "panel" || board.as_of < `${board.year}-01-01`) return [];
   const from = `${isSum({ kind }) && isEarlyInYear(board.as_of) ? board.year - 1 : board.year}-01-01`;
   // In a day, too few offers are due to give a share.
   const step = kind === "share" ? "month" : "day";
@@ -82,33 +93,38 @@ function curve(board, goal, points) {
   const expected = formatValue(goal, isSum(goal) ? Math.round(goal.expected ?? 0) : goal.expected);
   return html`
     <svg class="curve" data-tone=${tone} viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img"
-      aria-label=${t("overview.curve", { name: nameOf(goal.key), value: formatValue(goal, goal.value) })}>
+      aria-label=${t("goals.curve", { name: nameOf(goal.key), value: formatValue(goal, goal.value) })}>
       <path class="area" d="${line}V${HEIGHT}H${start.x}Z" />
       ${pace ? svg`<path class="pace" d=${pace} />` : nothing}
       <path class="line" d=${line} /><path class="now" d="M${end.x} ${end.y}h0.01" />
     </svg>
     <p class="axis soft"><span aria-hidden="true">${month("01-01")}</span>
-      ${pace ? html`<span class="pace">${t("overview.expected")}: <b>${expected}</b></span>` : nothing}
+      ${pace ? html`<span class="pace">${t("goals.expected_so_far")}: <b>${expected}</b></span>` : nothing}
       <span aria-hidden="true">${month("12-01")}</span></p>`;
 }
 
-/**
- * Words a count's target as `of 463`, and adds the year if one is given. Shares and upper limits keep their usual words.
- * @type {(goal: Goal, year: number | null) => string | undefined}
- */
-function targetWords(goal, year) {
-  if (isShare(goal)) return undefined;
-  const usual = targetText(goal);
-  const key = usual === "goals.at_most" ? usual : usual === "goals.of_target" ? "overview.of" : "overview.of_more_than";
-  const target = goal.target === null ? "" : t(key, { target: formatValue(goal, goal.target) });
-  return year ? `${target} ${t("overview.in_year", { year: String(year) })}`.trim() : target;
+/** @type {(board: Board, goal: Goal, points: Resource<Point[]>) => unknown} */
+function goalCard(board, goal, points) {
+  const bars = monthBars(board, goal, points.value ?? []);
+  const chart = bars ?? (points.value ? curve(board, goal, points.value) : part(points, () => nothing));
+  const status = bars && goal.status === "too_early" ? nothing : statusTag(goal, { hasIcon: true });
+  const own = goal.local_target
+    ? html`<small>${t("goals.local_target")}: <b>${formatValue(goal, goal.local_target)}</b></small>`
+    : nothing;
+  return html`<section class="card goal goal-card" data-goal=${goal.key}>
+    <div class="heading"><h2>${goalLink(board, goal)}</h2>${status}</div>
+    <div class="values">
+      <div class="result">${figure(goal, bars ? board.year : null)}${carriedNote(goal.carried_from)}${own}</div>
+      ${chart ?? goalBar(goal)}${lapseNote(goal)}
+    </div>
+  </section>`;
 }
 
 /**
- * Returns the functions that draw the figures and word the past week.
+ * Returns the functions that draw the cards and word the past week.
  * @param {Resource<Board>} board
  */
-export function mainFigures(board) {
+export function mainGoals(board) {
   /** @type {Map<string, (state: unknown) => Resource<Point[]>>} */
   const series = new Map();
   /** @type {(shown: Board, goal: Goal) => Resource<Point[]>} */
@@ -119,28 +135,18 @@ export function mainFigures(board) {
   }
   /** @param {Board} shown */
   const goalsOf = (shown) => shown.goals.filter((goal) => goal.main);
-  /** @type {(shown: Board, goal: Goal) => unknown} */
-  function figure(shown, goal) {
-    const points = seriesOf(shown, goal);
-    const bars = monthBars(shown, goal, points.value ?? []);
-    const chart = bars ?? (points.value ? curve(shown, goal, points.value) : part(points, () => nothing));
-    const target = targetWords(goal, bars ? shown.year : null);
-    return goalCard(shown, goal, { chart, target, hasStatus: !bars || goal.status !== "too_early" });
-  }
-  /** @param {Board} shown */
-  function figures(shown) {
-    return html`<div class="columns main-goals">${goalsOf(shown).map((goal) => figure(shown, goal))}</div>
-      ${lagNotice(shown)}`;
-  }
   return {
-    view: () => html`<div class="figures">${part(board, figures)}</div>`,
+    /** @param {Board} shown */
+    view: (shown) => html`
+      <div class="columns main-goals">${goalsOf(shown).map((goal) => goalCard(shown, goal, seriesOf(shown, goal)))}</div>
+      ${freshnessNotice(shown)}`,
     /** Returns null while a figure is unknown, and if nothing has happened. */
     pastWeek() {
       const shown = board.value;
       const all = shown ? goalsOf(shown).map((goal) => ({ goal, points: seriesOf(shown, goal).value })) : [];
       const words = all.flatMap(({ goal, points }) => weekWords(goal, points ?? []));
       const isKnown = all.every(({ points }) => points);
-      return isKnown && words.length ? t("overview.past_week", { events: words.join(", ") }) : null;
+      return isKnown && words.length ? words.join(", ") : null;
     },
   };
 }

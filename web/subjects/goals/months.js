@@ -1,10 +1,10 @@
-/** Early in the year, the new year's few weeks say little, so the overview also shows the year before. */
+/** Early in the year, the new year's few weeks say little, so the main goals also show the year before. */
 
-/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Board, Goal } from "./goal_card.js" */
 import { html } from "../../parts/html.js";
-import { counterOf, formatValue, nameOf } from "../../subjects/goals/goal_card.js";
 import { formatDate } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { counterOf, formatValue, nameOf } from "./goal_card.js";
 import { t } from "./texts/index.js";
 
 /** Returns whether a day is in January or February. @param {string} day */
@@ -16,7 +16,7 @@ export const isEarlyInYear = (day) => day.slice(5, 7) <= "02";
  */
 export function describeYear(goal, year) {
   const isUnusual = counterOf(goal) === "conversations" && programme.elections?.years.includes(year);
-  return isUnusual ? t("overview.election_year", { year: String(year) }) : String(year);
+  return isUnusual ? t("goals.election_year", { year: String(year) }) : String(year);
 }
 
 /** @param {string} day */
@@ -46,7 +46,7 @@ export function monthBars({ year, as_of }, goal, points) {
       <title>${formatDate(month, { month: "long", year: "numeric" })}: ${formatValue(goal, value)}</title>
       <rect y="${100 - height}%" width="100%" height="120%" rx="4" /></svg>`;
   });
-  const label = t("overview.months", { name: nameOf(goal.key), year: String(year - 1) });
+  const label = t("goals.months", { name: nameOf(goal.key), year: String(year - 1) });
   return html`<div class="month-bars" role="img" aria-label=${label}>${bars}</div>
     <p class="axis soft"><span>${describeYear(goal, year - 1)}: <b>${formatValue(goal, total)}</b></span>
       <span aria-hidden="true">${shortMonth(as_of)}</span></p>`;

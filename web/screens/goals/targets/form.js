@@ -1,0 +1,187 @@
+/** All of a unit's targets for a year, in one form. A reader who may not change them gets the same table without fields. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Resource } from "../../../parts/loading.js" */
+/** @import { View } from "../../../subjects/goals/target_links.js" */
+/** @import { Content } from "../../../types.js" */
+/** @import { Settings, Target } from "./changes.js" */
+/** @import { Rights } from "./rights.js" */
+import { get } from "../../../api/client.js";
+import { addressWith } from "../../../parts/address.js";
+import { redraw } from "../../../parts/drawing.js";
+import { Form } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card } from "../../../parts/layout.js";
+import { load } from "../../../parts/loading.js";
+import { carriedNote, formatValue, isShare, mustExceed, nameOf } from "../../../subjects/goals/goal_card.js";
+import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { formatNumber, thisYear } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
+import { t } from "../texts/index.js";
+import { describeRemainder } from "./breakdown.js";
+import { assigned, fromField, maxOf, saveGoals, toField } from "./changes.js";
+import { originNote } from "./origin.js";
+
+/** @typedef {"target" | "local_target"} Column */
+
+/** Whether a goal's target is decided each year. @param {Target} goal */
+const isYearly = ({ key, divisible }) => divisible || programme.goals[key]?.must_grow || programme.goals[key]?.main;
+
+/** A goal's name, and how its target is meant. @param {Target} goal */
+function labelOf(goal) {
+  const label = nameOf(goal.key);
+  if (isShare(goal)) return t("targets.in_per_cent", { label });
+  if (goal.kind === "ceiling") return t("targets.ceiling", { label });
+  return mustExceed(goal) ? t("targets.to_exceed", { label }) : label;
+}
+
+/** @type {(goal: Target, column: Column) => string} */
+const fieldName = ({ key }, column) => (column === "target" ? key : `own-${key}`);
+
+/**
+ * A target that follows from something else, such as the year before, starts empty so that it goes on following it.
+ * @type {(goal: Target, column: Column) => number | null}
+ */
+function startValue(goal, column) {
+  if (column === "local_target") return goal.local_target;
+  return goal.target_from === "programme" && goal.divisible ? goal.target : assigned(goal);
+}
+
+/** Says how much is left of the target above, if a target was refused as too large. @param {{more: Record<string, unknown>}} error */
+const explain = ({ more: { goal, left } }) =>
+  typeof left === "number"
+    ? t("targets.too_large", { goal: nameOf(String(goal)), rest: formatNumber(left) })
+    : undefined;
+
+export class TargetForm {
+  /** Whether something is typed but not saved. Leaving the page to divide a target would lose it. */
+  #isChanged = false;
+
+  /**
+   * @param {View} view
+   * @param {Rights} rights
+   * @param {Resource<Metrics["TargetsResponse"]>} targets
+   */
+  constructor(view, rights, targets) {
+    this.period = view;
+    this.rights = rights;
+    this.targets = targets;
+    /** @type {Column[]} */
+    this.columns = rights.hasLocal ? ["target", "local_target"] : ["target"];
+    this.lastYear = load(() => get("/metrics/goals", { query: { ...view, year: view.year - 1 } }));
+    this.background = button(t("targets.background"), addressWith({ list: "baselines" }), { variant: "tertiary" });
+    this.form = new Form({
+      fields: (fields) => this.#tables(fields),
+      save: (values) => this.#save(values),
+      secondary: this.background,
+      explain,
+    });
+  }
+
+  get #goals() {
+    return this.targets.value?.items ?? [];
+  }
+
+  /** @param {Column} column */
+  #isEditable(column) {
+    return column === "target" ? this.rights.canAssign : this.rights.canEdit;
+  }
+
+  /** @param {Column} column */
+  #heading(column) {
+    if (column === "local_target") return t("goals.local_target");
+    return t(this.rights.hasLocal ? "targets.assigned" : "targets.target");
+  }
+
+  /** @param {Values} values */
+  async #save(values) {
+    /** @type {[Target, Settings][]} */
+    const entered = [];
+    for (const goal of this.#goals) {
+      /** @type {Settings} */
+      const settings = {};
+      for (const column of this.columns.filter((each) => this.#isEditable(each)))
+        settings[column] = fromField(values, fieldName(goal, column), goal, startValue(goal, column));
+      entered.push([goal, settings]);
+    }
+    const outcome = await saveGoals(this.period, entered);
+    this.#isChanged = false;
+    return outcome;
+  }
+
+  /** @type {(goal: Target, column: Column, fields: Fields | null) => Content} */
+  #cell(goal, column, fields) {
+    if (!fields || !this.#isEditable(column)) return formatValue(goal, goal[column]);
+    const [name, label] = [fieldName(goal, column), `${this.#heading(column)}: ${labelOf(goal)}`];
+    const field = fields.declare(name, label, { apiNames: [`goals.${this.#goals.indexOf(goal)}.${column}`] });
+    const noteChange = () => {
+      this.#isChanged = true;
+      redraw();
+    };
+    return html`<input class="ds-input part" id=${field.id} name=${name} type="number" min="0" max=${maxOf(goal)}
+      autocomplete="off" .value=${String(toField(goal, startValue(goal, column)) ?? "")}
+      placeholder=${toField(goal, goal[column]) ?? nothing} aria-label=${label} aria-invalid=${field.isInvalid}
+      aria-describedby=${field.describedBy} @input=${noteChange}>${field.error}`;
+  }
+
+  /** The way to a target's breakdown, named by how far that has come. @param {Target} goal */
+  #division({ key, divisible, target, broken_down, remainder, parts_carried_from }) {
+    if (!divisible || !(target || broken_down)) return nothing;
+    const state = broken_down ? describeRemainder(remainder ?? 0) : null;
+    if (!this.rights.canEdit) return state && html`<span>${state}</span>`;
+    if (this.#isChanged) return html`<span class="soft">${t("targets.save_first")}</span>`;
+    const variant = state ? "tertiary" : "secondary";
+    const link = button(state ?? t("targets.break_down"), targetsAddress(this.period, key), {
+      variant,
+      about: nameOf(key),
+    });
+    return html`${link}${carriedNote(parts_carried_from)}`;
+  }
+
+  /** @param {Target} goal */
+  #notes(goal) {
+    const hasNone = !goal.target && programme.goals[goal.key]?.years_without_target.includes(this.period.year);
+    if (hasNone) return html`<small class="detail">${t("targets.year_without")}</small>`;
+    const carried = goal.carried_from ?? goal.local_carried_from;
+    return carried || !this.rights.canAssign ? carriedNote(carried) : originNote(goal);
+  }
+
+  /** @type {(goals: Target[], fields: Fields | null) => Content} */
+  #table(goals, fields) {
+    if (!goals.length) return nothing;
+    const year = String(this.period.year - 1);
+    const canDivide = Boolean(this.targets.value?.child_units);
+    /** @param {Target} goal */
+    const row = (goal) => html`<tr>
+      <th scope="row">${labelOf(goal)}${this.#notes(goal)}</th>
+      <td class="soft">${formatValue(goal, this.lastYear.value?.goals.find(({ key }) => key === goal.key)?.value ?? null)}</td>
+      ${this.columns.map((column) => html`<td>${this.#cell(goal, column, fields)}</td>`)}
+      ${canDivide ? html`<td class="division">${this.#division(goal)}</td>` : nothing}</tr>`;
+    return html`<table class="target-table">
+      <thead><tr>
+        <td></td><th scope="col">${this.period.year > thisYear() ? t("annual_report.year_so_far", { year }) : year}</th>
+        ${this.columns.map((column) => html`<th scope="col">${this.#heading(column)}</th>`)}
+        ${canDivide ? html`<td class="division"></td>` : nothing}
+      </tr></thead>
+      <tbody>${goals.map(row)}</tbody></table>`;
+  }
+
+  /** @param {Fields | null} fields */
+  #tables(fields) {
+    const others = this.#goals.filter((goal) => !isYearly(goal));
+    const hasError = others.some((goal) => this.columns.some((column) => fields?.errors.has(fieldName(goal, column))));
+    const folded = html`<details class="folded" ?open=${hasError}>
+      <summary>${t("targets.others")}</summary>${this.#table(others, fields)}</details>`;
+    return html`${this.#table(this.#goals.filter(isYearly), fields)}${others.length ? folded : nothing}`;
+  }
+
+  view() {
+    const { canEdit, canAssign, hasLocal } = this.rights;
+    if (!canEdit) return card({}, html`${this.#tables(null)}<div class="buttons">${this.background}</div>`);
+    const about = t(hasLocal ? "targets.about_local" : "targets.about_party");
+    return card(
+      {},
+      html`<p class="soft">${about} ${canAssign ? t("targets.default") : nothing}</p>${this.form.view()}`,
+    );
+  }
+}

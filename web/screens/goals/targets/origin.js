@@ -1,0 +1,11 @@
+/** Where a target comes from. */
+
+import { html, nothing } from "../../../parts/html.js";
+import { carriedNote } from "../../../subjects/goals/goal_card.js";
+import { t } from "../texts/index.js";
+
+/** Marks a target that nobody has set for this year. @param {Pick<Metrics["ListedTarget"], "target_from" | "carried_from">} goal */
+export function originNote({ target_from: origin, carried_from }) {
+  if (origin === "carried_over") return carriedNote(carried_from);
+  return origin && origin !== "set" ? html`<small class="detail">${t(`targets.from.${origin}`)}</small>` : nothing;
+}

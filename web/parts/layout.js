@@ -164,13 +164,14 @@ export const dateBadge = (when) => html`<time class="date" datetime=${when}>
 export const empty = (text, action) => html`<div class="empty"><p>${text}</p>${action}</div>`;
 
 /**
- * A bar that repeats a number in the text beside it. `share` is from 0 to 1.
+ * A bar that repeats a number in the text beside it. `mark` is a line on the bar. Both are shares of 1.
  * @param {number} share
- * @param {{isBehind?: boolean}} options
+ * @param {{mark?: number | undefined, isBehind?: boolean}} options
  */
-export const bar = (share, { isBehind } = {}) => html`
+export const bar = (share, { mark, isBehind } = {}) => html`
   <span class="bar ${isBehind ? "behind" : ""}">
     <span .style=${`width: ${Math.max(0, Math.min(share, 1)) * 100}%`}></span>
+    ${mark === undefined ? nothing : html`<i .style=${`left: ${Math.min(mark, 1) * 100}%`}></i>`}
   </span>`;
 
 /**

@@ -60,7 +60,7 @@ function otherGoals(board) {
   };
   const cards = [group("members"), group("learning"), group("organisation"), group("panel")].filter(Boolean);
   const half = Math.ceil(cards.length / 2);
-  return html`<div class="columns goal-groups">
+  return html`<div class="goal-groups">
     <div class="stack">${cards.slice(0, half)}</div><div class="stack">${cards.slice(half)}${otherFigures(board)}</div>
   </div>`;
 }

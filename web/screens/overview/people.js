@@ -6,10 +6,10 @@ import { addressOf } from "../../parts/address.js";
 import { html, nothing, svg } from "../../parts/html.js";
 import { card, countBars } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { isEarlyInYear } from "../../subjects/goals/months.js";
 import { readTopicCounts, topicBars } from "../../subjects/topics.js";
 import { addDays, formatDate, formatNumber, thisYear, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
-import { isEarlyInYear } from "./months.js";
 import { t } from "./texts/index.js";
 
 const MAX_DOTS = 200;

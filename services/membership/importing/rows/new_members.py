@@ -6,7 +6,6 @@ from infra.core.errors import Problem
 from infra.database import insert_ignore
 from infra.localisation import clock
 from services.membership.importing.findings import SKIP, Finding, Rejected
-from services.membership.importing.register_row import OWN_FIELDS
 from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
 from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
 from services.membership.member_details.identities import Matches, caller_unit, identity_indexes_of
@@ -62,11 +61,11 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
 
 
 def create_members(run: Run, rows: list[WorkingRow]) -> None:
+    memberships = [row.new_membership for row in rows if row.new_membership]
     if run.is_preview:
-        # The later stages need a member only for the row's OWN_FIELDS, such as its roles.
-        needed = [row for row in rows if any(getattr(row.values, name) for name in OWN_FIELDS)]
-        insert_ignore(run.session, Member, [row.member for row in needed if row.new_membership])
-    elif memberships := [row.new_membership for row in rows if row.new_membership]:
+        # The later stages need the members, but not their events or their search index.
+        insert_ignore(run.session, Member, [new.member for new in memberships])
+    elif memberships:
         store_new_memberships(run.session, run.vault, memberships)
         for row in rows:
             row.member_id = row.member.id

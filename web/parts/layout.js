@@ -175,20 +175,6 @@ export const bar = (share, { mark, isBehind } = {}) => html`
   </span>`;
 
 /**
- * A large count above a bar that shows how much of the target it is. `text` follows the count, as in "412 of 500".
- * @param {number} count
- * @param {number} target
- * @param {{text: Content, note?: Content}} words
- */
-export const progress = (count, target, { text, note }) => html`
-  <div>
-    <p class="progress-figures">
-      <span class="figure-large">${formatNumber(count)}</span> <b>${text}</b> <span class="soft">${note}</span>
-    </p>
-    ${bar(target ? count / target : 0)}
-  </div>`;
-
-/**
  * Numbers with bars on one scale.
  * @param {{label: string, count: number}[]} entries
  */
@@ -209,5 +195,4 @@ export const mailLink = (address) => html`<a href=${mailAddress(address)}>${addr
 export const phoneAddress = (number) => `tel:${encodeURIComponent(number).replace("%2B", "+")}`;
 
 /** @param {string} number */
-export const phoneLink = (number, text = formatPhone(number)) =>
-  html`<a class="nowrap" href=${phoneAddress(number)}>${text}</a>`;
+export const phoneLink = (number) => html`<a class="nowrap" href=${phoneAddress(number)}>${formatPhone(number)}</a>`;

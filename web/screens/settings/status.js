@@ -40,7 +40,7 @@ function describe({ name, state, time }, isDemo = false) {
   }
   if (name === "backup" && time) return t("status.backup.last", { time: formatInstant(time) });
   if (name === "certificate" && time) return t("status.certificate.until", { day: formatDay(time) });
-  return t(`status.${name}.well`);
+  return null;
 }
 
 /** @param {PartStatus} status */

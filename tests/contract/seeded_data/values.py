@@ -93,6 +93,8 @@ INSTEAD: dict[str, Any] = {
     "sphere": "party",
     "outgoing": [str(uuid4())],
     "sent_as": "summons",
+    "starts_on": str(RECENT),
+    "mode": "physical",
 }
 """Valid values for the optional request fields that are left out of `EXAMPLES`.
 

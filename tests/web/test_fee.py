@@ -97,7 +97,7 @@ def reinstate(page: Page, system: System, treasurer: Member) -> None:
     sign_in_again(page, treasurer)
     page.goto("/fees?list=ended")
     page.get_by_role("row", name=NAME).get_by_role("button").click()
-    expect(page.get_by_text(f"{NAME} har betalat och står nu")).to_be_visible()
+    expect(page.get_by_text(f"{NAME} har betalat. Vill du")).to_be_visible()
     page.locator(".notice").get_by_role("button", name="Återställ").click()
     expect(page.get_by_text(f"{NAME} är medlem igen.")).to_be_visible()
     wait_for_mail(system, EMAIL, "du är medlem igen")

@@ -80,7 +80,7 @@ export default {
   "fees.recorded": "{name} has paid until {day}.",
   "fees.reinstate": "Reinstate",
   "fees.reinstated": "{name} is a member again.",
-  "fees.awaits": "{name} has paid, and is now on the list “To reinstate”.",
+  "fees.awaits": "{name} has paid. Do you want to reinstate the membership?",
   "fees.to_reinstate_about":
     "These people have paid after their membership was ended as unpaid. Reinstating restores it without a gap.",
   "fees.removed": "{name} no longer has a recorded payment.",

@@ -81,7 +81,7 @@ export default {
   "fees.recorded": "{name} har betalat till {day}.",
   "fees.reinstate": "Återställ",
   "fees.reinstated": "{name} är medlem igen.",
-  "fees.awaits": "{name} har betalat och står nu i listan ”Att återställa”.",
+  "fees.awaits": "{name} har betalat. Vill du återställa medlemskapet?",
   "fees.to_reinstate_about":
     "De här personerna har betalat efter att medlemskapet avslutades som obetalt. Återställer du det gäller det utan avbrott.",
   "fees.removed": "{name} har inte längre någon registrerad betalning.",

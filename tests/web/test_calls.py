@@ -210,6 +210,12 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
         lambda route: route.continue_(url=route.request.url.replace("limit=50", "limit=2")),
     )
     sign_in(page, embedded, unit="gotland", paid_until=str(today()))
+    page.goto("/")
+    line = page.get_by_role("link", name="Börja ringa")
+    count = line.get_attribute("data-count")
+    line.click()
+    expect(page.get_by_role("button", name=f"Lista: Era att ringa ({count})")).to_be_visible()
+
     page.goto("/calls?list=fees")
     expect(page.get_by_text("Visar 2 av 3")).to_be_visible()
     press_last(page, "Visa fler")
@@ -250,6 +256,8 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
     expect(page.locator(".shortcuts a[href='/calls']")).to_have_attribute("data-count", "3")
     expect(row_with(page, "Alex Avgift")).to_contain_text("Obetald avgift")
     check_accessibility(page)
+    press_last(page, "Ring nästa")
+    expect(page.get_by_role("dialog", name="Nora Nykvist")).to_contain_text("Välkomstringning")
 
 
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:

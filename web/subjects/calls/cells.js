@@ -122,10 +122,16 @@ function mainReason(person) {
   const about =
     fee(person) ?? (member?.joined_on ? t("calls.member_since", { day: formatDay(member.joined_on) }) : null);
   if (member?.welcome_due_on) return { text: t("calls.welcome_call"), deadlines: [member.welcome_due_on], about };
+  if (member?.fee_due_on) return { text: t("calls.fee_due"), about };
   const deadlines = missingSteps(person).map((step) => member?.[step]?.due_on);
-  if (member?.fee_due_on && !deadlines.length) return { text: t("calls.fee_due"), about };
   return { text: t("calls.reason.offer"), deadlines, about };
 }
+
+/** Returns why a new member is due for a call. Other reasons are told by the wishes and the fee. @param {Person} person */
+export const newcomerReason = (person) =>
+  !person.member?.left && (person.member?.welcome_due_on || missingSteps(person).length)
+    ? mainReason(person).text
+    : null;
 
 /** @param {Person} person */
 function reason(person) {

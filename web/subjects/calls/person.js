@@ -13,7 +13,7 @@ import { act, askAndAct, report } from "../../parts/notice.js";
 import { formatDay } from "../../texts/formats.js";
 import { inviteToActivity, inviteToCourse } from "../members/invite.js";
 import { CallForm } from "./call_form.js";
-import { COLUMNS, nameOf } from "./cells.js";
+import { COLUMNS, nameOf, newcomerReason } from "./cells.js";
 import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";
 import { readMentors } from "./mentors.js";
 import { textMessageLink } from "./text_message.js";
@@ -103,6 +103,7 @@ function details(person) {
   const { phone, email } = person.contact ?? {};
   const columns = [COLUMNS.wishes, COLUMNS.joined, COLUMNS.fee];
   return facts([
+    [t("calls.reason"), person.do_not_call ? null : newcomerReason(person)],
     [t("calls.phone"), phone && (person.do_not_call ? phone : html`${phoneLink(phone)}${textMessageLink(person)}`)],
     [t("calls.email"), email && (person.email_bounced ? email : mailLink(email))],
     ...columns.map(({ label, cell }) => /** @type {[string, unknown]} */ ([label, cell(person)])),

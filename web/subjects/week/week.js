@@ -127,7 +127,8 @@ const placeOf = ({ branches = [] }) =>
 function listOf(thing) {
   const [{ kind }, place] = [thing, placeOf(thing)];
   if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
-  if (kind.startsWith("call_")) return addressOf("/calls", place);
+  // Above the branches, the call list opens with exactly the calls that are passed up.
+  if (kind.startsWith("call_")) return addressOf("/calls");
   if (kind === "end_lapses") return addressOf("/fees", { ...place, list: "lapsed" });
   if (kind === "reinstate_members") return addressOf("/fees", { ...place, list: "to_reinstate" });
   if (kind === "decide_applications") return addressOf("/applications", place);
@@ -175,7 +176,7 @@ async function openActivityForm(unit, isAnnualMeeting) {
 export function opener(thing, unit, isMain) {
   const { kind, count = 0, others = 0, branches = [] } = thing;
   const list = listOf(thing);
-  const isWholeList = list && (branches.length < 2 || kind === "support_branches");
+  const isWholeList = list && (branches.length < 2 || kind === "support_branches" || kind.startsWith("call_"));
   return button(t(`week.action.${kind}`), list ?? actionOf(thing, unit), {
     variant: isMain ? "primary" : "secondary",
     about: titleOf(thing),

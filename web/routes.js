@@ -364,6 +364,7 @@ const TRAINING = {
       help: "officers/courses#plan-a-session",
       scope: "training:write",
       tab: "tab.sessions",
+      count: async (unit) => (await import("./screens/training/count.js")).countUnreported(unit),
       screen: () => import("./screens/training/sessions.js"),
     },
     {

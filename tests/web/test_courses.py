@@ -191,8 +191,11 @@ def test_unreported_session_is_noted_until_nobody_completed_it(
     expect(page.locator(".report")).to_contain_text("Möten: 0. Kurstillfällen: 1.")
     page.goto("/courses/sessions")
     expect(page.locator("main h2")).to_have_text(["Att bocka av", "Kommande", "Hållna"])
+    tab = page.locator("main > .tabs a", has_text="Tillfällen")
+    expect(tab).to_contain_text("1")
     click(page, "Bocka av")
     submit(page, "Ingen gick kursen", "ingen gick kursen")
+    expect(tab).to_have_text("Tillfällen")
     expect(page.locator("main h2")).to_have_text(["Kommande", "Hållna"])
 
 

@@ -15,7 +15,7 @@ from tests.support.branches import unused_branch
 from tests.support.panel import answered_wave
 from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.controls import expect_notice, follow, press
-from tests.web.menus import choose_more, open_place
+from tests.web.menus import choose_more
 from tests.web.own_installation import embedded
 from tests.web.steps.conversations import report_from_home
 
@@ -50,7 +50,7 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     page.context.clear_cookies()
     sign_in(page, embedded, "chair", unit)
     page.goto("/")
-    open_place(page, "Mål")
+    follow(page, "Ett annat mål ligger efter")
     conversations = page.locator("[data-goal=conversations]")
     expect(conversations.locator(".figure")).to_have_text("1 av 1")
     behind = page.locator("[data-goal]", has=page.get_by_text("Efter", exact=True))
@@ -63,11 +63,13 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     expect(target).to_have_value("10")
     expect(page.get_by_role("link", name="Fördela")).to_have_count(0)
     target.fill("50")
+    page.get_by_role("spinbutton", name="Eget mål: Avslutade kurser").fill("20")
     check_accessibility(page)
     press(page, "Spara")
     expect_notice(page, "Målen är sparade.")
     follow(page, "Alla mål")
     expect(conversations).to_contain_text("Eget mål: 50")
+    expect(page.locator("[data-goal=courses_completed]")).to_contain_text("Eget mål: 20")
 
 
 @pytest.mark.parametrize("locale", ["sv-SE", "en-GB"])
@@ -227,7 +229,7 @@ def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> N
     embedded.settle()
     page.emulate_media(color_scheme="dark")
     page.goto(with_token(embedded, "?goal=local_participation"))
-    expect(page.locator(".goal-card .figure")).to_have_text("0 % av 50 %")
+    expect(page.locator(".goal-card .figure")).to_have_text("0 % (mål 50 %)")
     page.get_by_text("Visa som tabell").click()
     latest = page.get_by_role("table", name="Omgångar").locator("tbody tr").first
     expect(latest.locator("[data-label=Svar]")).to_have_text("12")

@@ -55,7 +55,8 @@ function figures(goal) {
   return facts([
     [t("goals.target"), goal.target && origin !== nothing ? html`${format(goal.target)}${origin}` : null],
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
-    [t("goals.rate_needed"), format(goal.rate_needed)],
+    // A lower rate would be rounded to 0, as if nothing were left to do.
+    [t("goals.rate_needed"), (goal.rate_needed ?? 0) >= 0.05 ? format(goal.rate_needed) : null],
     [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
     [onTime, due ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) }) : null],
     [waitingLabel(goal), waiting ? formatNumber(waiting) : null],

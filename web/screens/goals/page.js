@@ -25,6 +25,7 @@ import {
   labelOf,
   nameOf,
   notMeasured,
+  ownTarget,
   statusTag,
 } from "../../subjects/goals/goal_card.js";
 import { freshnessNotice, loadBoard, pauseButton } from "../../subjects/goals/live_board.js";
@@ -47,7 +48,7 @@ function groupOf(goal) {
 
 /** @type {(board: Board, goal: Goal) => Content} */
 const goalLine = (board, goal) => html`<li class="goal" data-goal=${goal.key}>
-  <span>${goalLink(board, goal)} ${isBehind(goal) ? statusTag(goal) : nothing}</span>
+  <span>${goalLink(board, goal)} ${isBehind(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}</span>
   ${figure(goal)}${goalBar(goal)}${icon("chevron-right")}</li>`;
 
 /** One line for each goal that is not a main goal. @param {Board} board */

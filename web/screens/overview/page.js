@@ -5,10 +5,10 @@ import { get } from "../../api/client.js";
 import { isKept } from "../../parts/address.js";
 import { cover } from "../../parts/cover.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
-import { html } from "../../parts/html.js";
-import { helpButton, page } from "../../parts/layout.js";
+import { html, nothing } from "../../parts/html.js";
+import { helpButton, page, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
+import { appliesTo, goalAddress, isBehind, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
 import { loadBoard } from "../../subjects/goals/live_board.js";
 import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { loadWeek } from "../../subjects/week/week.js";
@@ -66,6 +66,14 @@ function loadBanner(context, isOwn) {
   };
 }
 
+/** Without this, three good cards would suggest that every goal is on pace. @param {Metrics["BoardResponse"]} board */
+function othersBehind(board) {
+  const count = board.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal)).length;
+  if (!count) return nothing;
+  const label = tag(t("overview.others_behind", { count }), "warning", "clock");
+  return html`<a class="others-behind" href=${goalAddress(board)}>${label}</a>`;
+}
+
 /** @type {Screen} */
 export default function overview(context) {
   const { session, unit, query } = context;
@@ -90,7 +98,7 @@ export default function overview(context) {
   const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
     const cards = {
-      figures: html`<div class="figures">${part(board, figures.view)}</div>`,
+      figures: html`<div class="figures">${part(board, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
       week: things?.(),
       support: support?.(),
       coming: coming?.(),

@@ -1,5 +1,5 @@
 /** @import { Unit } from "../../types.js" */
-import { get } from "../../api/client.js";
+import { get, getAll } from "../../api/client.js";
 import { OWED_KINDS } from "./kinds.js";
 
 /** Returns the length of each list on `/courses`. @param {Training["SummaryResponse"]} summary */
@@ -8,3 +8,7 @@ export const countsOf = ({ open, overdue, offered }) => ({ owed: open + overdue,
 /** Returns how many members the first list has. @param {Unit} unit */
 export const count = async (unit) =>
   countsOf(await get("/training/obligations/summary", { query: { unit: unit.code, kind: OWED_KINDS[0] } })).owed;
+
+/** Returns how many sessions wait to be recorded. @param {Unit} unit */
+export const countUnreported = async (unit) =>
+  (await getAll("/training/sessions", { query: { unit: unit.code, stage: "unreported" } })).length;

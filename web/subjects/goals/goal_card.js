@@ -136,15 +136,23 @@ export function formatValue(goal, value) {
 export const carriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
+/** A unit's own target, if it has set one. @param {Goal} goal */
+export const ownTarget = (goal) =>
+  goal.local_target
+    ? html`<small class="nowrap">${t("goals.local_target")}: <b>${formatValue(goal, goal.local_target)}</b></small>`
+    : nothing;
+
 /** Whether a result must be higher than the target, and not only reach it. @param {{key: string}} goal */
 export const mustExceed = ({ key }) => Boolean(programme.goals[key]?.must_exceed || programme.goals[key]?.must_grow);
 
 /** @typedef {Pick<Goal, "kind" | "value" | "target"> & {key: string}} Figure */
 
-/** `of 23`, `of more than 27` or `of at most 7`. That a share is out of 100 % goes without saying. @param {Figure} goal */
+/** `of 23`, `of more than 27`, `of at most 7` or `(target 75%)`. A target of 100 % goes without saying. @param {Figure} goal */
 function targetWords(goal) {
   if (!goal.target || (isShare(goal) && goal.target === 1)) return "";
   const target = formatValue(goal, goal.target);
+  // "96% of 75%" would read as a share of a share.
+  if (isShare(goal)) return t("goals.share_target", { target });
   if (goal.kind === "ceiling") return t("goals.of_at_most", { target });
   return t(mustExceed(goal) ? "goals.of_more_than" : "goals.of", { target });
 }

@@ -16,6 +16,7 @@ import {
   isSum,
   lapseNote,
   nameOf,
+  ownTarget,
   statusTag,
 } from "./goal_card.js";
 import { freshnessNotice, loadFollowing } from "./live_board.js";
@@ -108,13 +109,10 @@ function goalCard(board, goal, points) {
   const bars = monthBars(board, goal, points.value ?? []);
   const chart = bars ?? (points.value ? curve(board, goal, points.value) : part(points, () => nothing));
   const status = bars && goal.status === "too_early" ? nothing : statusTag(goal, { hasIcon: true });
-  const own = goal.local_target
-    ? html`<small>${t("goals.local_target")}: <b>${formatValue(goal, goal.local_target)}</b></small>`
-    : nothing;
   return html`<section class="card goal goal-card" data-goal=${goal.key}>
     <div class="heading"><h2>${goalLink(board, goal)}</h2>${status}</div>
     <div class="values">
-      <div class="result">${figure(goal, bars ? board.year : null)}${carriedNote(goal.carried_from)}${own}</div>
+      <div class="result">${figure(goal, bars ? board.year : null)}${carriedNote(goal.carried_from)}${ownTarget(goal)}</div>
       ${chart ?? goalBar(goal)}${lapseNote(goal)}
     </div>
   </section>`;

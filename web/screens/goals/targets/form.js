@@ -159,7 +159,7 @@ export class TargetForm {
       ${canDivide ? html`<td class="division">${this.#division(goal)}</td>` : nothing}</tr>`;
     return html`<table class="target-table">
       <thead><tr>
-        <td></td><th scope="col">${this.period.year > thisYear() ? t("annual_report.year_so_far", { year }) : year}</th>
+        <td></td><th scope="col">${t("goals.value")} ${this.period.year > thisYear() ? t("annual_report.year_so_far", { year }) : year}</th>
         ${this.columns.map((column) => html`<th scope="col">${this.#heading(column)}</th>`)}
         ${canDivide ? html`<td class="division"></td>` : nothing}
       </tr></thead>

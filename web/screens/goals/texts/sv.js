@@ -14,7 +14,7 @@ export default {
   "goals.day": "Dag",
   "goals.download": "Ladda ned som kalkylark",
   "goals.downloaded": "Målen är nedladdade som kalkylark.",
-  "goals.expected": "Väntat i dag",
+  "goals.expected": "Förväntat i dag",
   "goals.file": "mal",
   "goals.group.learning": "Utbildning",
   "goals.group.members": "Medlemmar",
@@ -112,7 +112,7 @@ export default {
   "annual_report.year_so_far": "{year} hittills",
 
   "targets.about_local":
-    "Ert utfall jämförs med det tilldelade målet. Siktar ni på något annat visas ert eget mål bredvid.",
+    "Ert utfall jämförs med det tilldelade målet, som bestäms högre upp. Siktar ni på något annat skriver ni in ett eget mål, så visas båda.",
   "targets.about_party": "Spara måltalen, och fördela dem sedan på {district.other}.",
   "targets.assigned": "Tilldelat mål",
   "targets.background": "Utgångslägen och tidigare ändringar",

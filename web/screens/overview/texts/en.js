@@ -64,6 +64,7 @@ export default {
   "overview.imported": { one: "One imported member is left out.", other: "{count} imported members are left out." },
   "overview.compared_last_year": "Last year's result ({year}):",
   "overview.map": "Map of the progress on {name}. The list below has the same figures.",
+  "overview.others_behind": { one: "One other goal is behind", other: "{count} other goals are behind" },
   "overview.past_week": "The past week: {events}",
   "overview.path": "From prospect to active",
   "overview.topics": "What people bring up",

@@ -68,6 +68,7 @@ export default {
   },
   "overview.compared_last_year": "Förra årets resultat ({year}):",
   "overview.map": "Karta över läget för {name}. Listan nedanför har samma siffror.",
+  "overview.others_behind": { one: "Ett annat mål ligger efter", other: "{count} andra mål ligger efter" },
   "overview.past_week": "Senaste veckan: {events}",
   "overview.path": "Från intresserad till aktiv",
   "overview.topics": "Det här tar folk upp",

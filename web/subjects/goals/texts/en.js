@@ -18,6 +18,7 @@ export default {
   "goals.paused": "The updates are paused.",
   "goals.real_change": "{points} percentage points, a real change",
   "goals.resume": "Resume the updates",
+  "goals.share_target": "(target {target})",
   "goals.within_error": "{points} percentage points, within the margin of error",
   "goals.name.in_person": "Face to face",
   "goals.name.digital": "Online",

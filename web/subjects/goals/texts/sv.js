@@ -4,7 +4,7 @@ export default {
   "goals.curve":
     "Diagram: {name} från januari till i dag, då resultatet är {value}. Målets sida har värdena i en tabell.",
   "goals.election_year": "{year}, ett valår",
-  "goals.expected_so_far": "Väntat hittills",
+  "goals.expected_so_far": "Förväntat",
   "goals.in_year": "under {year}",
   "goals.lagging": "Siffrorna släpar efter med {seconds} s.",
   "goals.carried_over": "Gäller vidare från {year}",
@@ -18,6 +18,7 @@ export default {
   "goals.paused": "Uppdateringen är pausad.",
   "goals.real_change": "{points} procentenheter, säker förändring",
   "goals.resume": "Fortsätt uppdatera",
+  "goals.share_target": "(mål {target})",
   "goals.within_error": "{points} procentenheter, inom felmarginalen",
   "goals.name.in_person": "Öga mot öga",
   "goals.name.digital": "Digitalt",

@@ -118,6 +118,8 @@ def main() -> None:
     # default threshold, it took 14 % of startup time and 33 % of event counting time.
     gc.set_threshold(50_000, 20, 20)
     if sys.argv[1:2] == ["run"]:
+        # Nearly all that the imports create lives forever. The runner enables collection again.
+        gc.disable()
         # Libraries warn while they are imported. The log takes these records once it is set up.
         logging.captureWarnings(True)
         logging.getLogger().addHandler(BufferingHandler(capacity=1000))

@@ -5,14 +5,9 @@ import shutil
 import socket
 from collections.abc import Sequence
 
-from sqlalchemy import NullPool, create_engine
-from sqlalchemy.exc import DatabaseError
-
 from infra.config import Config
 from infra.core.errors import ConfigError, ObsoleteData
-from infra.database import migrate
 from infra.programme.current import PROGRAMME
-from samtal.installation.migrate import check_data
 
 MIN_FREE_MB = 100
 
@@ -29,8 +24,8 @@ def check(config: Config, services: Sequence[str]) -> None:
         )
     if config.embedded:
         check_home(config)
-        _check_schemas(config, services)
-        check_data(config, PROGRAMME, services)
+        if any(config.home.glob("*.db")):
+            _check_databases(config, services)
     _check_ports(config, services)
 
 
@@ -47,22 +42,29 @@ def check_home(config: Config) -> None:
         )
 
 
-def _check_schemas(config: Config, services: Sequence[str]) -> None:
+def _check_databases(config: Config, services: Sequence[str]) -> None:
+    # These imports are slow, and a new demo starts its services only after the check.
+    import sqlalchemy  # noqa: PLC0415
+
+    from infra.database import migrate  # noqa: PLC0415
+    from samtal.installation.migrate import check_data  # noqa: PLC0415
+
     for name in services:
         if not (config.home / f"{name}.db").exists():
             continue
         # A plain engine, since `Database` would change the file's mode and settings.
-        engine = create_engine(config.database(name), poolclass=NullPool)
+        engine = sqlalchemy.create_engine(config.database(name), poolclass=sqlalchemy.NullPool)
         try:
             with engine.connect() as connection:
                 state = migrate.state(connection, name)
-        except DatabaseError as error:
+        except sqlalchemy.exc.DatabaseError as error:
             raise ConfigError(
                 f"can't read {config.home / name}.db: {error.orig}. If it is damaged, move the "
                 "folder aside and run `samtal restore`."
             ) from error
         if state == "obsolete":
             raise ObsoleteData.of_folder(config.home)
+    check_data(config, PROGRAMME, services)
 
 
 def _check_ports(config: Config, services: Sequence[str]) -> None:

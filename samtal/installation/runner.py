@@ -78,6 +78,8 @@ class Runner:
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, self._request_stop)
         _raise_file_limit()
+        gc.freeze()
+        gc.enable()
         # A copy, since a service that refuses is removed while the next ones start.
         for container in [*self._containers]:
             self._start(container)

@@ -11,7 +11,6 @@ from infra.localisation import clock
 from infra.programme.tree import ROOT
 from samtal.client import Client, Refused
 from samtal.demo import separation, state
-from samtal.demo.progress import Progress
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 from samtal.installation import preflight
@@ -67,10 +66,10 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     try:
         with _services(settings, client, scale, seed) as process:
             if process is not None:
-                with Progress("Starting the services"):
-                    # This import is slow, so run it while the services are starting.
-                    import_module("samtal.demo.run")
-                    wait_until_ready(process, client, settings.home / LOG_FILE)
+                click.echo("Starting the services ...")
+                # This import is slow, so run it while the services are starting.
+                import_module("samtal.demo.run")
+                wait_until_ready(process, client, settings.home / LOG_FILE)
             separation.check_no_real_data(settings, client)
             is_right = _fill(client, scale, seed, exits=exits)
             if process is not None and not exits:

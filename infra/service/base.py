@@ -114,7 +114,7 @@ class Service(DeadLetters, UnitAccess):
         check_routes(cls)
 
     @classmethod
-    def prepare(cls, database: Database) -> None:
+    def prepare(cls, settings: Config, database: Database) -> None:
         """Startup hook: check or update the stored data against the party's configuration."""
 
     @classmethod

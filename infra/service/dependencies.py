@@ -80,7 +80,7 @@ class DatabaseProvider(Provider):
             with database.read_only() as session:
                 if not migrate.is_ready(session.connection(), database.service):
                     return False
-            self.container.service_cls.prepare(database)
+            self.container.service_cls.prepare(self.resources.settings, database)
             return True
         return False
 

@@ -8,6 +8,7 @@ from itertools import product
 
 from infra.domain.organisation.apportion import apportion
 from infra.domain.organisation.commitments import CATALOGUE
+from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from samtal.client import Client
 from samtal.demo import activities
@@ -17,6 +18,7 @@ from samtal.demo.state import PARTY_NAME
 from samtal.demo.story_events import Count, Request, Step, StoryEvent
 from services.access.demo.roles import DEMO_BRANCH
 
+FOUNDED_ON = date(1952, 1, 1)
 FEE_TEXT = "200 kr per kalenderår."
 COLOUR = "#b5122e"
 """The invented party is red, because the default colour is the teal that marks good results."""
@@ -45,17 +47,11 @@ ENDED_AFTER_DAYS = 30
 
 
 def units(plan: Plan) -> Iterator[StoryEvent]:
-    """Close the branches that the demo does not use, and add the demo branch's associations."""
-    codes = {branch.code for branch in plan.branches}
-    closing = {"on": plan.started_on, "open": False}
-    steps: list[Step] = [
-        Request("membership", f"/units/{unit.code}", closing, "PATCH")
-        for unit in plan.units
-        if unit.kind == "branch" and unit.code not in codes
-    ]
+    """Add the demo's branches and associations, and the party's settings."""
+    steps: list[Step] = [partial(_set_branches, plan)]
     for code, (name, _) in ASSOCIATIONS.items():
         body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}
-        steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
+        steps.append(Request("membership", "/units", {**body, "on": FOUNDED_ON}))
     yield StoryEvent(
         plan.started_on,
         [
@@ -67,6 +63,19 @@ def units(plan: Plan) -> Iterator[StoryEvent]:
             partial(_show_members, plan),
         ],
     )
+
+
+def _set_branches(plan: Plan, client: Client) -> None:
+    """Add the demo's branches. Close the others, which exist if `samtal run` made the folder."""
+    codes = {branch.code for branch in plan.branches}
+    is_open = {unit["code"]: unit["open"] for unit in client.pages("membership", "/units")}
+    for unit in PROGRAMME.units:
+        if unit.code in codes and unit.code not in is_open:
+            body = {key: getattr(unit, key) for key in ("name", "kind", "parent", "population")}
+            client.post("membership", "/units", {**body, "code": unit.code, "on": FOUNDED_ON})
+        elif unit.kind == "branch" and unit.code not in codes and is_open.get(unit.code):
+            closing = {"on": plan.started_on, "open": False}
+            client.call("membership", "PATCH", f"/units/{unit.code}", closing)
 
 
 def _name_party(client: Client) -> None:

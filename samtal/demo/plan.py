@@ -100,15 +100,11 @@ class Plan:
         return Random(":".join(map(str, (self.seed, *about))))
 
     @cached_property
-    def units(self) -> list[Unit]:
-        return list(PROGRAMME.units)
-
-    @cached_property
     def branches(self) -> list[Branch]:
         """The demo's branches, starting with the one that visitors sign in to."""
         members = self.scaled(MEMBERS)
         count = max(MIN_BRANCHES, round(members / MEMBERS_PER_BRANCH))
-        units = _in_order_of_founding(self.units)[:count]
+        units = _in_order_of_founding()[:count]
         weights = {
             unit.code: (unit.population or 0) * self.luck(unit.code) ** 2
             for unit in units
@@ -235,9 +231,9 @@ def election_day(year: int) -> date:
     return first + timedelta(days=(6 - first.weekday()) % 7 + 7)
 
 
-def _in_order_of_founding(units: list[Unit]) -> list[Unit]:
+def _in_order_of_founding() -> list[Unit]:
     """Order the branches for the demo: FEATURED, then each district's largest, then by size."""
-    branches = [unit for unit in units if unit.kind == "branch"]
+    branches = [unit for unit in PROGRAMME.units if unit.kind == "branch"]
     branches.sort(key=lambda unit: -(unit.population or 0))
     by_code = {unit.code: unit for unit in branches}
     largest: dict[str | None, str] = {}

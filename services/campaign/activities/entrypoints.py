@@ -5,6 +5,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.config import Config
 from infra.contracts.public_pages import (
     LIST_PUBLIC_ACTIVITIES,
     PublicActivities,
@@ -50,7 +51,7 @@ from services.campaign.annual_plans.templates import check_template
 
 class ActivityEntrypoints(Service):
     @classmethod
-    def prepare(cls, database: Database) -> None:
+    def prepare(cls, settings: Config, database: Database) -> None:
         with database.read_only() as session:
             if faults := kinds.find_faults(session, PROGRAMME):
                 raise ProgrammeError(PROGRAMME.folder, faults)

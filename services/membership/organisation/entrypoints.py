@@ -3,6 +3,7 @@ from functools import partial
 
 from sqlalchemy.orm import Session
 
+from infra.config import Config
 from infra.contracts.public_pages import GET_PUBLIC_DETAILS, PublicDetails, PublicDetailsRequest
 from infra.database import Database
 from infra.database.change_log import record_effects
@@ -63,9 +64,10 @@ from services.membership.register.own_pages.leaders import get_byline
 
 class OrganisationEntrypoints(EntrypointsBase):
     @classmethod
-    def prepare(cls, database: Database) -> None:
+    def prepare(cls, settings: Config, database: Database) -> None:
         with database.transaction() as session:
-            apply_programme(session, PROGRAMME)
+            # The demo adds its own branches, since their number depends on its scale.
+            apply_programme(session, PROGRAMME, adds_branches=not settings.is_demo)
             publish_notice(session)
             # Add the events to the feed now, because the other services must read them to become
             # ready.

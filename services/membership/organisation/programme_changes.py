@@ -63,7 +63,7 @@ class UnitChanges:
     removed: list[str] = field(default_factory=list)
 
 
-def apply_programme(session: Session, programme: Programme) -> None:
+def apply_programme(session: Session, programme: Programme, *, adds_branches: bool = True) -> None:
     """Update the stored units to match the list of units in the party's programme folder.
 
     Raises ProgrammeError, before any unit is changed, if `find_faults` reports a problem.
@@ -74,7 +74,7 @@ def apply_programme(session: Session, programme: Programme) -> None:
     applied = _read_applied(session)
     changes = _compare(tree, applied, programme.units)
     day = clock.today() if len(tree) else FIRST_DAY
-    insert_units(session, changes.new, day)
+    insert_units(session, [u for u in changes.new if adds_branches or u.kind != "branch"], day)
     for code, values in changes.updates.items():
         update_unit(session, get_unit(session, code), day, **values)
     for code, into in changes.merges.items():
@@ -117,13 +117,14 @@ def _read_applied(session: Session) -> AppliedProgramme:
 def _compare(tree: Tree, applied: AppliedProgramme, units: Sequence[ListedUnit]) -> UnitChanges:
     changes = UnitChanges()
     for unit in sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code)):
-        node = tree.get(unit.code)
+        node, last_row = tree.get(unit.code), applied.units.get(unit.code)
         if unit.merged_into is not None:
             if node is not None and node.open:
                 changes.merges[unit.code] = unit.merged_into
         elif node is None:
-            changes.new.append(unit)
-        elif values := _values_to_update(node, unit, applied.units.get(unit.code)):
+            if last_row != asdict(unit):  # Otherwise it is a branch that a demo left out.
+                changes.new.append(unit)
+        elif values := _values_to_update(node, unit, last_row):
             changes.updates[unit.code] = values
     missing = applied.units.keys() - {unit.code for unit in units}
     changes.removed = [code for code in sorted(missing) if (node := tree.get(code)) and node.open]

@@ -3,6 +3,7 @@ from typing import TypeVar, get_args, get_type_hints
 
 from sqlalchemy.orm import Session
 
+from infra.config import Config
 from infra.database import Database
 from infra.domain.organisation import units
 from infra.domain.organisation.held_roles import EndedData, RoleData, TermData
@@ -65,7 +66,7 @@ class CountingEntrypoints(Service):
     unit_history = VersionCache(load_history)
 
     @classmethod
-    def prepare(cls, database: Database) -> None:
+    def prepare(cls, settings: Config, database: Database) -> None:
         with database.transaction() as session:
             history = VersionCache(load_history).get(session, lock=True)
             add_increments(session, history, recount_commitments(session))

@@ -4,6 +4,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.config import Config
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row, rows_by_id
@@ -38,7 +39,7 @@ VisibleSession = Annotated[CourseSession, check_visible]
 
 class CourseEntrypoints(Service):
     @classmethod
-    def prepare(cls, database: Database) -> None:
+    def prepare(cls, settings: Config, database: Database) -> None:
         with database.read_only() as session:
             if faults := find_faults(session, PROGRAMME):
                 raise ProgrammeError(PROGRAMME.folder, faults)

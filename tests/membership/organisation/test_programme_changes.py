@@ -230,3 +230,13 @@ def test_fulfilled_commitment_cannot_change_yearly(small_database: Database, key
     faults = refusal(small_database, commitments={key: replace(before, yearly=not before.yearly)})
 
     assert list(faults) == [f"commitments.{key}.yearly"]
+
+
+def test_branches_that_a_demo_left_out_stay_out(empty: Database) -> None:
+    with empty.transaction() as session:
+        apply_programme(session, PROGRAMME, adds_branches=False)
+        change_unit(session, lock_tree(session), "gotland", UnitPatch(on=clock.today(), open=False))
+    apply(empty, units=PROGRAMME.units)
+    with empty.read_only() as session:
+        stored = {each.code for each in load_tree(session)}
+    assert stored == {unit.code for unit in PROGRAMME.units if unit.kind != "branch"}

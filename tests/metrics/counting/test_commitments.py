@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
@@ -129,7 +130,7 @@ def test_start_recounts_after_commitments_changed(
     monkeypatch.setitem(CATALOGUE, ONCE, replace(CATALOGUE[ONCE], levels=("party",)))
 
     for _ in range(2):
-        MetricsService.prepare(metrics.database)
+        MetricsService.prepare(Mock(), metrics.database)
         assert values(metrics, "SE", 2025, 2026) == [2, 0]
 
 

@@ -20,6 +20,7 @@ import requests
 from infra.config import DEMO_CALLER, DEMO_FILE, SERVICES
 from infra.localisation import clock
 from samtal.demo import voice
+from samtal.demo.plan import MIN_BRANCHES
 from services.access.demo.roles import DEMO_ROLES
 from tests.samtal.demo.plans import SMALL
 from tests.servers import free_ports
@@ -81,6 +82,18 @@ def home_of(running: ServiceProcess) -> Path:
 def test_address_is_printed_before_progress(interrupted: Path) -> None:
     output = (interrupted / "output").read_text("utf-8")
     assert output.index("Open Samtal: http://localhost:") < output.index("%  Members")
+
+
+def test_each_step_is_printed_once(interrupted: Path) -> None:
+    steps = [
+        line.split("%")[-1] for line in (interrupted / "output").read_text("utf-8").splitlines()
+    ]
+    assert len(steps) == len(set(steps))
+
+
+def test_demo_has_only_its_own_branches(filled: ServiceProcess) -> None:
+    branches = filled.call("GET", "membership", "/units?kind=branch").json()["items"]
+    assert [each["open"] for each in branches] == [True] * MIN_BRANCHES
 
 
 def test_complete_demo_is_not_filled_again(filled: ServiceProcess) -> None:

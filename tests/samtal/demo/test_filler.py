@@ -9,9 +9,10 @@ import pytest
 import requests
 
 from samtal.client import Refused
-from samtal.demo import filler
+from samtal.demo import filler, organisation
 from samtal.demo.progress import Progress
 from samtal.demo.story_events import BatchItem, Request, Stage, StoryEvent
+from tests.samtal.demo.plans import plan_of
 
 
 @pytest.fixture(autouse=True)
@@ -67,3 +68,14 @@ def test_conflict_is_skipped_but_server_error_is_raised() -> None:
     assert client.call.call_count == 2
     with pytest.raises(Refused):
         fill(Mock(call=Mock(side_effect=refusal(500))), event)
+
+
+def test_missing_branches_are_added_and_unused_ones_closed() -> None:
+    plan = plan_of(date(2026, 7, 1), 0.0005)
+    stored = {plan.demo.code: True, "0509": True, "0512": False}
+    client = Mock(pages=Mock(return_value=[{"code": c, "open": o} for c, o in stored.items()]))
+    (event,) = organisation.units(plan)
+    event.steps[0](client)
+    added = {call.args[2]["code"] for call in client.post.call_args_list}
+    assert added == {branch.code for branch in plan.branches[1:]}
+    assert [call.args[2] for call in client.call.call_args_list] == ["/units/0509"]

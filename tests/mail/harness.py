@@ -122,6 +122,9 @@ class FakeLookups:
             unreachable=[Unreachable(person_id=e, obstacle=why) for e, why in obstacles.items()],
         )
 
+    def party_name(self, default: str) -> str:
+        return default
+
     def welcome_occasion(self, source: str, unit: str) -> WelcomeOccasion:
         if source != "campaign" or self.details is None:
             return WelcomeOccasion(occasion=None)
@@ -170,12 +173,15 @@ class MailHarness:
         while prepare_messages(self.database, self.lookups):
             pass
 
-    def send(self) -> bool:
-        """Send all that may be tried. Returns False if the mail server or a service is down."""
+    def sender(self) -> Sender:
         reader = ContentReader(
             self.database, self.lookups, TREE, "https://samtal.party.example", "Partiet"
         )
-        sender = Sender(self.settings, self.database, reader, RateLimiter(self.settings.mail.rate))
+        return Sender(self.settings, self.database, reader, RateLimiter(self.settings.mail.rate))
+
+    def send(self) -> bool:
+        """Send all that may be tried. Returns False if the mail server or a service is down."""
+        sender = self.sender()
         while self._is_anything_due():
             if not sender.send_batch(PRIORITIES):
                 return False

@@ -263,16 +263,13 @@ def settle(session: Session, delivery: Delivery, state: str, reason: str | None)
 
 def settle_waiting(
     session: Session, where: ColumnElement[bool], state: str, reason: str | None
-) -> int:
-    """Give the waiting deliveries that match `where` a final state, without sending them.
-
-    Returns their number.
-    """
+) -> list[UUID]:
+    """Give the waiting deliveries that match `where` a final state, unsent. Returns their ids."""
     statement = update(Delivery).where(Delivery.state == "waiting", where)
-    ended = statement.values(state=state, reason=reason, secret=None).returning(Delivery.priority)
-    priorities = session.connection().scalars(ended).all()
-    SETTLED.labels(state).inc(sum(each != CODE for each in priorities))
-    return len(priorities)
+    ended = statement.values(state=state, reason=reason, secret=None)
+    rows = session.connection().execute(ended.returning(Delivery.id, Delivery.priority)).all()
+    SETTLED.labels(state).inc(sum(each.priority != CODE for each in rows))
+    return [each.id for each in rows]
 
 
 def expired_ids(session: Session) -> list[UUID]:

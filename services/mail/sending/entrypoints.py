@@ -165,7 +165,6 @@ class SendingEntrypoints(MailBase):
             if not is_due or self.limiter.is_paused(min(priorities)):
                 return False
             tree = self.units.tree(session)
-        lookups = self._lookups()
-        party = lookups.party_name(self.settings.mail.party)
+        lookups, party = self._lookups(), self.settings.mail.party
         reader = ContentReader(self.database, lookups, tree, self.settings.site, party)
         return Sender(self.settings, self.database, reader, self.limiter).send_batch(priorities)

@@ -4,8 +4,7 @@ import math
 import time
 from collections import Counter
 from collections.abc import Collection, Sequence
-from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 from uuid import UUID
 
@@ -18,6 +17,7 @@ from infra.contracts.recipients import Recipient
 from infra.core.errors import Unavailable
 from infra.database import Database
 from infra.database.job_records import take
+from infra.database.queries import rows_by_id
 from infra.observability import outages
 from infra.security.encryption import Cipher
 from infra.security.link_tokens import digest, new_token
@@ -101,13 +101,13 @@ class RelayState(Enum):
 class Batch:
     """The progress of one batch of e-mails.
 
-    `outcomes` counts the deliveries of the current message by outcome, for the log.
+    `outcomes` has the outcome of each tried or dropped delivery, for the log.
     """
 
     relay: RelayState = RelayState.ACCEPTING
     reservation_id: UUID | None = None
     quota_used: int = 0
-    outcomes: Counter[Outcome] = field(default_factory=Counter)
+    outcomes: dict[UUID, Outcome] = field(default_factory=dict)
 
     def may_continue(self, deadline: float) -> bool:
         return time.monotonic() < deadline and self.relay is not RelayState.PAUSED
@@ -123,10 +123,11 @@ class Sender:
 
     def send_batch(self, priorities: Collection[int]) -> bool:
         """Send the next due deliveries. Returns False if none could be tried."""
+        # Claim before connecting, since several senders may have seen the same waiting mail.
+        if not (claimed := self._claim(priorities)):
+            return False
         try:
-            # Connect first, so that no address is read while nothing can be sent.
-            with open_transport(self.settings) as transport:
-                has_progressed = self._send_claimed(transport, self._claim(priorities))
+            has_progressed = self._connect_and_send(claimed)
         except ConnectionExhausted:
             has_progressed = True
         except ServerDown as error:
@@ -160,17 +161,11 @@ class Sender:
                 self._batch.reservation_id = quota.reserve(session, count, min(priorities))
             return claimed
 
-    def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
-        deadline, has_progressed = time.monotonic() + BATCH_SECONDS, False
+    def _connect_and_send(self, claimed: dict[UUID, list[Delivery]]) -> bool:
         try:
-            while claimed and self._batch.may_continue(deadline):
-                message_id = next(iter(claimed))
-                # Tell the job which message to blame if sending raises.
-                take(Message.id, message_id)
-                # On failure these stay leased, so that other messages are sent first.
-                with suppress(Unavailable):
-                    self._send_message(transport, message_id, claimed.pop(message_id))
-                    has_progressed = True
+            # Connect before screening, so that no address is read while nothing can be sent.
+            with open_transport(self.settings) as transport:
+                return self._send_claimed(transport, claimed)
         finally:
             self._release([each.id for due in claimed.values() for each in due])
             if (limit := self.settings.mail.quota) and self._batch.reservation_id:
@@ -178,16 +173,50 @@ class Sender:
                     quota.record_use(
                         session, limit, self._batch.reservation_id, self._batch.quota_used
                     )
+
+    def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
+        party = self.reader.lookups.party_name(self.reader.party)
+        self.reader = replace(self.reader, party=party)
+        if len(claimed) > 1:
+            self._combine_welcomes(claimed)
+        deadline, has_progressed = time.monotonic() + BATCH_SECONDS, False
+        while claimed and self._batch.may_continue(deadline):
+            message_id = next(iter(claimed))
+            # Tell the job which message to blame if sending raises.
+            take(Message.id, message_id)
+            # On failure these stay leased, so that other messages are sent first.
+            due = claimed.pop(message_id)
+            try:
+                self._send_together(transport, due)
+                has_progressed = True
+            except Unavailable:
+                continue
+            except Exception as error:
+                if isinstance(error, ServerDown) or due[-1].message_id == message_id:
+                    raise
+                # One bad welcome must not hold up those that it was combined with.
+                claimed |= {each.message_id: [each] for each in due}
         return has_progressed
 
-    def _send_message(self, transport: Transport, message_id: UUID, due: list[Delivery]) -> None:
+    def _combine_welcomes(self, claimed: dict[UUID, list[Delivery]]) -> None:
+        """Move the current welcomes into one entry, since they differ only in their recipient."""
         with self.database.read_only() as session:
-            message = session.get_one(Message, message_id)
+            messages, restored = rows_by_id(session, Message, claimed), restored_at(session)
+        welcomes = [each for each in messages.values() if each.kind == "welcome"]
+        ids = [each.id for each in welcomes if outcome_for_all(each, restored) is None]
+        for other in ids[1:]:
+            if claimed[other][0].person_id not in {each.person_id for each in claimed[ids[0]]}:
+                claimed[ids[0]] += claimed.pop(other)
+
+    def _send_together(self, transport: Transport, due: list[Delivery]) -> None:
+        with self.database.read_only() as session:
+            messages = rows_by_id(session, Message, {each.message_id for each in due}).values()
         try:
-            self._screen_and_send(transport, message, due)
+            # The newest stands for all, so that no welcome expires with an older one.
+            self._screen_and_send(transport, max(messages, key=lambda each: each.due_at), due)
         finally:
-            _log_outcomes(message, self._batch.outcomes)
-            self._batch.outcomes.clear()
+            for message in messages:
+                _log_outcomes(message, due, self._batch.outcomes)
 
     def _screen_and_send(self, transport: Transport, message: Message, due: list[Delivery]) -> None:
         ids = {each.person_id: each.id for each in due if each.person_id}
@@ -276,7 +305,7 @@ class Sender:
         self._record_failure(delivery_id, states, outcome, address_id)
 
     def _record_sent(self, delivery_id: UUID, outcome: Outcome, content: Content) -> None:
-        self._batch.outcomes[outcome] += 1
+        self._batch.outcomes[delivery_id] = outcome
         with self.database.transaction() as session:
             was_recorded = deliveries.mark_sent(session, delivery_id, outcome.reason)
             if (
@@ -312,7 +341,7 @@ class Sender:
                 self._batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING
             else:
                 deliveries.settle(session, delivery, *outcome)
-        self._batch.outcomes[Outcome(delivery.state, delivery.reason)] += 1
+        self._batch.outcomes[delivery_id] = Outcome(delivery.state, delivery.reason)
 
     def _release(self, ids: Collection[UUID]) -> None:
         if ids:
@@ -322,17 +351,17 @@ class Sender:
     def _drop(self, ids: Sequence[UUID], outcome: Outcome) -> None:
         if ids:
             with self.database.transaction() as session:
-                count = deliveries.settle_waiting(session, Delivery.id.in_(ids), *outcome)
-            if count:
-                self._batch.outcomes[outcome] += count
+                dropped = deliveries.settle_waiting(session, Delivery.id.in_(ids), *outcome)
+            self._batch.outcomes |= dict.fromkeys(dropped, outcome)
 
 
-def _log_outcomes(message: Message, outcomes: Counter[Outcome]) -> None:
+def _log_outcomes(message: Message, due: list[Delivery], outcomes: dict[UUID, Outcome]) -> None:
     # A line about a sign-in code would reveal that the typed address is a member's.
     if KINDS[message.kind].priority == CODE:
         return
     about = {"kind": message.kind, "correlation_id": message.correlation_id}
-    for (state, reason), count in outcomes.items():
+    own = [each.id for each in due if each.message_id == message.id and each.id in outcomes]
+    for (state, reason), count in Counter(map(outcomes.pop, own)).items():
         if state == "sent":
             log.info("mail_sent", **about, count=count, reason=reason)
         elif state == "waiting":

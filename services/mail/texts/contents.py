@@ -1,14 +1,14 @@
 """Fetches the values for a message's template from the other services, at sending time."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
-from functools import partial
+from functools import cache, partial
 from urllib.parse import quote
 from uuid import UUID
 
 from infra.contracts.languages import DEFAULT_LANGUAGE
-from infra.contracts.occasions import OccasionDetails, public_path_of
+from infra.contracts.occasions import OccasionDetails, WelcomeOccasion, public_path_of
 from infra.contracts.recipients import Question, Recipient
 from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
@@ -90,7 +90,8 @@ class ContentReader:
         """Return each recipient's content, all in this reader's language."""
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
-            return {each.person_id: self._welcome_content(each) for each in recipients}
+            find = cache(self.lookups.welcome_occasion)
+            return {each.person_id: self._welcome_content(each, find) for each in recipients}
         if message.kind == "week" and message.unit:
             contents = self._monday_contents(message, message.unit)
             return {each: contents[each] for each in ids if each in contents}
@@ -141,13 +142,12 @@ class ContentReader:
         link = f"{page}#m={recipient.subscription_token}"
         return Content({"unit": self._unit_name(recipient.unit), "link": link})
 
-    def _welcome_content(self, recipient: Recipient) -> Content:
-        unit = recipient.unit
-        nearby = self.lookups.welcome_occasion("campaign", unit)
-        activity = None if recipient.person_id in nearby.participant_ids else nearby.occasion
-        introduction = self.lookups.welcome_occasion("training", unit).occasion
+    def _welcome_content(self, member: Recipient, find: Callable[..., WelcomeOccasion]) -> Content:
+        nearby = find("campaign", member.unit)
+        activity = None if member.person_id in nearby.participant_ids else nearby.occasion
+        introduction = find("training", member.unit).occasion
         values = self._invitation_values(activity) if activity else {}
-        values["unit"] = self._unit_name(unit)
+        values["unit"] = self._unit_name(member.unit)
         if introduction is None or introduction.link is None:
             return Content(values)
         values["introduction_link"] = self._with_site(introduction).link or ""

@@ -119,7 +119,7 @@ format: setup ## format the code and apply lint fixes
 	@.venv/bin/ruff format --quiet .
 	@.venv/bin/python scripts/check-web --format
 
-bench: setup ## run the benchmarks and update docs/performance.md; about 15 minutes
+bench: setup ## run the benchmarks and update the documented figures; about 17 minutes
 	@scripts/servers-install
 	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
 

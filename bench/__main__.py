@@ -1,4 +1,4 @@
-"""Runs the benchmarks, and writes bench/results.json and the table and chart of the documentation.
+"""Runs the benchmarks, and writes bench/results.json and the figures in the documentation.
 
 Named parts are stored only if the other stored results are from the same machine and commit.
 With BENCH_SMOKE=1, everything runs at a tiny size, and nothing is stored or judged.

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -50,12 +50,7 @@ Item = dict[str, object]
 
 
 def measure(home: Path) -> Results:
-    with (
-        start_system(home, SERVICES) as system,
-        closing(psycopg2.connect(system.databases.url("metrics"))) as counters,
-    ):
-        counters.autocommit = True
-        client = Client(system, counters)
+    with start_system(home, SERVICES) as system, connect(system) as client:
         latency = {name: client.measure_latency(kind) for name, kind in KINDS.items()}
         batches = {name: partial(client.batch_cost, kind) for name, kind in KINDS.items()}
         costs = interleave(batches, ROUNDS)
@@ -170,6 +165,13 @@ class Client:
 
         with ThreadPoolExecutor(2 * CLIENTS) as pool:
             return list(pool.map(probe, range(number)))
+
+
+@contextmanager
+def connect(system: System) -> Iterator[Client]:
+    with closing(psycopg2.connect(system.databases.url("metrics"))) as counters:
+        counters.autocommit = True
+        yield Client(system, counters)
 
 
 def new_member(number: int) -> Item:

@@ -14,6 +14,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from random import Random
+from statistics import median
 from typing import Any, NamedTuple
 from uuid import uuid4
 
@@ -55,7 +56,11 @@ class Contender(NamedTuple):
     queue: str = "peer"
     database: str = "peer"
     clear_markers: str = "TRUNCATE processed_event"
-    events: int = EVENTS
+    uses_batches: bool = True
+
+    @property
+    def events(self) -> int:
+        return EVENTS if self.uses_batches else UNBATCHED_EVENTS
 
 
 CONTENDERS = {
@@ -73,13 +78,13 @@ CONTENDERS = {
     "faststream": Contender(
         "FastStream, event by event",
         (PEER_PYTHON, PEERS / "faststream_consumer.py"),
-        events=UNBATCHED_EVENTS,
+        uses_batches=False,
     ),
     "nameko": Contender(
         "nameko, event by event",
         (sys.executable, PEERS / "nameko_consumer.py"),
         NAMEKO_QUEUE,
-        events=UNBATCHED_EVENTS,
+        uses_batches=False,
     ),
 }
 
@@ -234,6 +239,8 @@ def rows(results: Results) -> Iterator[Row]:
     rates = results["per_second"]
     start = f"counting {results['events']:,} waiting events, compared"
     for name, peer in CONTENDERS.items():
-        if name != "samtal":
+        if not peer.uses_batches:
+            yield Row(f"counting with {peer.label}", f"{median(rates[name]):,.0f} a second")
+        elif name != "samtal":
             label, start = f"{start} with {peer.label}", "…"
             yield speed_row(label, rates["samtal"], rates[name], f"counting, {name}")

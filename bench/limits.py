@@ -8,11 +8,19 @@ After changing one, run `python -m bench --render`, which judges the stored resu
 AT_LEAST: dict[str, float] = {
     "counting, nodejs": 0.7,
     "counting, pika": 0.93,
-    "counting, faststream": 13.4,
-    "counting, nameko": 13.2,
     "posting, 1": 0.68,
     "posting, 8": 0.77,
     "posting, 32": 0.87,
+}
+
+# The most SQL statements and commits that one write may cause, in all services together. Each limit
+# is a fifth above the measured count.
+STATEMENTS_AND_COMMITS: dict[str, tuple[float, float]] = {
+    "conversation, alone": (26.4, 6),
+    "new member, alone": (177.6, 26.4),
+    "completed course, alone": (74.4, 7.2),
+    "new member, in a batch, without e-mail": (16.5, 2.8),
+    "new member, in a batch, with e-mail": (81.8, 12.4),
 }
 
 # These are requirements of the design, and do not follow the measurements.

@@ -43,7 +43,7 @@ COMPLETION = """{
 
 HAS_WHOLE_WEEK = 'document.querySelector(".week:not(:has(.ds-alert))") !== null'
 
-MENU_COUNTS = re.compile(r"/(counts|summary|consultations)\?")
+MENU_COUNTS = re.compile(r"/(counts|summary|consultations|hosting)\?")
 """The requests for the numbers in the menu, which are sent after any screen has loaded."""
 
 

@@ -33,6 +33,7 @@ class System:
     broker: RabbitServer
     ports: dict[str, int]
     settings: Mapping[str, str]
+    module: str
     services: dict[str, ServiceProcess] = field(default_factory=dict)
 
     @property
@@ -45,7 +46,9 @@ class System:
 
     def start(self, *names: str) -> None:
         for name in names:
-            self.services[name] = process.launch([name], self.home, self.env, ports=self.ports)
+            self.services[name] = process.launch(
+                [name], self.home, self.env, ports=self.ports, module=[self.module]
+            )
         for name in names:
             self.services[name].wait_ready()
 
@@ -141,17 +144,22 @@ def install_peers() -> None:
 
 
 @contextmanager
-def start_system(home: Path, services: Sequence[str]) -> Iterator[System]:
+def start_system(
+    home: Path,
+    services: Sequence[str],
+    settings: Mapping[str, str] | None = None,
+    module: str = "samtal",
+) -> Iterator[System]:
     """Start the services and import the party's units.
 
-    `services` must include "membership".
+    `services` must include "membership". `module` is the program that runs each service.
     """
     with ExitStack() as stack:
         databases = stack.enter_context(postgres(settings=POSTGRES_SETTINGS))
         databases.create_databases(SERVICES)
         broker = stack.enter_context(rabbitmq())
         ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-        system = System(home, databases, broker, ports, settings={})
+        system = System(home, databases, broker, ports, settings or {}, module)
         stack.callback(system.close)
         process.samtal(["migrate"], home, system.env)
         system.start(*services)

@@ -14,7 +14,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from random import Random
-from statistics import median
+from statistics import median, median_high
 from typing import Any, NamedTuple
 from uuid import uuid4
 
@@ -24,7 +24,7 @@ import orjson
 import psycopg2
 from psycopg2.extras import execute_values
 
-from bench.results import Results, Row, interleave, size, speed_row
+from bench.results import Results, Row, interleave, limit_row, size, speed_row
 from bench.system import (
     BRANCHES,
     PARENTS,
@@ -97,11 +97,16 @@ def measure(home: Path) -> Results:
         prepare(system)
         events = create_events(EVENTS)
         add_to_feed(system, events)
-        runs = {
-            name: partial(count, system, each, events[: each.events])
-            for name, each in CONTENDERS.items()
-        }
-        return {"events": EVENTS, "per_second": interleave(runs, ROUNDS)}
+        batches = []
+
+        def run(name: str) -> float:
+            rate = count(system, CONTENDERS[name], events[: CONTENDERS[name].events])
+            if name == "samtal":
+                batches.append(logged_batches(system.home / "log"))
+            return rate
+
+        rates = interleave({name: partial(run, name) for name in CONTENDERS}, ROUNDS)
+        return {"events": EVENTS, "per_second": rates, "batches": batches}
 
 
 def prepare(system: System) -> None:
@@ -197,6 +202,15 @@ def count(system: System, contender: Contender, events: list[Event]) -> float:
     return len(events) / seconds
 
 
+def logged_batches(log: Path) -> int:
+    """Return the number of batches in Samtal's log. The lines of a batch share its duration."""
+    lines = log.read_bytes().splitlines()
+    durations = {orjson.loads(line)["ms"] for line in lines if b'"events_handled"' in line}
+    if not durations:
+        raise AssertionError("Samtal has logged no batch.")
+    return len(durations)
+
+
 def fill_queue(channel: Any, queue: str, events: list[Event]) -> None:
     channel.queue_purge(queue)
     for event in events:
@@ -244,3 +258,6 @@ def rows(results: Results) -> Iterator[Row]:
         elif name != "samtal":
             label, start = f"{start} with {peer.label}", "…"
             yield speed_row(label, rates["samtal"], rates[name], f"counting, {name}")
+    if "batches" in results:
+        label, batches = "Samtal's transactions for those events", median_high(results["batches"])
+        yield limit_row(label, batches, "batches", "batches of counting")

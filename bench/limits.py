@@ -25,6 +25,7 @@ STATEMENTS_AND_COMMITS: dict[str, tuple[float, float]] = {
 
 # These are requirements of the design, and do not follow the measurements.
 AT_MOST: dict[str, float] = {
+    "batches of counting": 7,
     "cost of a batched completion": 5,
     "kilobytes of the volunteer's page": 60,
     "requests of a public page": 15,

@@ -10,6 +10,7 @@ from uuid import uuid4
 
 import pytest
 from pika.channel import Channel
+from pika.spec import Basic
 
 from infra.transport.rabbitmq.consumer_connection import ConsumerConnection
 from infra.transport.rabbitmq.deliveries import Deliveries
@@ -81,6 +82,40 @@ def test_only_taken_messages_are_acknowledged(
 
     eventually(lambda: read.call_count > 3, "the rest is delivered again")
     assert read.call_args_list[3].args[0] == b"3"
+
+
+@pytest.mark.parametrize(
+    ("arrivals", "size", "seconds"),
+    [
+        ([1, 500], 1, 0.002),
+        ([500, 500, 99, 500], 1099, 0.102),
+        ([5000] * 9, 12_000, 0.102),
+        ([100] * 99, 4100, 2.002),
+    ],
+    ids=["lone event", "end of a backlog", "full batch", "steady stream"],
+)
+def test_batch_grows_only_during_a_backlog(
+    monkeypatch: pytest.MonkeyPatch, read: Mock, arrivals: list[int], size: int, seconds: float
+) -> None:
+    """`arrivals` has the number of messages that have come by the end of each wait."""
+    connection, waits = Mock(), []
+    deliveries = Deliveries(connection, "queue", read, Mock())
+    deliveries.start()
+    receive = connection.ask.call_args.args[2]
+    delivery = Basic.Deliver(delivery_tag=1, exchange=EXCHANGE, routing_key="visited")
+
+    def wait(duration: float) -> None:
+        if duration:
+            waits.append(duration)
+            # The first message came before the first wait.
+            for _ in range(arrivals[len(waits) - 1] - (len(waits) == 1)):
+                receive(None, delivery, None, b"{}")
+
+    monkeypatch.setattr("infra.transport.rabbitmq.deliveries.time", Mock(sleep=wait))
+    receive(None, delivery, None, b"{}")
+
+    assert len(deliveries.take(12_000, 0)) == size
+    assert sum(waits) == pytest.approx(seconds)
 
 
 @pytest.mark.parametrize(

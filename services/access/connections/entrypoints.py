@@ -1,6 +1,7 @@
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.database import UNCHANGED
 from infra.database.paging import Page
 from infra.formats import json
 from infra.programme.tree import KINDS, Tree, check_open_unit
@@ -94,7 +95,7 @@ class ConnectionEntrypoints(AccessBase):
     def sync_suspensions(self) -> bool:
         """Finalise suspensions, and suspend what lost its owner through a change of programme."""
         with self.database.transaction() as session:
-            owners.sync_suspensions(session)
+            session.info[UNCHANGED] = not owners.sync_suspensions(session)
         return False
 
     def read_gauges(self) -> None:

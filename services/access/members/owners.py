@@ -31,13 +31,14 @@ OWNED_MODELS: tuple[type[Connection | Webhook], ...] = (Connection, Webhook)
 SUSPENDED = Gauge("samtal_suspended_connections", "Connections and webhooks that are suspended")
 
 
-def sync_suspensions(session: Session) -> None:
+def sync_suspensions(session: Session) -> bool:
     """Suspend what has lost its owner, and finalise the suspensions whose grace period is over.
 
-    The chairs are mailed once about each final suspension.
+    The chairs are mailed once about each final suspension. Returns whether anything changed.
     """
     advisory_lock(session, AdvisoryLock.CONNECTIONS)
     chair_ids, now, final_names = list_chair_ids(session), clock.now(), set()
+    has_changed = False
     for row in take_unless_failed(_list_owned(session), "name", lambda row: row.name):
         if row.is_suspension_final:
             continue
@@ -50,9 +51,11 @@ def sync_suspensions(session: Session) -> None:
         elif row.suspended_at + GRACE_PERIOD <= now:
             row.is_suspension_final = True
             final_names.add(row.name)
+        has_changed |= session.is_modified(row)
         session.flush()
     for name in take_unless_failed(sorted(final_names), "name"):
         publish_change(session, name, "suspended", None, chair_ids)
+    return has_changed
 
 
 def erase_owners(session: Session, member_ids: Collection[UUID]) -> None:

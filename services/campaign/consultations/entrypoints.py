@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_QUESTION, Question, QuestionRequest
 from infra.core.errors import Forbidden, NotFound, retry_if_stale
+from infra.database import UNCHANGED
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
@@ -321,7 +322,9 @@ class ConsultationEntrypoints(Service):
     @timer(interval=5, eager=True)
     def open_and_close(self) -> bool:
         with self.database.transaction() as session:
-            return open_or_close_one(session, self.units.tree(session), self.data_cipher())
+            was_due = open_or_close_one(session, self.units.tree(session), self.data_cipher())
+            session.info[UNCHANGED] = not was_due
+        return was_due
 
     def _answer(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID

@@ -16,6 +16,7 @@ from sqlalchemy import ColumnElement, exists, func, literal, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import MembershipChange
+from infra.database import UNCHANGED
 from infra.database.job_records import take_batch
 from infra.events import outbox
 from infra.localisation import clock
@@ -150,6 +151,7 @@ def publish_notices(session: Session) -> bool:
     """Hand a batch of new notices to the mail service. Returns whether more may remain."""
     query = select(MembershipNotice).filter_by(is_published=False).limit(NOTICES_PER_EVENT)
     notices = take_batch(session, query.with_for_update(skip_locked=True), MembershipNotice.id)
+    session.info[UNCHANGED] = not notices
     for notice in notices:
         notice.is_published = True
     if notices:

@@ -46,7 +46,7 @@ BACKGROUND = "background"
 """The `session.info` key that marks a background transaction, such as publishing events."""
 
 UNCHANGED = "unchanged"
-"""The `session.info` key that marks a transaction which looked for work and found none."""
+"""The `session.info` key for a transaction that found no work. Any other counts as a write."""
 
 OPENING = "opening"
 """The `session.info` key for a random id of the `Database` object that began a transaction."""

@@ -127,8 +127,7 @@ def timer(
     again within half a minute, and `JobMonitor` reports it if the error persists.
 
     Up to `concurrency` calls run at the same time in each process. While the service writes
-    nothing, frequent jobs run less often (see `Database.should_poll`). A frequent job that finds no
-    work must therefore only read, or mark its transaction as `UNCHANGED`.
+    nothing, frequent jobs run less often (see `Database.should_poll`).
     """
 
     def register(method: Method) -> Method:

@@ -21,10 +21,8 @@ BATCH_INTERVAL_SECONDS = 0.002
 """How long to wait for more messages to join a batch."""
 
 BACKLOG_INTERVAL_SECONDS = 0.05
-"""A batch keeps growing for as long as MESSAGES_PER_YIELD more messages arrive in this time."""
-
 MAX_BACKLOG_INTERVALS = 40
-"""Ends the growth after two seconds, since a shutdown and the batch's first event wait for it."""
+"""A batch grows while each interval adds MESSAGES_PER_YIELD. Shutdown waits, hence the limit."""
 
 
 class Deliveries:
@@ -67,7 +65,13 @@ class Deliveries:
         """
         if self._arrived.wait(timeout):
             time.sleep(BATCH_INTERVAL_SECONDS)
-            self._let_backlog_arrive(limit)
+            # Let a backlog fill the batch, since a small one writes nearly as many counters.
+            seen = 0
+            for _ in range(MAX_BACKLOG_INTERVALS):
+                if not seen + MESSAGES_PER_YIELD <= len(self._messages) < limit:
+                    break
+                seen = len(self._messages)
+                time.sleep(BACKLOG_INTERVAL_SECONDS)
         self._connection.check()
         # Green threads switch only when they wait, so no message can arrive during these lines.
         batch, self._messages = self._messages[:limit], self._messages[limit:]
@@ -80,15 +84,6 @@ class Deliveries:
     def acknowledge(self) -> None:
         """Acknowledge every message that has been taken."""
         self._connection.send(Channel.basic_ack, self._taken_tag, multiple=True)
-
-    def _let_backlog_arrive(self, limit: int) -> None:
-        # A small batch writes nearly as many counters as a full one.
-        seen = 0
-        for _ in range(MAX_BACKLOG_INTERVALS):
-            if not seen + MESSAGES_PER_YIELD <= len(self._messages) < limit:
-                return
-            seen = len(self._messages)
-            time.sleep(BACKLOG_INTERVAL_SECONDS)
 
     def _receive(
         self, _channel: Channel, delivery: Basic.Deliver, _properties: object, body: bytes

@@ -119,7 +119,7 @@ export const pickMember = (title, { unit, purpose, none }) =>
 export const pickByName = (title, { unit, purpose, name = "" }) =>
   pick({
     title,
-    label: t("meet.name"),
+    label: t("picker.name"),
     search: async (text) => {
       if ((text || name).length < 2) return null;
       const { items } = await post("/membership/member-list/search", { body: { name: text || name, unit }, purpose });

@@ -110,6 +110,6 @@ export default function commitments({ session, unit: { code: unit }, query }) {
   return () =>
     page(
       { title: t("plan.commitments"), back },
-      html`<div class="toolbar">${listMenu(t("goals.year"), years)}</div>${card({}, part(own, view))}`,
+      html`<div class="toolbar">${listMenu(t("plan.commitments_year"), years)}</div>${card({}, part(own, view))}`,
     );
 }

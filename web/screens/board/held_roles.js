@@ -70,7 +70,7 @@ export async function addTo(role, unit, purpose) {
   const seat = { member_id: member.id, unit: unit.code, role };
   await act(async () => {
     const { items } = await get("/membership/roles", { query: { ...seat, own: true, open: true } });
-    return items.length ? { done: t("refusal.role_already_held") } : start(seat, member.contact.name);
+    return items.length ? { done: t("roles.refused.held") } : start(seat, member.contact.name);
   });
 }
 

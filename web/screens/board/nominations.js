@@ -146,7 +146,7 @@ function candidates(unit, competence, summary, canChange) {
     const links = groups.map((each) =>
       link(each.competence, `${labelsOf([each.competence], words.value)}`, each.members),
     );
-    const bar = html`<nav class="toolbar competences" aria-label=${t("person.competences")}>
+    const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
       ${total === undefined ? nothing : link(null, t("nominations.all"), total)}${links}</nav>`;
     const count = competence ? groups.find((each) => each.competence === competence)?.members : total;
     return html`${groups.length || competence ? bar : nothing}${list(count)}`;

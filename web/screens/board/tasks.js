@@ -63,7 +63,7 @@ function openTasks(unit) {
   const words = load(() => readWords("interest"));
   return pagedList("open_tasks", (paging) => get("/membership/open-tasks", { query: { unit: unit.code, ...paging } }), [
     { label: t("tasks.task"), cell: (task) => html`${withUnit(task.title, task.unit, unit)}${descriptionOf(task)}` },
-    { label: t("person.interests"), cell: (task) => labelsOf(task.interests, words.value) },
+    { label: t("tasks.interests"), cell: (task) => labelsOf(task.interests, words.value) },
     { label: t("tasks.suitable"), cell: suitableCell },
     { cell: taskButtons },
   ]);

@@ -33,8 +33,8 @@ export function willingColumns(unit, firstButton) {
     });
   return [
     { label: t("roles.who"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
-    { label: t("person.interests"), cell: (each) => labelsOf(each.interests, interests.value) },
-    { label: t("person.competences"), cell: (each) => labelsOf(each.competences, competences.value) },
+    { label: t("tasks.interests"), cell: (each) => labelsOf(each.interests, interests.value) },
+    { label: t("tasks.competences"), cell: (each) => labelsOf(each.competences, competences.value) },
     { label: t("tasks.holds"), cell: ({ held_roles: count }) => (count ? t("tasks.held", { count }) : null) },
     { label: t("tasks.agreed_on"), cell: (each) => dayCell(each.consent_at) },
     { cell: (each) => [firstButton?.(each), change(each)] },

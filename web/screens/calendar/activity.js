@@ -136,14 +136,14 @@ function actionsOf(activity, { canInvite, invitations }) {
   if (stage === "held")
     return { more: [copy, button(t("activities.remove_report"), () => removeReport(activity), destructive), takedown] };
   const invite = canInvite
-    ? button(t(activity.board_only ? "activities.call_board" : "courses.way.invite"), () => inviteMembers(activity), {
+    ? button(t(activity.board_only ? "activities.call_board" : "activities.invite"), () => inviteMembers(activity), {
         ...(!hasInvited && primary),
         icon: "mail",
       })
     : nothing;
   const actions = html`
     ${hasBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}
-    ${isRemoved(activity.title) ? nothing : button(t("tasks.change"), () => changeActivity(activity, hasInvited), { icon: "pencil" })}`;
+    ${isRemoved(activity.title) ? nothing : button(t("activities.change"), () => changeActivity(activity, hasInvited), { icon: "pencil" })}`;
   const cancel = t(stage === "upcoming" ? "activities.cancel" : "activities.missed");
   return {
     actions,
@@ -198,7 +198,7 @@ function proposalsCard(activity) {
 function detailsCard(activity, { contact, leader, invitations }) {
   const { link, open, closed_reason } = activity;
   const description = descriptionOf(activity);
-  const closed = html`${t(activity.board_only ? "activities.board" : "members.title")}<small class="detail">${closed_reason}</small>`;
+  const closed = html`${t(activity.board_only ? "activities.board" : "activities.members")}<small class="detail">${closed_reason}</small>`;
   return card(
     { title: t("activities.details") },
     facts([
@@ -249,7 +249,7 @@ function attendanceCard(activity, { canChange, people }) {
   const { members, guests, signatures } = activity;
   const actions = button(t("activities.correct"), () => reportAttendance(activity));
   const counts = facts([
-    [t("members.title"), formatNumber(members)],
+    [t("activities.members"), formatNumber(members)],
     [t("activities.guests"), formatNumber(guests)],
     [t("activities.signatures"), signatures && formatNumber(signatures)],
   ]);

@@ -73,7 +73,7 @@ export function cancelActivity(activity, hasInvited) {
     submit: t(isOver ? "action.save" : "activities.cancel_title"),
     fields: (fields) =>
       html`${isOver ? nothing : signupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}
-        ${fields.choices("reason", t("courses.reason"), reasons)}`,
+        ${fields.choices("reason", t("activities.reason"), reasons)}`,
     async save(values) {
       if (values.text("reach") === "series") return cancelSeries(activity, values.text("reason"));
       await postCancel(activity, values.text("reason"));

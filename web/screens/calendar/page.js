@@ -171,7 +171,7 @@ function columnsOf(stage, unit) {
   const startOf = (/** @type {Activity} */ activity) => Date.parse(activity.starts_at);
   return [
     { label: t("activities.activity"), cell: titleCell, sortBy: (activity) => activity.title },
-    { label: t("own_activities.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
+    { label: t("activities.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
     { label: t("activities.place"), cell: where, sortBy: where, onPhone: "unlabelled" },
     ...STAGE_COLUMNS[stage],
   ];
@@ -212,5 +212,5 @@ const STAGE_COLUMNS = {
     numberColumn(t("activities.came"), (activity) => activity.members + activity.guests),
     { label: t("activities.grade"), cell: gradeOf, sortBy: (activity) => activity.grade, isNumber: true },
   ],
-  cancelled: [{ label: t("courses.reason"), cell: (activity) => tag(cancelReasonOf(activity)) }],
+  cancelled: [{ label: t("activities.reason"), cell: (activity) => tag(cancelReasonOf(activity)) }],
 };

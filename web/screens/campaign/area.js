@@ -57,7 +57,7 @@ export default function areaPage({ path: { id = "" } }) {
       );
     }
     const variant = area?.status === "free" ? "primary" : "secondary";
-    const actions = area && button(t("tasks.change"), () => openAreaForm(area.unit, area), { icon: "pencil", variant });
+    const actions = area && button(t("doors.change"), () => openAreaForm(area.unit, area), { icon: "pencil", variant });
     const isUnused = area && history.value?.length === 0;
     const more = [isUnused && button(t("doors.delete"), () => deleteArea(area), { isDestructive: true })];
     const heading = { title: area?.name ?? t("doors.area"), subtitle: area && unitName(area.unit), back, actions };

@@ -61,7 +61,7 @@ class Draft {
     const door_count = { type: "number", min: 1, max: 100_000, value: area?.door_count };
     const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
     return html`
-      ${f.input("name", t("meet.name"), name)}
+      ${f.input("name", t("doors.name"), name)}
       ${isNumber ? f.input("door_count", t("doors.door_count"), { ...door_count, isOptional: Boolean(area?.polygon ?? this.map) }) : this.indexes().map((index) => this.entranceFields(f, index))}
       ${isNumber ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
       <div class="buttons">${this.doorButtons()}</div>

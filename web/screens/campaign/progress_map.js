@@ -153,7 +153,7 @@ const placeTable = () =>
     key: (place) => place.key,
     empty: nothing,
     columns: [
-      { label: t("meet.name"), cell: (place) => place.name, sortBy: (place) => place.name },
+      { label: t("doors.name"), cell: (place) => place.name, sortBy: (place) => place.name },
       { label: t("doors.knocked"), cell: describe, sortBy: (place) => LEVELS.indexOf(levelOf(place)) },
       { cell: openButton },
     ],

@@ -107,7 +107,7 @@ function closeEarly({ id, closes_at }) {
 const answer = ({ id, question }) =>
   openForm({
     title: t("result.board_answer"),
-    submit: t("answer.send"),
+    submit: t("consultations.send_answer"),
     fields: (fields) => html`<p><b>${question}</b></p>
       ${fields.textarea("text", t("consultations.your_answer"), { rows: 7, maxLength: 2000, hint: t("consultations.answer_hint"), invalid: t("consultations.impersonal") })}
       <p class="soft">${t("consultations.answer_about")}</p>`,

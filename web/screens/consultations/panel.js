@@ -31,7 +31,7 @@ function plan() {
   return openForm({
     title: t("panel.new"),
     submit: t("panel.plan"),
-    fields: (fields) => html`${fields.input("name", t("meet.name"), { value: name, maxLength: 200 })}
+    fields: (fields) => html`${fields.input("name", t("panel.name"), { value: name, maxLength: 200 })}
       <div class="columns">
         ${fields.input("opens_on", t("panel.opens_on"), { ...days, value: today() })}
         ${fields.input("closes_on", t("consultations.last_day"), { ...days, value: addDays(today(), OPEN_DAYS), invalid: t("panel.closes_invalid") })}

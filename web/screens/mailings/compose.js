@@ -111,7 +111,7 @@ class Composer {
         invalid: t("mailings.subject_invalid"),
         onChange: (subject) => this.#change({ subject }),
       })}
-      ${this.extras.view(fields, t("guides.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
+      ${this.extras.view(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
   }
 
   #content() {

@@ -115,7 +115,7 @@ export default function lettersPage({ path }) {
           contact,
         };
       },
-      ({ code }) => (code === "not_found" ? t("refusal.occasion_over") : undefined),
+      ({ code }) => (code === "not_found" ? t("invite.over") : undefined),
     );
 
   /** @type {(message: Mailing) => Content} */

@@ -89,7 +89,7 @@ function cards(mailing) {
   }));
   const details = facts([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
-    [t("units.unit"), mailing.unit_name],
+    [t("mailings.unit"), mailing.unit_name],
     [t("mailings.list"), member_list && describeSelection({ member_list, role, interest, competence })],
     [t("mailings.when"), formatInstant(startOf(mailing))],
     [t("mailings.files"), mailing.files.map(describeFile).join(", ")],

@@ -19,11 +19,11 @@ import { t } from "./texts/index.js";
 /** @type {Column<Missed>[]} */
 const COLUMNS = [
   {
-    label: t("meet.name"),
+    label: t("mailings.missed.name"),
     cell: ({ path, name }) => (name ? html`<a href=${addressOf(path)}>${name}</a>` : t("mailings.missed.elsewhere")),
   },
   {
-    label: t("courses.reason"),
+    label: t("mailings.missed.why"),
     cell: ({ state, reason }) => html`${describeReason(reason)}
       ${state === "unknown" ? html`<small class="detail">${t("mailings.about.unknown")}</small>` : nothing}`,
   },

@@ -34,7 +34,7 @@ function contactCell({ details, left_on }) {
 function statusCell({ left_on, details, next_step: step }) {
   if (!left_on) return step && tag(t(`members.step.${step}`), STEP_COLOURS[step]);
   const reason = details?.reason && html`<small class="detail">${t(`members.reason.${details.reason}`)}</small>`;
-  return html`${t("duplicates.left", { day: formatDay(left_on) })}${reason}`;
+  return html`${t("members.left_on", { day: formatDay(left_on) })}${reason}`;
 }
 
 /** The name of the column and the filter for the units below. @param {MemberList} list */
@@ -51,12 +51,12 @@ export function columnsOf(list) {
   const columns = [
     { label: t("members.column.name"), cell: nameCell },
     Boolean(list.children.value?.length) && {
-      label: list.canSortByName ? unitLabel(list) : t("units.unit"),
+      label: list.canSortByName ? unitLabel(list) : t("members.column.unit"),
       cell: (member) => (member.unit === list.unit.code ? "" : member.unit_name),
       onPhone: "unlabelled",
     },
     {
-      label: t("person.joined"),
+      label: t("members.column.joined"),
       cell: (member) =>
         html`<span class="nowrap">${member.joined_on ? formatDay(member.joined_on) : t("person.unknown")}</span>`,
       onPhone: "hidden",

@@ -23,7 +23,7 @@ export async function registerMember(list) {
   const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));
   const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
   const recent = { type: "date", value: today(), min: addDays(today(), -RECENT_DAYS), max: today() };
-  const joined = t("person.joined");
+  const joined = t("members.column.joined");
   const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
     isOptional: true,
@@ -36,8 +36,8 @@ export async function registerMember(list) {
       ${fields.input("name", t("members.column.name"), { maxLength: 200 })}
       ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
-      ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("person.personal_number"), optional("personal_number")) : nothing}
-      ${fields.select("unit", t("units.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
+      ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
+      ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
       ${list.may("membership:write") ? fields.partialDate("joined_on", joined, { value: today() }) : fields.input("joined_on", joined, recent)}
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,

@@ -60,9 +60,9 @@ function contactTable(unit) {
     key: (row) => row.member_id,
     empty: empty(t("union.none")),
     columns: [
-      { label: t("meet.name"), cell: nameCell, sortBy: (row) => row.name },
+      { label: t("campaigns.name"), cell: nameCell, sortBy: (row) => row.name },
       { label: t("doors.phone"), cell: ({ phone }) => phone && phoneLink(phone) },
-      { label: t("calls.email"), cell: ({ email }) => email && html`<span class="anywhere">${mailLink(email)}</span>` },
+      { label: t("union.email"), cell: ({ email }) => email && html`<span class="anywhere">${mailLink(email)}</span>` },
       { label: t("union.since"), cell: (row) => formatDay(row.consent_at), sortBy: (row) => row.consent_at },
       { cell: removeButton },
     ],

@@ -33,7 +33,7 @@ function sheet({ day, voters, unnamed }, unit) {
         ${voter.unit === unit.code ? nothing : html`<small class="detail">${unitName(voter.unit)}</small>`}</th>
       <td>${feeCell(voter)}</td><td></td></tr>`,
   );
-  const headings = [t("roll.number"), t("meet.name"), t("calls.fee"), t("roll.present")];
+  const headings = [t("roll.number"), t("calls.name"), t("roll.fee"), t("roll.present")];
   return html`<div class="sheets"><article class="sheet roll">
     <h2>${t("roll.heading", { unit: unit.name, day: formatDay(day) })}</h2>
     <p>${t("roll.counts", { members: formatNumber(voters.length), paid: formatNumber(paid), day: formatDay(today()) })}</p>

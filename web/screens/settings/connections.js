@@ -123,7 +123,7 @@ async function connect(party) {
     title: t("connections.connect"),
     submit: t("connections.create"),
     fields: (fields) => html`
-      ${fields.input("name", t("meet.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
+      ${fields.input("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
       ${fields.select("kind", t("connections.kind"), kinds, { value: kind, onChange: chooseKind })}
       ${keyed(kind, scopeField(fields, KINDS[kind]))} ${unitField(place, party)}`,
     save: async (values) => {
@@ -147,7 +147,7 @@ function change({ name, scopes, unit, unit_name }, party) {
   /** @param {Access["ConnectionPatch"]} body */
   const store = (body) => patch("/access/connections/{name}", { path: { name }, body });
   return openForm({
-    title: `${t("tasks.change")}: ${name}`,
+    title: `${t("connections.change")}: ${name}`,
     fields: (fields) => html`${scopeField(fields, scopes)}${unitField(place, party)}`,
     save: async (values) => {
       await store({ scopes: SCOPES.filter((scope) => values.all("scopes").includes(scope)), unit: place.code });
@@ -193,7 +193,7 @@ function connectionCard(connection, party, webhook, names) {
     ? button(t("connections.take_over"), () => replaceSecret(connection), { about: name })
     : button(t("connections.new_secret"), () => replaceSecret(connection), look);
   const actions = html`
-    ${isOperators ? nothing : button(t("tasks.change"), () => change(connection, party), look)}
+    ${isOperators ? nothing : button(t("connections.change"), () => change(connection, party), look)}
     ${isOperators ? nothing : renew}
     ${button(t("connections.revoke"), () => revoke(connection), { ...look, isDestructive: true })}`;
   const ordered = [...scopes].sort((a, b) => SCOPES.indexOf(a) - SCOPES.indexOf(b));

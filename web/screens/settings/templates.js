@@ -107,7 +107,7 @@ class Editor {
     const { subject, text } = this.draft;
     return html`
       ${fields.input("subject", t("mailings.subject"), { value: subject, maxLength: 200, onChange: (subject) => this.#change({ subject }) })}
-      ${fields.textarea("text", t("guides.text"), { value: text, rows: 18, hint: t("templates.hint"), onChange: (text) => this.#change({ text }) })}`;
+      ${fields.textarea("text", t("mailings.text"), { value: text, rows: 18, hint: t("templates.hint"), onChange: (text) => this.#change({ text }) })}`;
   }
 
   view() {

@@ -37,7 +37,7 @@ export function byUnitCard(unit, kind) {
     key: (row) => row.unit,
     empty: empty(t("courses.nobody_owed")),
     columns: [
-      { label: t("units.unit"), cell: (row) => unitLink(row.unit), sortBy: (row) => unitName(row.unit) },
+      { label: t("courses.unit"), cell: (row) => unitLink(row.unit), sortBy: (row) => unitName(row.unit) },
       listColumn("owed"),
       {
         label: t("courses.late_now"),

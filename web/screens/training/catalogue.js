@@ -69,7 +69,7 @@ function aboutButton({ title, description }) {
 
 /** @type {(course: Course, courses: {value: Course[] | undefined}) => unknown} */
 const changeButton = (course, { value: all }) =>
-  all && button(t("tasks.change"), () => change(course, all), { variant: "tertiary", about: course.title });
+  all && button(t("courses.change"), () => change(course, all), { variant: "tertiary", about: course.title });
 
 /** @type {(fields: Fields, course: Partial<Course>, all: Course[]) => unknown} */
 function courseFields(fields, { id, description, partner_names, always_open, link, required = [] }, all) {
@@ -105,7 +105,7 @@ function create(unit, all) {
   const kinds = KINDS.map((value) => ({ value, label: courseKindName(value) }));
   return openForm({
     title: t("courses.new_course"),
-    fields: (fields) => html`${fields.input("title", t("meet.name"), { maxLength: 200 })}
+    fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}
       ${fields.select("kind", t("courses.kind"), kinds, { value: OWED_KINDS[0], hint: t("courses.kind_hint") })}${courseFields(fields, {}, all)}`,
     save: async (values) => {
       const kind = KINDS.find((each) => each === values.text("kind")) ?? KINDS[0];
@@ -128,7 +128,7 @@ function change(course, all) {
   return openForm({
     title,
     fields: (fields) =>
-      html`${fields.input("title", t("meet.name"), { value: title, maxLength: 200 })}${courseFields(fields, course, all)}`,
+      html`${fields.input("title", t("calls.name"), { value: title, maxLength: 200 })}${courseFields(fields, course, all)}`,
     save: async (values) => {
       const { changes, earlier } = difference(
         { title, description, partner_names, always_open, link },

@@ -129,7 +129,7 @@ function columns(filter, unit, invited) {
   const day = dayColumn(filter);
   const mark = html` ${tag(t("courses.just_invited"), "success")}`;
   return [
-    { label: t("meet.name"), cell: (each) => nameCell(each, unit) },
+    { label: t("calls.name"), cell: (each) => nameCell(each, unit) },
     { ...day, cell: (each) => (invited.has(each.id) ? html`${day.cell(each)}${mark}` : day.cell(each)) },
   ];
 }

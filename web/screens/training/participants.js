@@ -89,7 +89,7 @@ function newTable(state, latest) {
   /** @type {Column<Participant>[]} */
   const columns = [
     {
-      label: t("meet.name"),
+      label: t("calls.name"),
       cell: (each) => html`${each.name ? personLink(each.member_id ?? "", each.name) : nameOf(each)}
         ${each.completion_id ? tag(t("courses.has_completed"), "success") : nothing}`,
     },

@@ -59,9 +59,9 @@ function details(session) {
   const { mode, address, municipality, link, capacity, enrolled, open } = session;
   const seats = capacity ? t("goals.part_of", { part: enrolled, whole: capacity }) : formatNumber(enrolled);
   return facts([
-    [t("own_activities.when"), timesOf(session)],
+    [t("courses.when"), timesOf(session)],
     [
-      t("own_activities.where"),
+      t("courses.where"),
       [t(`courses.mode.${mode}`), address, municipality && unitName(municipality)].filter(Boolean).join(", "),
     ],
     [t("courses.link"), link && html`<a class="anywhere" href=${link} rel="noreferrer">${link}</a>`],
@@ -90,7 +90,7 @@ function moreButtons(session) {
     return { done: t("members.exported") };
   };
   return [
-    button(t("tasks.change"), () => changeSession(session), { icon: "pencil" }),
+    button(t("courses.change"), () => changeSession(session), { icon: "pencil" }),
     button(t("courses.calendar"), () => act(saveCalendar), { icon: "download" }),
     !completed && button(t("courses.cancel"), () => cancelSession(id), { isDestructive: true }),
   ];

@@ -20,7 +20,7 @@ import { t } from "./texts/index.js";
 
 /** @param {Session} session */
 function seats({ status, enrolled, capacity, waiting }) {
-  if (status === "cancelled") return tag(t("activities.status.cancelled"));
+  if (status === "cancelled") return tag(t("courses.is_cancelled"));
   return html`${capacity ? t("goals.part_of", { part: enrolled, whole: capacity }) : enrolled}
     ${waiting ? tag(t("courses.waiting", { count: waiting }), "warning") : nothing}`;
 }
@@ -42,12 +42,8 @@ const columns = (unit, stage) => [
     cell: (each) =>
       withUnit(html`<a href=${addressOf(`/courses/sessions/${each.id}`)}>${each.title}</a>`, each.unit, unit),
   },
-  { label: t("own_activities.when"), cell: whenOf, onPhone: "unlabelled" },
-  {
-    label: t("own_activities.where"),
-    cell: (each) => each.address ?? t(`courses.mode.${each.mode}`),
-    onPhone: "unlabelled",
-  },
+  { label: t("courses.when"), cell: whenOf, onPhone: "unlabelled" },
+  { label: t("courses.where"), cell: (each) => each.address ?? t(`courses.mode.${each.mode}`), onPhone: "unlabelled" },
   { label: t("courses.list.enrolled"), cell: seats },
   ...LAST_COLUMNS[stage],
 ];

@@ -22,7 +22,7 @@ function column(label, sortBy, format = formatNumber) {
 }
 
 export const USAGE_COLUMNS = [
-  column(t("activities.title"), ({ activities }) => activities),
+  column(t("usage.activities"), ({ activities }) => activities),
   column(t("usage.participants"), ({ participants, activities }) => average(participants, activities)),
   column(t("usage.guests"), ({ guests, activities }) => average(guests, activities)),
   column(

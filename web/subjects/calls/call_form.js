@@ -95,7 +95,7 @@ export class CallForm {
     const { name, phone, email } = this.person.contact ?? {};
     const number = phone && formatPhone(phone);
     return html`
-      ${fields.input("name", t("meet.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
+      ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
       ${fields.input("phone", t("calls.phone"), { value: number, type: "tel", isOptional: true, invalid: t("members.invalid.phone", { example: programme.phones.example }) })}
       ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, invalid: t("form.email") })}
       <p class="ds-alert" data-color="info">${t("calls.register_about")}</p>`;

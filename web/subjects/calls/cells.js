@@ -145,7 +145,7 @@ function reason(person) {
 /** @param {Person} person */
 function status({ prospect, member }) {
   if (prospect) return prospect.declined ? tag(t("calls.status.declined")) : tag(t("calls.status.prospect"), "info");
-  return member?.left ? tag(t("calls.status.left")) : tag(t("person.member"), "success");
+  return member?.left ? tag(t("calls.status.left")) : tag(t("calls.status.member"), "success");
 }
 
 /** @param {Person} person */
@@ -161,7 +161,7 @@ const latest = ({ call }) =>
 
 /** @satisfies {Record<string, Column<Person>>} */
 export const COLUMNS = {
-  name: { label: t("meet.name"), cell: nameLink },
+  name: { label: t("calls.name"), cell: nameLink },
   branch: { label: t("unit.branch"), cell: (person) => person.branch_name, onPhone: "unlabelled" },
   contact: { label: t("calls.contact"), cell: contactCell, onPhone: "unlabelled" },
   wishes: { label: t("calls.wish"), cell: wishes, onPhone: "unlabelled" },

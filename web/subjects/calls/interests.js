@@ -65,7 +65,7 @@ export class InterestsField {
    * @param {{hint?: string, invalid?: string}} texts
    */
   view(fields, texts = {}) {
-    const field = fields.declare("interests", t("person.interests"), { ...texts, isOptional: true });
+    const field = fields.declare("interests", t("calls.interests"), { ...texts, isOptional: true });
     return html`<fieldset class="choices" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
       <legend class="ds-label">${field.label}</legend>${field.hint}
       <div class="buttons">

@@ -42,7 +42,7 @@ export async function readParticipants(session_id) {
 export const pickParticipant = (title) =>
   pick({
     title,
-    label: t("meet.name"),
+    label: t("calls.name"),
     search: async (name) =>
       name.length < 2 ? null : (await post("/membership/member-list/search", { body: { name }, purpose })).items,
     name: (hit) => hit.name,
@@ -89,7 +89,7 @@ function completionForm(session, participants, close) {
   const choices = left.map((each) => ({
     value: each.member_id ?? "",
     label: nameOf(each),
-    hint: each.state === "waiting" ? t("activities.in_queue") : "",
+    hint: each.state === "waiting" ? t("courses.was_waiting") : "",
   }));
   // Once some are recorded, the others were probably absent.
   const seated = session.completed ? [] : left.filter(({ state }) => state === "enrolled");

@@ -78,7 +78,7 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
 async function recordOffers(items) {
   const { results } = await post("/training/offers/batch", { body: { items } });
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
-  if (!saved.length) throw new Invalid({ session_id: t("refusal.occasion_over") });
+  if (!saved.length) throw new Invalid({ session_id: t("invite.over") });
   const undo = async () => {
     for (const { id } of saved)
       await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });

@@ -37,7 +37,7 @@ function timeFields(fields, { starts_on, starts_at, ends_at }) {
     ["from", t("courses.from"), { value: starts_at ? timeOf(starts_at) : "18:00" }],
     ["until", t("courses.until"), { value: ends_at ? timeOf(ends_at) : "21:00" }],
   );
-  return html`${fields.input("day", t("activities.day"), day)}${hours}
+  return html`${fields.input("day", t("courses.day"), day)}${hours}
   ${fields.input("ends_at", t("courses.last_day"), { type: "date", value: lastDay, isOptional: true, invalid: t("courses.too_long") })}`;
 }
 
@@ -143,5 +143,5 @@ export function changeSession(session) {
       return { done: t("courses.changed") };
     },
   });
-  return openDialog(t("tasks.change"), (close) => part(places, () => form.view(close)));
+  return openDialog(t("courses.change"), (close) => part(places, () => form.view(close)));
 }

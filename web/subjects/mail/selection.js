@@ -39,7 +39,7 @@ export const choiceOf = ({ role, member_list }) => (role ? "holders" : (member_l
 export function roleField(fields, { role }, onChange) {
   if (!role) return nothing;
   const roles = ROLES.map((value) => ({ value, label: roleTitle(value) }));
-  return fields.select("role", t("roles.role"), roles, {
+  return fields.select("role", t("mailings.role"), roles, {
     value: role,
     onChange: (value) => onChange({ role: /** @type {Selection["role"]} */ (value) }),
   });

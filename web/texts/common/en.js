@@ -259,6 +259,7 @@ export default {
   "picker.hits": { one: "{count} match", other: "{count} matches" },
   "picker.more": "There are more. Type more of the name.",
   "picker.person": "Search by name, phone or email",
+  "picker.name": "Name",
   "picker.since": "{unit}, member since {year}",
   "picker.unit": "Search for {district.a}, {branch.one} or other unit",
 

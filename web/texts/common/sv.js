@@ -260,6 +260,7 @@ export default {
   "picker.hits": { one: "{count} träff", other: "{count} träffar" },
   "picker.more": "Det finns fler. Skriv mer av namnet.",
   "picker.person": "Sök på namn, telefon eller e-post",
+  "picker.name": "Namn",
   "picker.since": "{unit}, medlem sedan {year}",
   "picker.unit": "Sök {district.one}, {branch.one} eller annan enhet",
 

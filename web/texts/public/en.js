@@ -14,6 +14,7 @@ export default {
   "answer.end.used": "The link has been used, or the survey is closed",
   "answer.end.used_about": "If you answered before, that answer counts.",
 
+  "choices.bad_link": "The link does not work",
   "choices.bad_link_about":
     "It is incomplete or too old, or your details are already deleted. Use the link at the bottom of our latest e-mail.",
   "choices.is_off": "You will get no more {what} from us.",

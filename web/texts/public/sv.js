@@ -15,6 +15,7 @@ export default {
   "answer.end.used": "Länken är använd, eller omgången är stängd",
   "answer.end.used_about": "Har du svarat förut, så räknas det svaret.",
 
+  "choices.bad_link": "Länken fungerar inte",
   "choices.bad_link_about":
     "Den är ofullständig eller för gammal, eller så är dina uppgifter redan raderade. Använd länken längst ned i det senaste mejlet från oss.",
   "choices.is_off": "Du får inga fler {what} från oss.",

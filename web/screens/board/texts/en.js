@@ -148,6 +148,7 @@ export default {
   "public_page.title": "Public page",
   "public_page.too_few": "The page will show the number when you have ten members.",
   "plan.by_itself": "Ticked off automatically by {fact}",
+  "plan.commitments_year": "Year",
   "plan.commitments": "Commitments",
   "plan.done": "Done",
   "plan.fulfil": "Done",
@@ -218,6 +219,7 @@ export default {
   "roles.own_address": "Their own e-mail address",
   "roles.own_address_hint":
     "Ask for an address that nobody else reads. It is saved in the register, and the invitation goes there.",
+  "roles.refused.held": "The member already holds that role.",
   "roles.refused.higher_role":
     "The person also holds a role outside your unit. Ask the {role.leadership} further up to send the invitation.",
   "roles.refused.no_invitation":
@@ -251,6 +253,7 @@ export default {
   "reorganise.move_title": "Move {name} to {other}?",
   "reorganise.move_to": "Where does {name} move?",
   "reorganise.moved": "{name} now belongs to {other}.",
+  "reorganise.name": "Name",
   "reorganise.name_taken": "Another unit has this name. Choose another.",
   "reorganise.new_branch": "New {branch.one}",
   "reorganise.new_district": "New {district.one}",
@@ -270,6 +273,7 @@ export default {
   "tasks.changed": "The task is changed.",
   "tasks.choose": "Give a task",
   "tasks.choose_title": "A task for {name}",
+  "tasks.competences": "Competences",
   "tasks.created": "“{title}” is now among the open tasks.",
   "tasks.empty.candidates": "No candidate here yet. Ask a member, then press New candidate.",
   "tasks.empty.elected_offices": "No elected offices are recorded. Press Record an election.",
@@ -296,6 +300,7 @@ export default {
   "tasks.given": "{name} now has “{title}”.",
   "tasks.grade": "How did the task work?",
   "tasks.holds": "Already has",
+  "tasks.interests": "Interests",
   "tasks.interests_hint": "Members with the same interests are suggested first.",
   "tasks.interests_invalid": "Choose at most 20 interests.",
   "tasks.list.candidates": "Candidates",
@@ -367,6 +372,7 @@ export default {
   "units.list.undone": "Not done",
   "units.undone_long": "Has waited for more than a week",
   "units.nothing_undone": "Nothing has been left undone.",
+  "units.vacant": "Vacant",
   "units.what": "What did you agree?",
   "units.what_hint": "The unit’s {role.leadership} can read this, under Board, Units. No e-mail is sent.",
   "units.what_invalid": "Write without telephone numbers, e-mail addresses and personal numbers.",

@@ -54,7 +54,7 @@ function create(kind, parent) {
   return openForm({
     title: t(`reorganise.new_${kind}`),
     fields: (fields) => html`
-      ${fields.input("name", t("meet.name"), { maxLength: 200 })}
+      ${fields.input("name", t("reorganise.name"), { maxLength: 200 })}
       ${fields.input("population", t("targets.population"), { type: "number", min: 0, isOptional: true, hint: t("reorganise.population_hint") })}`,
     save: async (values) => {
       const name = values.text("name");
@@ -73,7 +73,7 @@ function create(kind, parent) {
 const rename = ({ code, kind, name }) =>
   openForm({
     title: t("associations.rename"),
-    fields: (fields) => fields.input("name", t("meet.name"), { value: name, maxLength: 200 }),
+    fields: (fields) => fields.input("name", t("reorganise.name"), { value: name, maxLength: 200 }),
     save: async (values) => {
       await checkNameIsFree({ kind }, code, values.text("name"), t("reorganise.name_taken"));
       await setName(code, values.text("name"));

@@ -40,7 +40,7 @@ function roles(officers, vacancies) {
       about: roleTitle(role),
       end: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
     })),
-    ...vacancies.map((role) => ({ title: roleTitle(role), end: tag(t("roles.vacant"), "warning") })),
+    ...vacancies.map((role) => ({ title: roleTitle(role), end: tag(t("units.vacant"), "warning") })),
   ];
   return entries.length ? rows(entries) : empty(t("units.no_officers"));
 }

@@ -18,10 +18,10 @@ function newTable() {
   /** @type {(label: string, name: "activities_held" | "activities_planned") => {label: string, cell: (row: Adoption) => string, isNumber: true}} */
   const count = (label, name) => ({ label, cell: (row) => formatNumber(row[name]), isNumber: true });
   return new Table({
-    label: t("units.title"),
+    label: t("annual_plan.units"),
     key: (row) => row.unit,
     columns: [
-      { label: t("units.unit"), cell: (row) => html`<a href=${addressWith({ unit: row.unit })}>${row.name}</a>` },
+      { label: t("annual_plan.unit"), cell: (row) => html`<a href=${addressWith({ unit: row.unit })}>${row.name}</a>` },
       { label: t("annual_plan.begun"), cell: (row) => t("annual_plan.of", { some: row.planned, all: row.entries }) },
       count(t("annual_plan.held"), "activities_held"),
       count(t("annual_plan.planned"), "activities_planned"),

@@ -99,7 +99,7 @@ function attendanceCard(list) {
   const table = new Table({
     label: t(`conference.list.${list}`),
     key: (code) => code,
-    columns: [{ label: t("units.unit"), cell: unitName }],
+    columns: [{ label: t("annual_plan.unit"), cell: unitName }],
     empty: empty(t(`conference.empty.${list}`)),
     ...(list === "absent" && { selectAs: unitName }),
   });
@@ -109,7 +109,7 @@ function attendanceCard(list) {
     const units = [...conference[list]].sort((a, b) => compareTexts(unitName(a), unitName(b)));
     const chosen = units.filter((code) => table.selected.has(code));
     const action = chosen.length
-      ? html`<b>${t("courses.chosen", { count: chosen.length })}</b>
+      ? html`<b>${t("conference.chosen", { count: chosen.length })}</b>
           ${button(t("conference.record"), () => recordPresence(conference, chosen), { variant: "primary" })}`
       : html`<span class="soft">${t("conference.tick")}</span>`;
     const bar = html`<div class="buttons list-actions ${chosen.length ? "chosen" : ""}">${action}</div>`;

@@ -122,7 +122,7 @@ function row(annualPlan, year, entry) {
     title: entry.title,
     about: months(entry, year),
     end: html`${entry.unit_kind === "district" ? tag(t("annual_plan.for.district")) : nothing}
-      ${button(t("tasks.change"), () => changeEntry(annualPlan, entry), look)}
+      ${button(t("activities.change"), () => changeEntry(annualPlan, entry), look)}
       ${button(t("annual_plan.withdraw"), () => setWithdrawn(entry, true), look)}`,
   };
 }

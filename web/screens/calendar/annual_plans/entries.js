@@ -59,7 +59,7 @@ export function entryFields(fields, annualPlan, { title, from, to }) {
   const name = { value: title, maxLength: 200, invalid: t("activities.impersonal"), isOptional: title === undefined };
   const day = { type: "date", min: annualPlan.starts_on, max: annualPlan.ends_on };
   return html`
-    ${fields.input("title", t("meet.name"), { ...name, hint: name.isOptional && t("annual_plan.name_hint") })}
+    ${fields.input("title", t("annual_plan.name"), { ...name, hint: name.isOptional && t("annual_plan.name_hint") })}
     <div class="columns">
       ${fields.input("from", t("annual_plan.from"), { ...day, value: from })}
       ${fields.input("to", t("annual_plan.to"), { ...day, value: to, invalid: t("annual_plan.invalid_to") })}

@@ -26,7 +26,7 @@ function contentFields(fields, { title, material, links = [] }) {
   const value = links.map((link) => `${link.title} ${link.url}`).join("\n");
   const hint = t("activities.template.links_hint");
   return html`
-    ${fields.input("title", t("meet.name"), { invalid, maxLength: 200, value: title })}
+    ${fields.input("title", t("activities.template.name"), { invalid, maxLength: 200, value: title })}
     ${fields.textarea("material", t("activities.material"), text)}
     ${fields.textarea("links", t("activities.template.links"), { isOptional: true, rows: 2, value, hint, invalid: t("activities.invalid_link") })}`;
 }

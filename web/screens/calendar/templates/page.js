@@ -30,7 +30,7 @@ function addKind() {
   const name = { maxLength: 40, apiNames: ["word"], hint: t("activities.kind_about") };
   return openForm({
     title: t("activities.new_kind"),
-    fields: (fields) => fields.input("label", t("meet.name"), name),
+    fields: (fields) => fields.input("label", t("activities.template.name"), name),
     async save(values) {
       const label = values.text("label");
       await post("/campaign/activity-kinds", { body: { word: wordOf(label), label } });

@@ -51,7 +51,7 @@ function actionsOf(template, unit) {
   // All units see the party's templates anyway.
   const canShare = unit.kind !== "party";
   const own = [
-    button(t("tasks.change"), () => changeTemplate(template), { icon: "pencil" }),
+    button(t("activities.change"), () => changeTemplate(template), { icon: "pencil" }),
     canShare && button(sharing, () => act(() => toggleSharing(template))),
     hostingButton(template),
     takedownButton(t("takedown.template"), [["reviews", t("takedown.reviews")]], (body) =>

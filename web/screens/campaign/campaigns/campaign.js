@@ -72,7 +72,7 @@ function buttonsOf(campaign) {
   const isOpen = stageOf(campaign) === "open";
   const more = [
     isOpen && isLocal && button(t("campaigns.choose_areas"), () => chooseAreas(id, progress.unit)),
-    isOwn && button(t("tasks.change"), () => changeCampaign(campaign)),
+    isOwn && button(t("doors.change"), () => changeCampaign(campaign)),
     isOwn && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
     isOwn && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
   ];
@@ -158,7 +158,7 @@ function childTable() {
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("units.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
+      { label: t("campaigns.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
       {
         label: t("campaigns.conversations"),
         cell: (row) => countCell(row),
@@ -184,7 +184,7 @@ function silentTable() {
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("units.unit"), cell: (row) => unitLink(row) },
+      { label: t("campaigns.unit"), cell: (row) => unitLink(row) },
       { label: t("workplaces.latest"), cell: ({ since }) => (since ? formatDay(since) : t("campaigns.never")) },
     ],
   });

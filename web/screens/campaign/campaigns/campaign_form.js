@@ -26,14 +26,14 @@ function campaignFields(fields, words, stored) {
   const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
   const end = { ...DAY, value: stored?.ends_on, isOptional: true, invalid: t("campaigns.invalid_end") };
   const text = { value: stored?.text, maxLength: 2000, isOptional: true, invalid, hint: t("campaigns.text_hint") };
-  const name = fields.input("name", t("meet.name"), { value: stored?.name, maxLength: 200, invalid });
+  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, invalid });
   if (stored?.ended_on) return html`${name}${fields.textarea("text", t("campaigns.text"), text)}`;
   return html`
     ${name}
     ${stored ? nothing : fields.select("method", t("campaigns.method"), methods)}
     <div class="columns">
       ${stored ? nothing : fields.input("starts_on", t("campaigns.starts_on"), { ...DAY, value: today() })}
-      ${fields.input("ends_on", t("petitions.last_day"), end)}
+      ${fields.input("ends_on", t("campaigns.ends_on"), end)}
     </div>
     ${stored ? nothing : fields.input("target", t("campaigns.target_field"), TARGET)}
     ${fields.textarea("text", t("campaigns.text"), text)}

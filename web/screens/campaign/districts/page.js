@@ -91,7 +91,7 @@ function districtTable(unit, hasResults) {
     key: (district) => district.code,
     empty: nothing,
     columns: [
-      { label: t("meet.name"), cell: nameCell, sortBy: (district) => district.name },
+      { label: t("doors.name"), cell: nameCell, sortBy: (district) => district.name },
       ...(hasResults ? figures : []),
       { label: t("doors.areas"), cell: ({ areas }) => areas || "", sortBy: ({ areas }) => areas, isNumber: true },
       {

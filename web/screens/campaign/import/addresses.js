@@ -137,7 +137,7 @@ class Draft {
     const columns = this.differing.join(", ");
     this.listId = f.idOf("list");
     return html`
-      ${f.input("name", t("meet.name"), name)}
+      ${f.input("name", t("doors.name"), name)}
       ${this.file.view(f, t("addresses.file"), file)}
       ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
       ${this.streetless ? html`<p class="ds-alert" data-color="warning">${t("addresses.streetless", { count: this.streetless })}</p>` : nothing}

@@ -11,7 +11,7 @@ export const openNameForm = (title, value, save) =>
   openForm({
     title,
     fields: (fields) =>
-      fields.input("name", t("meet.name"), {
+      fields.input("name", t("campaigns.name"), {
         value,
         maxLength: 200,
         hint: t("workplaces.name_hint"),

@@ -28,6 +28,7 @@ export default {
   "consultations.secret":
     "The ballot is secret. The result is shown after the last day, if at least five have answered.",
   "consultations.see_mail": "See the mailing",
+  "consultations.send_answer": "Send the answer",
   "consultations.share": "{share} of today’s {count} members in {unit}",
   "consultations.status": "Status",
   "consultations.status.closed": "Closed",
@@ -101,6 +102,7 @@ export default {
   "panel.drawn_few": "Drawn: {count}. No other members can be reached by e-mail.",
   "panel.few": "Fewer than ten answered, so the wave has no result.",
   "panel.invited": "Invited",
+  "panel.name": "Name",
   "panel.new": "New wave",
   "panel.nobody": "Nobody is invited yet. Choose Draw and invite to pick members at random.",
   "panel.none": "No waves yet. A wave is one run of the survey. Choose New wave to plan the first.",

@@ -22,7 +22,7 @@ export const isRejoin = (kept, dropped) =>
 
 /** @param {Member} member */
 function status({ left_on, reason }) {
-  if (!left_on) return t("person.member");
+  if (!left_on) return t("duplicates.member");
   const left = t("duplicates.left", { day: formatDay(left_on) });
   return reason ? `${left}: ${t(`members.reason.${reason}`)}` : left;
 }
@@ -39,16 +39,16 @@ const address = ({ personal }) => addressLines(personal ?? {}).join(", ");
  * @type {[string, (member: Member) => string | null | undefined, ("isLatest" | "isRenewed")?][]}
  */
 const DETAILS = [
-  [t("meet.name"), nameOf],
-  [t("person.personal_number"), ({ personal }) => formatPersonalNumber(personal?.personal_number ?? "")],
+  [t("duplicates.name"), nameOf],
+  [t("duplicates.personal_number"), ({ personal }) => formatPersonalNumber(personal?.personal_number ?? "")],
   [t("duplicates.birth_date"), ({ personal }) => dayOrNothing(personal?.birth_date)],
-  [t("calls.email"), ({ personal }) => personal?.email, "isRenewed"],
-  [t("calls.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone), "isRenewed"],
-  [t("person.address"), address, "isRenewed"],
-  [t("person.member_number"), ({ personal }) => personal?.member_number],
-  [t("background.union"), ({ personal }) => personal?.union?.organisation],
-  [t("units.unit"), (member) => unitName(member.unit), "isRenewed"],
-  [t("person.joined"), (member) => dayOrNothing(member.joined_on) ?? t("person.unknown"), "isRenewed"],
+  [t("duplicates.email"), ({ personal }) => personal?.email, "isRenewed"],
+  [t("duplicates.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone), "isRenewed"],
+  [t("duplicates.address"), address, "isRenewed"],
+  [t("duplicates.member_number"), ({ personal }) => personal?.member_number],
+  [t("duplicates.union"), ({ personal }) => personal?.union?.organisation],
+  [t("duplicates.unit"), (member) => unitName(member.unit), "isRenewed"],
+  [t("duplicates.joined_on"), (member) => dayOrNothing(member.joined_on) ?? t("person.unknown"), "isRenewed"],
   [t("duplicates.status"), status, "isRenewed"],
   [t("duplicates.paid_until"), (member) => dayOrNothing(member.paid_until), "isLatest"],
 ];
@@ -78,7 +78,7 @@ export function comparison(members, kept, dropped, keep) {
       <input class="ds-input" type="radio" name="kept" value=${member.id} .checked=${member === kept} @change=${() => keep(member.id)}>
       ${t("duplicates.keep", { number: index + 1 })}</label></th>`,
   );
-  return html`<table class="comparison" aria-label=${t("activities.details")}>
+  return html`<table class="comparison" aria-label=${t("duplicates.details")}>
     <thead><tr><td></td>${choices}</tr></thead>
     <tbody>${DETAILS.map(row)}</tbody>
   </table>`;

@@ -54,7 +54,7 @@ export default function duplicates({ unit, query: search }) {
     empty: empty(t(expelled ? "duplicates.none_expelled" : "duplicates.none")),
     columns: [
       {
-        label: t("members.title"),
+        label: t("duplicates.people"),
         cell: (pair) => html`${person(pair, pair.first, pair.names?.[0])}
           <span class="soft">${t("duplicates.and")}</span> ${person(pair, pair.second, pair.names?.[1])}`,
       },

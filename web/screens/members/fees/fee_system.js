@@ -82,7 +82,7 @@ export function endMemberships(members, selected) {
     title: t("fees.end.ask", { count }),
     submit: t("fees.end.submit", { count }),
     fields: (fields) => html`<p>${t("fees.end.about")}</p>
-      ${fields.choices("reason", t("courses.reason"), reasons, { value: "unpaid" })}`,
+      ${fields.choices("reason", t("person.reason"), reasons, { value: "unpaid" })}`,
     save: async (values) => {
       const reason = REASONS.find((each) => each === values.text("reason")) ?? "unpaid";
       const outcome = await endAll(members, { left_on: today(), reason });

@@ -157,8 +157,8 @@ function columnsOf(name, unit, mayEnd) {
   return [
     { label: t("roles.who"), cell: nameCell },
     name === "unknown" || name === "never_paid" || name === "exempt"
-      ? { label: t("person.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
-      : { label: t("duplicates.paid_until"), cell: (each) => dayCell(each.paid_until) ?? t("fees.list.never_paid") },
+      ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
+      : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) ?? t("fees.list.never_paid") },
     name === "missing"
       ? { label: t("fees.missing_since"), cell: (each) => dayCell(each.missing_since) }
       : { cell: action },

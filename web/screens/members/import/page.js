@@ -105,7 +105,7 @@ export default function importScreen({ session, query, unit }) {
     const start = startStep(unit, isFeesOnly);
     const back = isFeesOnly
       ? { label: t("fees.title"), address: addressOf("/fees") }
-      : { label: t("members.title"), address: addressOf("/members") };
+      : { label: t("import.members"), address: addressOf("/members") };
     return () => page({ title, subtitle: unit.name, back }, html`${stepper("file")}${start()}`);
   }
   const follower = new Follower(id);

@@ -44,7 +44,7 @@ export function journeySteps(journey, member, scopes, unit) {
   /** @type {(base: Step, invite: typeof inviteToActivity | false) => Step} */
   const withInvitation = (base, invite) => ({
     ...base,
-    action: invite ? textButton(t("courses.way.invite"), () => invite([member.id], unit), base.title) : null,
+    action: invite ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
   });
   const [call, owed] = [journey.welcome_call, programme.obligations];
   const steps = [
@@ -90,7 +90,7 @@ export function heldRolesCard(member, scopes, unit) {
       unit,
       undefined,
     );
-  const actions = canAppoint && button(t("roles.appoint"), appoint, { variant: "tertiary" });
+  const actions = canAppoint && button(t("person.appoint"), appoint, { variant: "tertiary" });
   const none = html`<p class="soft">${t("person.no_held_roles")}</p>`;
   return card({ title: t("person.held_roles"), actions }, entries.length ? rows(entries) : none);
 }

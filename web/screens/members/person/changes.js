@@ -23,7 +23,7 @@ export async function saveChanges({ revision }, before, after, send) {
   const { changes, earlier } = difference(before, after);
   if (!Object.keys(changes).length) return;
   const saved = await send({ ...changes, revision });
-  return { done: t("courses.changed"), undo: () => send({ ...earlier, revision: saved.revision }) };
+  return { done: t("person.saved"), undo: () => send({ ...earlier, revision: saved.revision }) };
 }
 
 /** The details as the form shows them. @type {(contact: Contact) => Contact} */
@@ -31,7 +31,7 @@ export const shownContact = ({ name, phone, email }) => ({ name, email, phone: p
 
 /** @type {(fields: Fields, contact: Contact, emailHint?: string) => unknown} */
 export const contactFields = (fields, { name, phone, email }, hint) => html`
-  ${fields.input("name", t("meet.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
+  ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
   ${fields.input("phone", t("calls.phone"), { value: phone, type: "tel", isOptional: true, invalid: t("members.invalid.phone", { example: programme.phones.example }) })}
   ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, hint, invalid: t("form.email") })}`;
 

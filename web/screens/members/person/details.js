@@ -78,8 +78,8 @@ function fee({ paid_until: day, status, is_fee_exempt }) {
  */
 export function detailsCard(member, vocabulary, scopes) {
   const { mentor, recruiter, personal, mail_opt_out_on: optedOut } = member;
-  const title = t("activities.details");
-  const change = textButton(t("tasks.change"), () => changeDetails(member, vocabulary), title);
+  const title = t("person.details");
+  const change = textButton(t("person.change"), () => changeDetails(member, vocabulary), title);
   const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
   const list = facts([
     [t("person.joined"), `${joined}, ${t(`person.source.${member.source}`).toLowerCase()}`],

@@ -41,7 +41,7 @@ const dayField = (fields, name, label, value, min) =>
 /** @type {(fields: Fields, value?: Member["reason"]) => unknown} */
 function reasonField(fields, value) {
   const choices = REASONS.map((reason) => ({ value: reason, label: t(`members.reason.${reason}`) }));
-  return fields.choices("reason", t("courses.reason"), choices, { value });
+  return fields.choices("reason", t("person.reason"), choices, { value });
 }
 
 /** @type {(fields: Fields, value: Member["source"]) => unknown} */

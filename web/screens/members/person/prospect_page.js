@@ -52,8 +52,8 @@ function changeDetails(prospect, contact, vocabulary) {
 /** @type {(prospect: Prospect, vocabulary: Vocabulary, canChange: boolean) => Content} */
 function detailsCard(prospect, vocabulary, canChange) {
   const { to_call: person } = prospect;
-  const [title, contact] = [t("activities.details"), canChange && person?.contact];
-  const actions = contact && textButton(t("tasks.change"), () => changeDetails(prospect, contact, vocabulary), title);
+  const [title, contact] = [t("person.details"), canChange && person?.contact];
+  const actions = contact && textButton(t("person.change"), () => changeDetails(prospect, contact, vocabulary), title);
   const list = facts([
     ...contactFacts(person),
     [COLUMNS.wishes.label, person && COLUMNS.wishes.cell(person)],

@@ -62,7 +62,11 @@ export default function unsubscribe() {
     if (hasWithdrawn) return page({ title: t("choices.withdrawn"), subtitle: t("choices.withdrawn_about") }, nothing);
     if (choices.value?.is_prospect) return withdrawal(token);
     if (choices.value === null)
-      return deadEnd(t("meet.bad_link"), t("choices.bad_link_about"), button(t("meet.to_activities"), addresses.meet));
+      return deadEnd(
+        t("choices.bad_link"),
+        t("choices.bad_link_about"),
+        button(t("meet.to_activities"), addresses.meet),
+      );
     const view = part(choices, (value) => value && content(token, value));
     return page({ title: t("choices.title"), subtitle: t("choices.subtitle") }, view);
   };

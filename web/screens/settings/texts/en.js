@@ -126,6 +126,7 @@ export default {
   "connections.create": "Connect",
   "connections.created": "{name} is connected.",
   "connections.created_at": "Connected",
+  "connections.name": "Name",
   "connections.name_hint": "Members see it in their log. For example: Fee system.",
   "connections.name_invalid": "Choose another name. It must begin with a letter, and cannot be one of Samtal's own.",
   "connections.kind": "Kind of system",
@@ -170,6 +171,7 @@ export default {
   "connections.copied": "I have saved them",
   "connections.for_developer": "For the developer: OAuth 2 with client credentials. A token lasts one minute.",
   "connections.reference": "API reference",
+  "connections.change": "Change",
   "connections.changed": "Saved. It applies within a minute.",
   "connections.new_secret": "New secret",
   "connections.new_secret_about":
@@ -188,13 +190,11 @@ export default {
     "The system loses its access within a minute. What it has already fetched stays with it. This cannot be undone.",
   "connections.revoked": "{name} was revoked. It loses its access within a minute.",
   "settings.tab.status": "Status",
-  "status.summary.well": "All is well.",
   "status.summary.failing": "Something needs attention. Tell the person who runs Samtal for you.",
   "status.summary.silent":
     "Samtal's monitoring has not reported lately, so backups and alerts may have stopped. Ask the person who runs Samtal for you to run: samtal doctor",
   "status.summary.demo":
     "This is the demo, which runs on one computer. A real installation checks all of this around the clock.",
-  "status.state.well": "Well",
   "status.state.failing": "Problem",
   "status.state.unused": "Not in use",
   "status.state.unknown": "Not checked",

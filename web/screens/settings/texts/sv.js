@@ -128,6 +128,7 @@ export default {
   "connections.create": "Anslut",
   "connections.created": "{name} är anslutet.",
   "connections.created_at": "Anslutet",
+  "connections.name": "Namn",
   "connections.name_hint": "Medlemmar ser det i sin logg. Till exempel: Avgiftssystemet.",
   "connections.name_invalid":
     "Välj ett annat namn. Det måste börja med en bokstav, och får inte vara ett av Samtals egna.",
@@ -174,6 +175,7 @@ export default {
   "connections.copied": "Jag har sparat dem",
   "connections.for_developer": "För utvecklaren: OAuth 2 med client credentials. En token gäller i en minut.",
   "connections.reference": "API-referens",
+  "connections.change": "Ändra",
   "connections.changed": "Sparat. Det gäller inom en minut.",
   "connections.new_secret": "Ny hemlighet",
   "connections.new_secret_about":
@@ -193,13 +195,11 @@ export default {
     "Systemet förlorar sin åtkomst inom en minut. Det som det redan har hämtat finns kvar hos det. Det går inte att ångra.",
   "connections.revoked": "{name} är återkallat. Åtkomsten upphör inom en minut.",
   "settings.tab.status": "Status",
-  "status.summary.well": "Allt fungerar.",
   "status.summary.failing": "Något behöver åtgärdas. Säg till den som sköter driften av Samtal.",
   "status.summary.silent":
     "Övervakningen har inte hörts av på en stund, så säkerhetskopior och larm kan ha upphört. Be den som sköter driften att köra: samtal doctor",
   "status.summary.demo":
     "Det här är demon, som körs på en dator. En riktig installation kontrollerar allt detta dygnet runt.",
-  "status.state.well": "Fungerar",
   "status.state.failing": "Problem",
   "status.state.unused": "Används inte",
   "status.state.unknown": "Okänt",

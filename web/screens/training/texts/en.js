@@ -23,6 +23,9 @@ export default {
   "courses.late_now": "Of whom late",
   "courses.just_invited": "Invitation on its way",
   "courses.waiting": { one: "{count} waiting", other: "{count} waiting" },
+  "courses.is_cancelled": "Cancelled",
+  "courses.when": "When",
+  "courses.where": "Where",
   "courses.open_to": "Open to",
   "courses.open_to_all": "All members",
   "courses.open_to_own": "The unit's own members",
@@ -56,6 +59,7 @@ export default {
   "courses.required": "Courses required first",
   "courses.required_invalid": "The course would require itself, or too many others. Leave one out.",
   "courses.by_unit": "{kind} by unit",
+  "courses.unit": "Unit",
   "courses.not_imported":
     "Imported members are listed only if their membership or role was at most six months old at the import. You can invite the others under Members.",
 };

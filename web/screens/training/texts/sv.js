@@ -23,6 +23,9 @@ export default {
   "courses.late_now": "Varav försenade",
   "courses.just_invited": "Inbjudan på väg",
   "courses.waiting": { one: "{count} i kö", other: "{count} i kö" },
+  "courses.is_cancelled": "Inställt",
+  "courses.when": "När",
+  "courses.where": "Var",
   "courses.open_to": "Öppet för",
   "courses.open_to_all": "Alla medlemmar",
   "courses.open_to_own": "Enhetens egna medlemmar",
@@ -56,6 +59,7 @@ export default {
   "courses.required": "Kurser som krävs först",
   "courses.required_invalid": "Kursen skulle kräva sig själv, eller för många andra. Välj bort någon.",
   "courses.by_unit": "{kind} per enhet",
+  "courses.unit": "Enhet",
   "courses.not_imported":
     "Medlemmar som har lästs in från en fil visas bara om medlemskapet eller uppdraget då var högst sex månader gammalt. De andra kan du bjuda in under Medlemmar.",
 };

@@ -45,6 +45,7 @@ export default {
   "activities.what": "What happens?",
   "activities.which_dates": "Which dates of the series?",
   "activities.why_closed": "Why is the activity closed?",
+  "usage.activities": "Activities",
   "usage.participants": "Came, on average",
   "usage.guests": "Of whom guests",
 };

@@ -44,6 +44,7 @@ export default {
   "activities.what": "Vad händer?",
   "activities.which_dates": "Vilka datum i serien?",
   "activities.why_closed": "Varför är mötet stängt?",
+  "usage.activities": "Möten",
   "usage.participants": "Kom, i snitt",
   "usage.guests": "Varav gäster",
 };

@@ -31,6 +31,7 @@ export default {
   "mailings.list.has_task": "Members who have a task",
   "mailings.chosen": { one: "{count} selected member", other: "{count} selected members" },
   "mailings.list.new": "New members, last six months",
+  "mailings.role": "Role",
   "mailings.prospects_about": "The list has the prospects who agreed to e-mail, once for each address.",
   "mailings.prospects_get": { one: "{count} prospect will get it", other: "{count} prospects will get it" },
   "mailings.by_letter": {

@@ -30,6 +30,7 @@ export default {
   "mailings.list.has_task": "Medlemmar med uppdrag eller syssla",
   "mailings.chosen": { one: "{count} vald medlem", other: "{count} valda medlemmar" },
   "mailings.list.new": "Nya medlemmar, senaste halvåret",
+  "mailings.role": "Uppdrag",
   "mailings.prospects_about": "Listan har de intresserade som har sagt ja till mejl, en gång per adress.",
   "mailings.prospects_get": { one: "{count} intresserad får mejlet", other: "{count} intresserade får mejlet" },
   "mailings.by_letter": {

@@ -3,7 +3,7 @@
 import { t } from "../texts/common/index.js";
 /** @import { Content, IconName } from "../types.js" */
 import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
-import { html, keyed, nothing } from "./html.js";
+import { html, keyed, nothing, repeat } from "./html.js";
 import { icon } from "./icon.js";
 import { moreMenu } from "./menus.js";
 
@@ -121,7 +121,10 @@ export const total = (count, text) => html`<p class="soft" data-total=${count}>$
  */
 export const tabs = (label, entries) => html`
   <nav class="tabs" aria-label=${label}>
-    ${entries.map(
+    ${repeat(
+      entries,
+      // A tab that appears later must not take over the link that somebody is about to press.
+      (entry) => entry.label,
       (entry) => html`<a href=${entry.address} aria-current=${entry.isCurrent ? "page" : nothing}
         data-count=${entry.count ?? nothing}>${entry.label}
         ${entry.count === undefined ? nothing : html`<small>${formatNumber(entry.count)}</small>`}</a>`,

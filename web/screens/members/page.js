@@ -108,10 +108,11 @@ function heading(list) {
       list.may("membership:join") &&
       button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" }),
     more: [
-      ...forWholeList(list).more,
       isRegistrar && button(t("members.to_import"), addressOf("/members/import")),
       list.may("membership:roll") && button(t("roll.title"), addressOf("/members/voting-roll")),
       hasOfficials && button(t("members.officials"), addressOf("/members/union-officials")),
+      // Last, because these appear with the list's count, and would move the entries of an open menu.
+      ...forWholeList(list).more,
     ],
   };
 }

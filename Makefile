@@ -12,19 +12,33 @@ export PYTHONDONTWRITEBYTECODE =
 .PHONY: kubernetes chaos lost-machine check format bench docs pictures release-backup audit lock clean
 .DEFAULT_GOAL := help
 
-help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
-
-setup: ## create .venv with the development dependencies
-	@scripts/setup
+##@ Every day
 
 run: ## start all services in one process, and fill in the demo
 	@scripts/setup run
 	@.venv/bin/samtal demo
 
 # These tests are CPU-bound, so more workers than processors would only repeat the test collection.
-test: setup ## run the quick tests, which need only Python; TESTS=tests/metrics runs a part of them
-	@scripts/run-tests --kind quick --numprocesses logical --maxprocesses 4 $(TESTS) $(PYTEST_ARGS)
+test: setup ## run the quick tests; TESTS=tests/training runs that folder's quick and slow tests
+	@scripts/run-tests --kind quick $(if $(TESTS),--kind slow) --numprocesses logical --maxprocesses 4 $(TESTS) $(PYTEST_ARGS)
+
+# The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.
+CHECKS = check-web check-types check-generated check-release check-imports check-web-unit check-swedish check-documents \
+	check-migrations check-dependencies check-format check-lint
+.PHONY: $(CHECKS) node-packages
+# One step per processor. GNU make before 4.0 would mix the steps' output, so it runs them one after another.
+IN_PARALLEL = $(if $(filter output-sync,$(.FEATURES)),--output-sync=target --jobs=$(shell getconf _NPROCESSORS_ONLN))
+
+# Every step runs even if another fails, so that one call shows everything that is wrong.
+check: setup ## check code, web pages, documents and published names; check-types, check-web, ... run one step
+	@$(MAKE) --keep-going $(IN_PARALLEL) $(CHECKS)
+
+format: setup ## format the code and apply lint fixes
+	@.venv/bin/ruff check --quiet --fix . || true
+	@.venv/bin/ruff format --quiet .
+	@.venv/bin/python scripts/check-web --format
+
+##@ More tests
 
 test-slow: setup ## run the slow tests that need only Python
 	@scripts/run-tests --kind slow $(TESTS) $(PYTEST_ARGS)
@@ -51,7 +65,7 @@ test-all: setup ## run the tests of all kinds, with more generated examples
 	SERVERS=$$servers EXAMPLES=more scripts/run-tests --kind quick --kind slow --kind servers --kind browser $(TESTS) $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
-coverage: ## run the quick tests, and report which lines they execute in build/coverage
+coverage: ## run make test, and report which lines the tests execute in build/coverage
 	@$(MAKE) test PYTEST_ARGS="--cov --cov-report term:skip-covered --cov-report html $(PYTEST_ARGS)"
 
 kubernetes: setup ## try the manifests on a real Kubernetes node, as root; not part of test-all
@@ -68,17 +82,41 @@ lost-machine: setup ## lose one of three machines under load, and print the paus
 	@scripts/servers-install servers
 	@SERVERS=$${SERVERS-$$(scripts/current-servers)} $(IN_TURN) .venv/bin/python -m tests.chaos.lost_machine $(HOW)
 
-# The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.
-CHECKS = check-web check-types check-generated check-release check-imports check-web-unit check-swedish check-documents \
-	check-migrations check-dependencies check-format check-lint
-.PHONY: $(CHECKS) node-packages
-# One step per processor. GNU make before 4.0 would mix the steps' output, so it runs them one after another.
-IN_PARALLEL = $(if $(filter output-sync,$(.FEATURES)),--output-sync=target --jobs=$(shell getconf _NPROCESSORS_ONLN))
+##@ Maintenance
 
-# Every step runs even if another fails, so that one call shows everything that is wrong.
-check: setup ## check code, web pages, documents and published names; check-types, check-web, ... run one step
-	@$(MAKE) --keep-going $(IN_PARALLEL) $(CHECKS)
+setup: ## create .venv with the development dependencies
+	@scripts/setup
 
+bench: setup ## run the benchmarks and update the documented figures; about 17 minutes
+	@scripts/servers-install
+	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
+
+docs: setup ## build the documentation site in build/site
+	@scripts/servers-install
+	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --quiet
+	@echo "build/site/index.html"
+
+pictures: setup ## take and compress the documentation's screenshots, while make run is running
+	@.venv/bin/python -m tests.web.pictures
+
+release-backup: setup ## store a backup of a new release, which the tests of later versions restore
+	@.venv/bin/pytest --quiet tests/samtal/backup/store_backup.py
+
+audit: setup ## look for known advisories in the locked dependencies; needs the internet
+	@scripts/audit
+
+lock: ## upgrade the locked dependencies
+	@scripts/lock --upgrade
+
+clean: ## remove .venv, var and caches
+	@rm -rf .venv var build .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache *.egg-info
+	@find . -name __pycache__ -type d -prune -exec rm -rf {} +
+
+# Lists the targets in the order of this file, under its `##@` headings.
+help:
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s:\n", gap, substr($$0, 5); gap = "\n" } /^[a-z-]+:.*## / { printf "  %-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+# The steps of check.
 $(CHECKS): setup
 
 check-format:
@@ -113,33 +151,3 @@ check-release:
 check-web check-web-unit: node-packages
 node-packages:
 	@scripts/servers-install node
-
-format: setup ## format the code and apply lint fixes
-	@.venv/bin/ruff check --quiet --fix . || true
-	@.venv/bin/ruff format --quiet .
-	@.venv/bin/python scripts/check-web --format
-
-bench: setup ## run the benchmarks and update the documented figures; about 17 minutes
-	@scripts/servers-install
-	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
-
-docs: setup ## build the documentation site in build/site
-	@scripts/servers-install
-	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --quiet
-	@echo "build/site/index.html"
-
-pictures: setup ## take and compress the documentation's screenshots, while make run is running
-	@.venv/bin/python -m tests.web.pictures
-
-release-backup: setup ## store a backup of a new release, which the tests of later versions restore
-	@.venv/bin/pytest --quiet tests/samtal/backup/store_backup.py
-
-audit: setup ## look for known advisories in the locked dependencies; needs the internet
-	@scripts/audit
-
-lock: ## upgrade the locked dependencies
-	@scripts/lock --upgrade
-
-clean: ## remove .venv, var and caches
-	@rm -rf .venv var build .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache *.egg-info
-	@find . -name __pycache__ -type d -prune -exec rm -rf {} +

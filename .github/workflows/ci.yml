@@ -1,5 +1,8 @@
-# Runs all tests on each push, and once a week, so that a change in a base image or a system package shows up
+# Runs the checks and every kind of test in parallel jobs, including the tests that `.ci/run` leaves out.
+# It runs on each push, and once a week, so that a change in a base image or a system package shows up
 # even when nobody has touched Samtal.
+#
+# This workflow has never run, because the project has no hosted repository yet. Its time limits are estimates.
 name: CI
 
 on:
@@ -18,15 +21,23 @@ concurrency:
 
 jobs:
   ci:
+    name: ${{ matrix.part.name }}, Python ${{ matrix.python }}
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ matrix.part == 'required' && 90 || 180 }}
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
         # The oldest and the newest supported version.
         python: ["3.11", "3.14"]
-        # `extended` runs the tests that do not fit in the time limit of `required`.
-        part: [required, extended]
+        part:
+          - { name: check, target: check }
+          - { name: quick, target: test }
+          - { name: slow, target: test-slow }
+          # The tests with servers are many and wait a lot, so two jobs share them.
+          - { name: servers, target: test-servers, options: "-m 'not extended'" }
+          - { name: servers-extended, target: test-servers, options: "-m extended" }
+          - { name: browser, target: test-browser }
+          - { name: containers, target: test-containers }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -36,13 +47,16 @@ jobs:
         with:
           python-version: ${{ matrix.python }}
       # Installing the servers and injecting faults needs root. SUDO_USER is unset, or scripts/servers-install would skip the npm packages.
-      - run: sudo env --unset=SUDO_USER "PATH=$PATH" "PYTHON=$PYTHON" CI=true .ci/run ${{ matrix.part }}
+      - run: sudo env --unset=SUDO_USER "PATH=$PATH" scripts/servers-install
+      - run: sudo env --unset=SUDO_USER "PATH=$PATH" "PYTHON=$PYTHON" CI=true make "$TARGET" "PYTEST_ARGS=$OPTIONS"
         env:
           PYTHON: ${{ steps.python.outputs.python-path }}
-      - if: ${{ !cancelled() }}
+          TARGET: ${{ matrix.part.target }}
+          OPTIONS: ${{ matrix.part.options }} --junitxml=build/junit/${{ matrix.part.name }}.xml
+      - if: ${{ !cancelled() && matrix.part.target != 'check' }}
         uses: actions/upload-artifact@v4
         with:
-          name: junit-${{ matrix.part }}-${{ matrix.python }}
+          name: junit-${{ matrix.part.name }}-${{ matrix.python }}
           path: build/junit
 
   # The README's two commands, on a bare Debian and for a user without sudo.

@@ -101,6 +101,11 @@ def chosen_kinds(config: pytest.Config) -> list[str]:
     return list(KINDS) if "all" in kinds else kinds
 
 
+def is_make_test(config: pytest.Config) -> bool:
+    """Return whether the chosen kinds are those of `make test`, without or with `TESTS`."""
+    return chosen_kinds(config) in (["quick"], ["quick", "slow"])
+
+
 def named_paths(config: pytest.Config) -> set[Path]:
     return {(config.invocation_params.dir / each.split("::")[0]).resolve() for each in config.args}
 
@@ -201,7 +206,7 @@ def pytest_sessionfinish(session: pytest.Session) -> Generator[None]:
             f"{', '.join(programs)}. {installation_advice(programs)}",
             red=True,
         )
-    elif chosen_kinds(config) == ["quick"] and any(map(Path.is_dir, named_paths(config))):
+    elif is_make_test(config) and any(map(Path.is_dir, named_paths(config))):
         config.get_terminal_writer().line(
             "`make test-all` runs all kinds of tests, and `make help` lists a target for each kind."
         )

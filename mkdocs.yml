@@ -83,6 +83,7 @@ nav:
       - Tutorials:
           - practice.md
           - operating/install.md
+          - operating/pilot.md
           - make-it-yours.md
       - How-to guides:
           - operating/mail.md

@@ -1,1 +1,1 @@
-"""Commands that show events, record a database restore in a feed, and rebuild the statistics."""
+"""Commands that record a database restore in a feed, and rebuild the statistics."""

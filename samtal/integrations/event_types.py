@@ -31,7 +31,7 @@ def _find_types(ctx: click.Context, parameter: click.Parameter, value: Sequence[
         }
         if not matching:
             raise click.BadParameter(
-                f"no such event: {name}. List the public events with: samtal events catalogue"
+                f"no such event: {name}. The public events are listed in docs/events.md."
             )
         selected |= matching
     return sorted(selected)

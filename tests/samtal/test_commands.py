@@ -1,9 +1,7 @@
 """End-to-end tests of the `samtal` commands that have no test module of their own."""
 
 import csv
-import json
 import re
-import signal
 import sqlite3
 import subprocess
 import sys
@@ -20,7 +18,7 @@ from samtal.main import COMMANDS, cli
 from samtal.party.goals import format_number
 from tests.samtal import in_process
 from tests.samtal.in_process import operate
-from tests.support import fork_server, process
+from tests.support import process
 from tests.support.databases import copy_empty_file
 from tests.support.process import ServiceProcess, eventually
 
@@ -123,49 +121,6 @@ def test_goals_command_accepts_unit_and_year(running: ServiceProcess) -> None:
     assert "no such unit" in operate(running, "goals", "--unit", "nowhere", ok=False).stderr
     link = operate(running, "goals", "--unit", "skane", "--year", "2025", "--link", "http://a/")
     assert link.stdout.startswith("http://a/goals?unit=skane&year=2025#token=")
-
-
-@pytest.mark.slow
-def test_tail_command_prints_each_event_as_json_line(
-    running: ServiceProcess, tmp_path: Path
-) -> None:
-    output = tmp_path / "events"
-    with output.open("wb") as file:
-        tail = fork_server.fork(
-            ["events", "tail", "--source", "campaign"], running.env, file.fileno()
-        )
-    body = {"unit": "0120", "arena": "phone", "held_on": "2026-01-15", "count": 3}
-
-    def one_more() -> bool:
-        running.call("POST", "campaign", "/conversations", body)
-        return b"0120" in output.read_bytes()
-
-    try:
-        eventually(one_more, "an event is shown")
-        tail.send_signal(signal.SIGINT)
-        assert tail.wait(90) == 0
-    finally:
-        tail.kill()
-    event = json.loads(output.read_bytes().splitlines()[0])
-    assert event["type"] == "campaign.conversation_logged.v1"
-    assert set(event) == {"position", "type", "subject", "data"}
-
-
-def test_tail_command_rejects_unknown_event_type(running: ServiceProcess) -> None:
-    result = operate(running, "events", "tail", "--type", "nothing_happened", ok=False)
-    assert "no such type" in result.stderr
-
-
-def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
-    result = in_process.samtal(["events", "catalogue", "--json"], tmp_path, {})
-    parsed = {event["type"]: event for event in json.loads(result.stdout)}
-    logged = parsed["campaign.conversation_logged.v1"]
-    assert logged["exchange"] == "campaign.events"
-    assert logged["routing_key"] == "conversation_logged"
-    assert logged["fields"]["count"] == "whole number"
-    assert logged["fields"]["campaign_id"] == "uuid?"
-    assert "membership.member_joined.v1" in parsed
-    assert "campaign.area_assigned.v1" not in parsed
 
 
 def test_doctor_passes_on_healthy_installation(running: ServiceProcess) -> None:

@@ -576,8 +576,8 @@ def test_remove_deletes_all_of_one_subscriber_and_repeats(
     [
         ("metrics", LOGGED, "small letters"),
         ("atlas", "campaign.nothing", "no such event: campaign.nothing"),
-        ("atlas", "campaign.area_assigned", "List the public events"),
-        ("atlas", "mail", "List the public events"),
+        ("atlas", "campaign.area_assigned", "listed in docs/events.md"),
+        ("atlas", "mail", "listed in docs/events.md"),
         ("outsider", LOGGED, "with other permissions"),
     ],
 )

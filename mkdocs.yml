@@ -110,6 +110,7 @@ nav:
           - keep-a-copy.md
           - exports.md
       - Reference:
+          - integrating.md
           - events.md
   - Contributors:
       - Tutorial:

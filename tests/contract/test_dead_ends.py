@@ -30,7 +30,7 @@ OTHER_NAMES = {
 NOT_FETCHED = {
     "It is the id of the object that contains it.": {"id", "obligation_id", "wave_id"},
     "It belongs to an event's envelope.": {"causationid"},
-    "docs/calling.md says that it can only be compared.": {"areas", "entry_id", "task_id"},
+    "docs/integrating.md says that it can only be compared.": {"areas", "entry_id", "task_id"},
 }
 STANDARD_SCHEMAS = {"Problem", "FeedEvent", "FeedPage"}
 """RFC 9457 and CloudEvents name the fields of the first two, and the feed is paged by position."""

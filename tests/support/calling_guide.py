@@ -1,4 +1,4 @@
-"""Reads the examples in the guide for callers."""
+"""Reads the examples in the guide for callers and in its reference page."""
 
 import re
 from typing import Literal
@@ -6,9 +6,10 @@ from typing import Literal
 from tests.support.process import PROJECT
 
 Client = Literal["nameko", "generated", "requests"]
+PAGES = ("calling.md", "integrating.md")
 
 # Matches a listing and its optional expected output.
-EXAMPLE = re.compile(r"(?<!-->\n)```(sh|python)\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
+EXAMPLE = re.compile(r"```(sh|python)\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
 
 
 def examples(language: str, client: Client = "nameko") -> tuple[str, str]:
@@ -16,12 +17,14 @@ def examples(language: str, client: Client = "nameko") -> tuple[str, str]:
 
     `client` selects the Python examples by how they call.
     """
-    guide = (PROJECT / "docs" / "calling.md").read_text("utf-8")
+    guide = "".join((PROJECT / "docs" / page).read_text("utf-8") for page in PAGES)
     selected = [
         (code, output)
         for kind, code, output in EXAMPLE.findall(guide)
         if kind == language and (kind == "sh" or _client_of(code) == client)
     ]
+    # The guide shows a call with curl first, but a later example fetches the token that it needs.
+    selected.sort(key=lambda example: "Bearer $TOKEN" in example[0])
     scripts, outputs = zip(*selected, strict=True)
     return "".join(scripts), ".*".join(map(re.escape, "".join(outputs).strip().split("…")))
 

@@ -1,4 +1,4 @@
-"""The list of error codes agrees with the source and with the guide for callers."""
+"""The list of error codes agrees with the source and with the reference for integrators."""
 
 import re
 
@@ -17,8 +17,8 @@ def test_every_code_is_sent_somewhere() -> None:
 
 
 def test_guide_explains_only_codes_that_exist() -> None:
-    guide = (PROJECT / "docs" / "calling.md").read_text("utf-8")
-    errors = guide.partition("## Errors")[2].partition("\n## ")[0]
-    cells = re.findall(r"^\|(?: \d[^|]*\|[^|]*\|)?([^|]*)\|", errors, re.MULTILINE)
+    guide = (PROJECT / "docs" / "integrating.md").read_text("utf-8")
+    errors = guide.partition("## Error codes")[2].partition("\n## ")[0]
+    cells = re.findall(r"^\| \d[^|]*\|([^|]*)\|", errors, re.MULTILINE)
     codes = set(re.findall(r"`([a-z_]+)`", " ".join(cells)))
     assert {"not_found", "person_erased"} <= codes <= set(ERROR_CODES)

@@ -114,15 +114,14 @@ nav:
           - events.md
   - Contributors:
       - Tutorial:
-          - contributing/add-a-route.md
+          - contributing/walk-through.md
       - How-to guides:
           - contributing/tests.md
+          - contributing/add-a-route.md
           - contributing/add-an-event.md
           - contributing/add-an-internal-call.md
-          - contributing/add-a-counter-and-a-goal.md
           - contributing/add-a-screen.md
           - contributing/add-a-message.md
-          - contributing/add-a-request-field.md
           - contributing/add-a-member-field.md
           - contributing/add-a-service.md
           - contributing/nameko.md

@@ -1,4 +1,4 @@
-"""The counters that goals can measure. See docs/contributing/add-a-counter-and-a-goal.md."""
+"""The counters that goals can measure. See docs/contributing/walk-through.md."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass, field

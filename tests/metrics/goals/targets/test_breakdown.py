@@ -214,7 +214,7 @@ def test_target_cannot_overallocate_parent_unless_forced(any_database: Database)
     assign_target(any_database, "north", 5_000)
     with pytest.raises(Conflict) as refused:
         assign_target(any_database, "south", 4_001)
-    assert refused.value.more == {"left": 4_000}
+    assert refused.value.more == {"goal": "members_recruited", "left": 4_000}
     assert list(refused.value.errors) == ["target"]
     assign_target(any_database, "south", 4_000)
     assign_target(any_database, "south", 4_500, force=True)

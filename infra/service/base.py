@@ -88,6 +88,9 @@ class Service(DeadLetters, UnitAccess):
     """The routes and dependencies that all services share."""
 
     name: ClassVar[str]
+    core_operation: ClassVar[str]
+    """The operation that the API reference shows first, below the service class's docstring."""
+
     batch_size: ClassVar[int] = BATCH_SIZE
     """The number of events handled per transaction. Requests wait while handlers run."""
 

@@ -31,5 +31,7 @@ class AccessService(
     MemberEntrypoints,
     UnitHandlers,
 ):
+    """Access signs people in, and issues the tokens that the other services accept."""
+
     name = "access"
     hosts_others = True

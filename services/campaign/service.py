@@ -39,4 +39,10 @@ class CampaignService(
     AnnualPlanEntrypoints,
     UnitHandlers,
 ):
+    """Campaign stores what the party does: its conversations with voters, and its activities.
+
+    Use it to report conversations from a canvassing app, plan an activity, or record who came.
+    """
+
     name = "campaign"
+    core_operation = "log_conversation"

@@ -28,4 +28,6 @@ class MailService(
     MemberEntrypoints,
     UnitHandlers,
 ):
+    """Mail sends the party's e-mail. Only Samtal's own pages and services can ask it to send."""
+
     name = "mail"

@@ -40,6 +40,10 @@ class MembershipService(
     ImportingEntrypoints,
     PrivacyEntrypoints,
 ):
-    """The membership service, composed of each subject's entrypoints."""
+    """Membership keeps the party's register of members, prospects, units and roles.
+
+    Use it to register a new member, record a fee, or keep another system's copy up to date.
+    """
 
     name = "membership"
+    core_operation = "join"

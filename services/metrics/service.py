@@ -23,4 +23,10 @@ class MetricsService(
     RebuildEntrypoints,
     MemberEntrypoints,
 ):
+    """Metrics counts the other services' events, and compares the counts with the party's goals.
+
+    Use it to read how a branch, a district or the whole party is doing, or to set a target.
+    """
+
     name = "metrics"
+    core_operation = "get_goals"

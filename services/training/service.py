@@ -15,7 +15,13 @@ from services.training.obligations.entrypoints import ObligationEntrypoints
 class TrainingService(
     CourseEntrypoints, ObligationEntrypoints, EnrolmentEntrypoints, MemberEntrypoints, UnitHandlers
 ):
+    """Training keeps track of courses, and of which members have taken them or are owed them.
+
+    Use it to record that a member has completed a course, plan a session, or enrol a member.
+    """
+
     name = "training"
+    core_operation = "complete_course"
     # Keep batches small, because requests wait while a batch runs. A `member_joined` event takes
     # ten times as long to handle as other events.
     batch_size = 500

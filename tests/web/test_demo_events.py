@@ -102,7 +102,21 @@ def test_engineer_watches_each_core_event_being_counted(page: Page, embedded: Sy
     check_accessibility(page)
 
     page.get_by_role("link", name="Event catalogue").click()
-    expect(page.get_by_text("training.course_completed.v1")).to_be_visible()
+    entry = page.locator(".catalogue > div", has_text="training.course_completed.v1")
+    expect(entry.get_by_role("listitem").filter(has_text="completed_on")).to_contain_text("day")
+
+
+def test_engineer_tries_the_core_operation_without_a_token(page: Page, embedded: System) -> None:
+    page.goto("/membership/docs")
+    events = page.get_by_role("link", name="Events", exact=True)
+    expect(events).to_have_attribute("href", "/demo/catalogue")
+    page.get_by_role("link", name="campaign", exact=True).click()
+    page.locator("#operations-conversations-log_conversation").click()
+    button(page, "Try it out").click()
+    report = {"unit": DEMO_BRANCH, "arena": "door", "held_on": str(today())}
+    page.locator("textarea").fill(json.dumps(report))
+    button(page, "Execute").click()
+    expect(page.locator(".live-responses-table tbody .response-col_status")).to_have_text("201")
 
 
 def test_quick_clicks_in_two_tabs_complete_the_course_for_other_members(

@@ -1,7 +1,5 @@
 """Generates a service's OpenAPI document from its routes, and serves Swagger UI."""
 
-import base64
-import hashlib
 import mimetypes
 from functools import cache
 from importlib import metadata, resources
@@ -13,6 +11,7 @@ from apispec import APISpec
 from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
+from infra.config import SERVICES
 from infra.core.error_codes import ERROR_CODES
 from infra.core.errors import NotFound
 from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
@@ -22,27 +21,28 @@ from infra.transport.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.transport.http.openapi_examples import add_example
 from infra.transport.http.openapi_schemas import SchemaPlugin, Schemas
 
-PAGE = """<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Samtal {service}</title>
-<link rel="icon" href="data:,">
-<link rel="stylesheet" href="docs/swagger-ui.css">
-</head>
-<body>
-<div id="page"></div>
-<script src="docs/swagger-ui-bundle.js"></script>
-<script>{script}</script>
-</body>
-</html>
+FILES = resources.files("infra.transport.http")
+ASSET_FOLDERS = {
+    "swagger-ui.css": "lib/swagger-ui",
+    "swagger-ui-bundle.js": "lib/swagger-ui",
+    "page.css": "reference",
+    "page.js": "reference",
+}
+INTRODUCTION = """
+
+**To get a token**, ask the party's chair to create a connection for your system under "Settings",
+"Connections". Exchange its credentials for a token, which lasts a minute, and send it as
+`Authorization: Bearer …`:
+
+    curl "$TOKEN_URL" --user "$CLIENT_ID:$CLIENT_SECRET" --data grant_type=client_credentials
+
+To try a call by hand, ask the operator for a token from `samtal token`, which lasts an hour.
+Samtal's documentation explains the rest in `docs/calling.md`, and the events in `docs/events.md`.
 """
-SCRIPT = 'SwaggerUIBundle({url: "openapi.json", dom_id: "#page", validatorUrl: null})'
-SCRIPT_HASH = base64.b64encode(hashlib.sha256(SCRIPT.encode()).digest()).decode()
 PAGE_HEADERS = {
     # Swagger UI needs inline styles, and its icons are data URLs in the style sheet.
     "Content-Security-Policy": (
-        f"default-src 'self'; script-src 'self' 'sha256-{SCRIPT_HASH}'; "
+        "default-src 'self'; script-src 'self'; "
         "style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
         "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
     ),
@@ -112,17 +112,18 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
     if public:
         routes = [pair for pair in routes if pair[1].public]
-    tags = {_tag(route) for _, route in routes}
+        core_operation = getattr(service_cls, "core_operation", None)
+        routes.sort(key=lambda pair: pair[0].__name__ != core_operation)
+    tags = dict.fromkeys(_tag(route) for _, route in routes)
     plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
         title=f"Samtal {name}",
         version=metadata.version("samtal"),
         openapi_version="3.1.0",
         plugins=[plugin],
-        info={"description": f"The HTTP API of Samtal's {name} service."},
-        # A relative URL also works behind a gateway.
-        servers=[{"url": "."}],
-        tags=[{"name": tag} for tag in sorted(tags)],
+        info={"description": f"{getdoc(service_cls)}{INTRODUCTION}"},
+        servers=[{"url": f"/{name}"}],
+        tags=[{"name": tag} for tag in tags],
     )
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
@@ -152,15 +153,17 @@ def is_documented(route: Route) -> bool:
 
 def page(service: str) -> bytes:
     """Return the HTML of the service's Swagger UI page."""
-    return PAGE.format(service=service, script=SCRIPT).encode()
+    links = "\n".join(f'<a href="/{name}/docs">{name}</a>' for name in SERVICES)
+    template = (FILES / "reference/page.html").read_text("utf-8")
+    return template.format(service=service, links=links).encode()
 
 
 def asset(name: str) -> tuple[bytes, str]:
-    """Return a Swagger UI file and its content type. Raises NotFound for other names."""
-    if name not in ("swagger-ui.css", "swagger-ui-bundle.js"):
+    """Return a file of the page and its content type. Raises NotFound for other names."""
+    if name not in ASSET_FOLDERS:
         raise NotFound("The page has no file of this name.")
-    folder = resources.files("infra.transport.http") / "lib" / "swagger-ui"
-    return (folder / name).read_bytes(), mimetypes.guess_type(name)[0] or "text/plain"
+    content = (FILES / ASSET_FOLDERS[name] / name).read_bytes()
+    return content, mimetypes.guess_type(name)[0] or "text/plain"
 
 
 def list_routes(service_cls: type) -> list[tuple[Any, Route]]:

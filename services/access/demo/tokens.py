@@ -1,4 +1,4 @@
-"""The token with which the demo's page "Watch an event being counted" calls the API."""
+"""The token with which the demo's API reference and its page about events call the API."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -7,12 +7,15 @@ from infra.contracts.public_events import CORE_EVENTS
 from infra.localisation import clock
 from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
+from infra.security.scopes import CONNECTION_SCOPES
 from services.access.demo.roles import DEMO_BRANCH, DEMO_DISTRICT
 
 SUBJECT = "demo-visitor"
 """Every token has the same subject, because only the sender of a request can repeat it."""
 
-SCOPES = "membership:join membership:read campaign:report training:write metrics:read events:read"
+SCOPES = " ".join(scope for scope in CONNECTION_SCOPES if not scope.startswith("broker:"))
+"""Every public operation can be tried, since any visitor can also sign in as the party's chair."""
+
 LIFETIME_SECONDS = 3600
 """An hour gives the visitor time to experiment with a command that was copied from the page."""
 

@@ -18,4 +18,7 @@ def test_docs_page_shows_routes_without_console_errors(embedded: System) -> None
         operation = page.locator(".opblock", has_text="/courses").first
         operation.click(timeout=60_000)
         expect(operation.locator(".parameters-container, .opblock-section").first).to_be_visible()
+        expect(page.get_by_text("To get a token")).to_be_visible()
+        expect(page.get_by_text("In this demo")).to_be_hidden()
+        expect(page.locator(".servers select")).to_have_value(embedded.url("training"))
     assert errors == []

@@ -50,7 +50,7 @@ def test_common_routes_need_no_token(embedded: System, service: str, path: str) 
 @pytest.mark.parametrize("service", SERVICES)
 def test_docs_page_assets_are_served(embedded: System, service: str) -> None:
     page = requests.get(embedded.url(service) + "/docs", timeout=90).text
-    for name in ("swagger-ui.css", "swagger-ui-bundle.js"):
+    for name in ("swagger-ui.css", "swagger-ui-bundle.js", "page.css", "page.js"):
         assert f'"docs/{name}"' in page
         assert requests.get(f"{embedded.url(service)}/docs/{name}", timeout=90).status_code == 200
     problem(requests.get(f"{embedded.url(service)}/docs/../secrets.json", timeout=90), 404)

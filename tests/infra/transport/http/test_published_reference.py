@@ -95,6 +95,16 @@ def test_served_reference_has_exactly_the_public_operations(embedded: System, se
     assert set(served) == {method.__name__ for method, route in routes if route.public}
 
 
+@pytest.mark.parametrize("service", ["membership", "campaign", "training", "metrics"])
+def test_reference_begins_with_its_purpose_and_core_operation(service: str) -> None:
+    document = reference(service)
+    assert document["info"]["description"].startswith(service.title())
+    assert document["servers"] == [{"url": f"/{service}"}]
+    name, first = next(iter(operations(document).items()))
+    assert name == vars(service_class(service))["core_operation"]
+    assert first["tags"] == [document["tags"][0]["name"]]
+
+
 @EACH_SERVICE
 def test_every_public_field_has_a_description(service: str) -> None:
     document, fields = reference(service), {}

@@ -45,7 +45,7 @@ def document(
             "messages": {
                 event_class.type(): _message(event_class) for event_class in event_classes
             },
-            "schemas": {name: _component(schema) for name, schema in schemas.items()},
+            "schemas": {name: _component(name, schema) for name, schema in schemas.items()},
         },
     }
 
@@ -104,13 +104,33 @@ def _message(event_class: type[DomainEvent]) -> dict[str, Any]:
         "title": event_class.event_name,
         "summary": summary(event_class),
         "contentType": "application/json",
-        "payload": {"allOf": [envelope, {"type": "object", "properties": properties}]},
+        "payload": {
+            "title": f"{_model_name(event_class.type())}Event",
+            "allOf": [envelope, {"type": "object", "properties": properties}],
+        },
         "examples": [{"payload": orjson.loads(next(bodies(event_class)))}],
     }
 
 
-def _component(schema: Schema) -> Schema:
-    return {key: value for key, value in schema.items() if key not in ("$schema", "$id")}
+def _component(name: str, schema: Schema) -> Schema:
+    kept = {key: value for key, value in schema.items() if key not in ("$schema", "$id")}
+    return _with_titles(kept, _model_name(name))
+
+
+def _with_titles(schema: Schema, title: str) -> Schema:
+    """Give each object and enum a title, after which code generators name its model."""
+    if "items" in schema:
+        return schema | {"items": _with_titles(schema["items"], f"{title}Item")}
+    if "properties" in schema:
+        fields = schema["properties"].items()
+        titled = {name: _with_titles(field, title + _model_name(name)) for name, field in fields}
+        return schema | {"title": title, "properties": titled}
+    return schema | {"title": title} if "enum" in schema else schema
+
+
+def _model_name(name: str) -> str:
+    """Return, for example, `MemberJoinedV1` for `membership.member_joined.v1`."""
+    return name.split(".", 1)[-1].title().replace("_", "").replace(".", "")
 
 
 def _reference(*path: str) -> dict[str, str]:

@@ -38,15 +38,20 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     operating = (root / OPERATING).read_text(encoding="utf-8")
     operating = _replace_table(operating, "log events", log_events.markdown_table())
     operating = _replace_table(operating, "series", metric_names.markdown_table())
+    catalogue = {
+        cls.type(): {
+            "summary": summary(cls),
+            "fields": events_markdown.describe_fields(by_type[cls.type()]),
+        }
+        for cls in events
+    }
     return {
         **{SCHEMAS / f"{name}.json": _to_json(each) for name, each in by_type.items()},
-        Path("docs/events.md"): events_markdown.page(events, by_type, subscribed),
+        Path("docs/events.md"): events_markdown.page(events, by_type),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
         OPERATING: operating,
         **guides.generate(),
-        DEMO_CATALOGUE: _to_json(
-            {event_class.type(): summary(event_class) for event_class in events}
-        ),
+        DEMO_CATALOGUE: _to_json(catalogue),
     }
 
 

@@ -5,11 +5,11 @@ from typing import Any
 
 import orjson
 
+from infra.contracts.public_events import CORE_EVENTS
 from infra.events.event import DomainEvent, type_of
 from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
 from samtal.feeds.catalogue import summary
-from samtal.feeds.subscriptions import HandlerInfo
 from scripts.published.corrections import CORRECTED_BY
 from scripts.published.samples import bodies
 from scripts.published.schema import MAX_INTEGER, Schema
@@ -29,13 +29,15 @@ EXPLANATION = """
 The services also exchange internal events, which cannot be granted and may change in any release.
 
 `scripts/generate-documents` makes this page from the services' `events.py`. For machines, there are
-[asyncapi.yaml](asyncapi.yaml) and a JSON Schema of each event's data in [events/](events).
+[asyncapi.yaml](asyncapi.yaml), which also says which of Samtal's services read each event, and a
+JSON Schema of each event's data in [events/](events).
 [Subscribing](subscribing.md) shows how to read events, and the [glossary](glossary.md) explains
 the party's terms.
 
 Every event is a CloudEvents 1.0 object ([schema](events/envelope.json)). The tables below describe
-its `data`. An optional field without a value is left out, and never null. The examples are
-generated from the schemas, so they show the form of the data, but not realistic values.
+its `data`. A field is always present unless it is marked as optional. An optional field without a
+value is left out, and never null. A unit code is a text such as `1280`, `SE` or `stockholms-lan`.
+The examples of the core events show the form of the data, but not realistic values.
 
 ## Versions
 
@@ -64,19 +66,14 @@ A correction can arrive before the event that it takes back, so remember it even
 FORMATS = {"uuid": "id (UUID)", "date": "day", "date-time": "instant"}
 
 
-def page(
-    event_classes: list[type[DomainEvent]],
-    schemas: dict[str, Schema],
-    subscribed: list[HandlerInfo],
-) -> str:
+def page(event_classes: list[type[DomainEvent]], schemas: dict[str, Schema]) -> str:
     lines = [
         f"| {_link(cls.type(), cls.type())} | {summary(cls)} | {_corrections(cls)} |"
         for cls in event_classes
     ]
     lines.append(EXPLANATION.rstrip())
     for cls in event_classes:
-        subscribers = [each for each in subscribed if each.event_type == cls.type()]
-        lines += ["", *_section(cls, schemas[cls.type()], subscribers)]
+        lines += ["", *_section(cls, schemas[cls.type()])]
     return HEAD + "\n".join(lines) + "\n"
 
 
@@ -89,32 +86,32 @@ def _corrections(cls: type[DomainEvent]) -> str:
     return ", ".join(_link(key, type_of(cls.event_source, key)) for key in keys) or "no event"
 
 
-def _section(
-    cls: type[DomainEvent], schema: Schema, subscribers: list[HandlerInfo]
-) -> Iterator[str]:
+def _section(cls: type[DomainEvent], schema: Schema) -> Iterator[str]:
     file = f"{cls.type()}.json"
     yield f"## {cls.type()}"
     yield ""
     yield schema["description"]
     yield ""
-    yield f"- corrected or taken back by {_corrections(cls)}"
+    if CORRECTED_BY[cls.routing_key()]:
+        yield f"- corrected or taken back by {_corrections(cls)}"
     yield f"- exchange `{cls.event_source}.events`, routing key `{cls.routing_key()}`"
     yield f"- subject `{cls.event_subject}`, schema [{file}](events/{file})"
-    for each in subscribers:
-        yield f"- {each.service} reads {', '.join(f'`{name}`' for name in each.field_names)}"
-    if not subscribers:
-        yield "- no service of Samtal subscribes to it"
     yield ""
-    yield "| field | type | required |"
-    yield "| --- | --- | --- |"
-    for name, field in schema["properties"].items():
-        required = "yes" if name in schema["required"] else ""
-        yield f"| `{name}` | {describe(field)} | {required} |"
-    yield ""
-    yield "```json"
-    data = orjson.loads(next(bodies(cls)))["data"]
-    yield orjson.dumps(data, option=orjson.OPT_INDENT_2).decode()
-    yield "```"
+    yield "| field | type |"
+    yield "| --- | --- |"
+    for name, description in describe_fields(schema).items():
+        yield f"| `{name}` | {description} |"
+    if cls.type() in CORE_EVENTS:
+        data = orjson.loads(next(bodies(cls)))["data"]
+        yield f"\n```json\n{orjson.dumps(data, option=orjson.OPT_INDENT_2).decode()}\n```"
+
+
+def describe_fields(schema: Schema) -> dict[str, str]:
+    """Return the type of each of an event's fields in words, and say which are optional."""
+    return {
+        name: describe(field) + ("" if name in schema["required"] else " (optional)")
+        for name, field in schema["properties"].items()
+    }
 
 
 def describe(schema: Schema) -> str:
@@ -125,6 +122,8 @@ def describe(schema: Schema) -> str:
             return FORMATS[name]
         case {"pattern": partial_dates.PATTERN}:
             return "day, month or year"
+        case {"pattern": pattern} if pattern == CODE_PATTERN:
+            return "unit code"
         case {"type": "boolean"}:
             return "true or false"
         case {"type": "integer" | "number"}:
@@ -143,6 +142,6 @@ def describe(schema: Schema) -> str:
 def _describe_text(schema: dict[str, Any]) -> str:
     kind = f"text of {schema.get('minLength', 0)} to {schema.get('maxLength')} characters"
     if "pattern" in schema:
-        kind = "unit code" if schema["pattern"] == CODE_PATTERN else f"`{schema['pattern']}`"
+        kind = f"`{schema['pattern']}`"
     examples = ", ".join(f"`{example}`" for example in schema["examples"])
     return f"{kind}, such as {examples}" if examples else kind

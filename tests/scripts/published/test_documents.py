@@ -45,6 +45,21 @@ def test_asyncapi_lists_every_public_event_and_subscription() -> None:
         assert resolved(document, reference) is not None
 
 
+def test_asyncapi_gives_every_model_a_name_of_its_own() -> None:
+    document = yaml.load((PROJECT / "docs/asyncapi.yaml").read_text("utf-8"), yaml.CSafeLoader)
+    components = document["components"]
+    titles = [message["payload"]["title"] for message in components["messages"].values()]
+    parts = list(components["schemas"].values())
+    while parts:
+        part = parts.pop()
+        part = part.get("items", part)
+        if part.keys() & {"properties", "enum"}:
+            titles.append(part["title"])
+            parts += part.get("properties", {}).values()
+    assert {"MemberJoinedV1Event", "MemberJoinedV1", "MemberJoinedV1Source"} <= set(titles)
+    assert len(set(titles)) == len(titles)
+
+
 def references(part: Any) -> list[str]:
     """Return every `$ref` in the document."""
     if isinstance(part, list):

@@ -31,8 +31,7 @@ export default {
   "events.about": "Each button sends a real request. Requests from your own terminal appear here too.",
   "events.reference": "API reference",
   "events.catalogue": "Event catalogue",
-  "events.catalogue_about":
-    "These are the events that other systems can subscribe to. The file docs/events.md describes their fields.",
+  "events.catalogue_about": "These are the events that other systems can subscribe to, with their fields.",
   "events.application": "Open the application",
   "events.action.membership": "Register a member",
   "events.action.campaign": "Log a conversation",

@@ -31,8 +31,7 @@ export default {
   "events.about": "Varje knapp skickar ett riktigt anrop. Anrop från din egen terminal syns också här.",
   "events.reference": "API-referens",
   "events.catalogue": "Händelsekatalog",
-  "events.catalogue_about":
-    "Här är de händelser som andra system kan prenumerera på. Filen docs/events.md beskriver deras fält.",
+  "events.catalogue_about": "Här är de händelser som andra system kan prenumerera på, med deras fält.",
   "events.application": "Öppna applikationen",
   "events.action.membership": "Registrera en medlem",
   "events.action.campaign": "Rapportera ett samtal",

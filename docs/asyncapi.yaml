@@ -1605,6 +1605,7 @@ components:
       summary: A person joined or rejoined the party.
       contentType: application/json
       payload:
+        title: MemberJoinedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1652,6 +1653,7 @@ components:
       summary: A volunteer reported `count` conversations, held on one day in one unit.
       contentType: application/json
       payload:
+        title: ConversationLoggedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1693,6 +1695,7 @@ components:
       summary: A member completed a course.
       contentType: application/json
       payload:
+        title: CourseCompletedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1734,6 +1737,7 @@ components:
       summary: A member was added or changed, which includes leaving, moving, merging and erasure.
       contentType: application/json
       payload:
+        title: MemberChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1769,6 +1773,7 @@ components:
       summary: A member who joined online was verified by a payment, a welcome call or an officer.
       contentType: application/json
       payload:
+        title: MemberConfirmedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1805,6 +1810,7 @@ components:
       summary: A member moved to another unit. This does not count as joining or leaving the party.
       contentType: application/json
       payload:
+        title: MemberTransferredV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1844,6 +1850,7 @@ components:
       summary: A membership ended.
       contentType: application/json
       payload:
+        title: MemberLeftV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1884,6 +1891,7 @@ components:
       summary: The earlier events about a membership were wrong.
       contentType: application/json
       payload:
+        title: MembershipVoidedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1933,6 +1941,7 @@ components:
       summary: A duplicate member was merged into the member `into_id`.
       contentType: application/json
       payload:
+        title: MemberMergedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -1982,6 +1991,7 @@ components:
       summary: An earlier merge of a member into `into_id` was a mistake and has been undone.
       contentType: application/json
       payload:
+        title: MergeVoidedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2019,6 +2029,7 @@ components:
       summary: A member was erased, after leaving or because their personal details are protected.
       contentType: application/json
       payload:
+        title: MemberErasedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2054,6 +2065,7 @@ components:
       summary: A role was added or changed. Fetch it, and delete your copy if it is voided or gone.
       contentType: application/json
       payload:
+        title: RoleChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2089,6 +2101,7 @@ components:
       summary: A member started a role in a unit, such as treasurer, or a volunteer task, such as mentor.
       contentType: application/json
       payload:
+        title: RoleStartedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2135,6 +2148,7 @@ components:
       summary: The term of a member's role expired, or the member was re-elected after it had expired.
       contentType: application/json
       payload:
+        title: RoleTermChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2178,6 +2192,7 @@ components:
       summary: A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
       contentType: application/json
       payload:
+        title: RoleEndedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2222,6 +2237,7 @@ components:
       summary: The earlier events about a member's role were wrong.
       contentType: application/json
       payload:
+        title: RoleVoidedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2268,6 +2284,7 @@ components:
       summary: A unit was added to the organisation. `valid_from` is its first day.
       contentType: application/json
       payload:
+        title: UnitRegisteredV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2310,6 +2327,7 @@ components:
       summary: A unit was renamed, moved, closed or reopened, effective from `valid_from`.
       contentType: application/json
       payload:
+        title: UnitChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2352,6 +2370,7 @@ components:
       summary: A unit was closed on `merged_on`, and the unit `into` takes over everything it had planned.
       contentType: application/json
       payload:
+        title: UnitMergedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2389,6 +2408,7 @@ components:
       summary: A conversation report was voided, or its workplace or reporter changed. Fetch it.
       contentType: application/json
       payload:
+        title: ConversationChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2424,6 +2444,7 @@ components:
       summary: A conversation report was voided. The fields repeat the report's values.
       contentType: application/json
       payload:
+        title: ConversationVoidedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2465,6 +2486,7 @@ components:
       summary: An activity was added, or its details, sign-ups or attendance changed. Fetch it.
       contentType: application/json
       payload:
+        title: ActivityChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2500,6 +2522,7 @@ components:
       summary: An activity was planned, changed, or restored after a cancellation.
       contentType: application/json
       payload:
+        title: ActivityPlannedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2543,6 +2566,7 @@ components:
       summary: An activity was cancelled.
       contentType: application/json
       payload:
+        title: ActivityCancelledV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2589,6 +2613,7 @@ components:
       summary: An activity was held, or its attendance was corrected afterwards.
       contentType: application/json
       payload:
+        title: ActivityHeldV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2633,6 +2658,7 @@ components:
       summary: An activity was marked as held by mistake, and now counts as planned again.
       contentType: application/json
       payload:
+        title: ActivityReopenedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2676,6 +2702,7 @@ components:
       summary: A member attended a unit's activity, possibly as a guest before they joined the party.
       contentType: application/json
       payload:
+        title: ActivityAttendedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2714,6 +2741,7 @@ components:
       summary: A member's attendance at an activity was voided, because it was a mistake or a duplicate.
       contentType: application/json
       payload:
+        title: AttendanceVoidedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2752,6 +2780,7 @@ components:
       summary: A course session was added, or its details or numbers of participants changed. Fetch it.
       contentType: application/json
       payload:
+        title: SessionChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2787,6 +2816,7 @@ components:
       summary: A course completion was recorded or changed, or its member was erased. Fetch it.
       contentType: application/json
       payload:
+        title: CompletionChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2822,6 +2852,7 @@ components:
       summary: A completion was voided as a mistake.
       contentType: application/json
       payload:
+        title: CourseCompletionVoidedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2863,6 +2894,7 @@ components:
       summary: The status of a goal changed for the party, a district or a branch.
       contentType: application/json
       payload:
+        title: GoalStatusChangedV1Event
         allOf:
         - $ref: '#/components/schemas/envelope'
         - type: object
@@ -2902,7 +2934,7 @@ components:
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
   schemas:
     envelope:
-      title: envelope
+      title: Envelope
       description: The CloudEvents 1.0 object around the data of every event.
       type: object
       properties:
@@ -2970,7 +3002,7 @@ components:
       - position
       - epoch
     campaign.activity_attended.v1:
-      title: campaign.activity_attended.v1
+      title: ActivityAttendedV1
       description: A member attended a unit's activity, possibly as a guest before they joined the party.
       x-subject: activity/{activity_id}
       type: object
@@ -3001,7 +3033,7 @@ components:
       - unit
       - held_on
     campaign.activity_cancelled.v1:
-      title: campaign.activity_cancelled.v1
+      title: ActivityCancelledV1
       description: An activity was cancelled. If several activities in a series change together, each
         gets its own event, and `activity_ids` lists them all so that you can notify people once. The
         field means the same in other events.
@@ -3044,6 +3076,7 @@ components:
           - remote
           - hybrid
           description: This list may grow within the version. Accept values that you do not know.
+          title: ActivityCancelledV1Mode
         open:
           type: boolean
         held_on:
@@ -3072,7 +3105,7 @@ components:
       - guests
       - version
     campaign.activity_changed.v1:
-      title: campaign.activity_changed.v1
+      title: ActivityChangedV1
       description: An activity was added, or its details, sign-ups or attendance changed. Fetch it.
       x-subject: activity/{activity_id}
       type: object
@@ -3083,7 +3116,7 @@ components:
       required:
       - activity_id
     campaign.activity_held.v1:
-      title: campaign.activity_held.v1
+      title: ActivityHeldV1
       description: An activity was held, or its attendance was corrected afterwards. `members` and `guests`
         count those who came. `corrected` is true for a correction, and is otherwise left out. If an activity
         has several events, the event with the highest `version` is current.
@@ -3121,6 +3154,7 @@ components:
           - remote
           - hybrid
           description: This list may grow within the version. Accept values that you do not know.
+          title: ActivityHeldV1Mode
         open:
           type: boolean
         held_on:
@@ -3151,7 +3185,7 @@ components:
       - guests
       - version
     campaign.activity_planned.v1:
-      title: campaign.activity_planned.v1
+      title: ActivityPlannedV1
       description: An activity was planned, changed, or restored after a cancellation. `held_on` is the
         planned day, and `open` is true if non-members are welcome. Of all events about an activity, the
         event with the highest `version` is current.
@@ -3189,6 +3223,7 @@ components:
           - remote
           - hybrid
           description: This list may grow within the version. Accept values that you do not know.
+          title: ActivityPlannedV1Mode
         open:
           type: boolean
         held_on:
@@ -3217,7 +3252,7 @@ components:
       - guests
       - version
     campaign.activity_reopened.v1:
-      title: campaign.activity_reopened.v1
+      title: ActivityReopenedV1
       description: An activity was marked as held by mistake, and now counts as planned again. This reverses
         the original `activity_held` event, and repeats that event's `held_on`.
       x-subject: activity/{activity_id}
@@ -3254,6 +3289,7 @@ components:
           - remote
           - hybrid
           description: This list may grow within the version. Accept values that you do not know.
+          title: ActivityReopenedV1Mode
         open:
           type: boolean
         held_on:
@@ -3282,7 +3318,7 @@ components:
       - guests
       - version
     campaign.attendance_voided.v1:
-      title: campaign.attendance_voided.v1
+      title: AttendanceVoidedV1
       description: A member's attendance at an activity was voided, because it was a mistake or a duplicate.
         This reverses one `activity_attended` event, which may have the member's id from before a merge.
       x-subject: activity/{activity_id}
@@ -3314,7 +3350,7 @@ components:
       - unit
       - held_on
     campaign.conversation_changed.v1:
-      title: campaign.conversation_changed.v1
+      title: ConversationChangedV1
       description: A conversation report was voided, or its workplace or reporter changed. Fetch it. A
         new report is announced only by `conversation_logged`, so a copy needs both events.
       x-subject: conversation/{conversation_id}
@@ -3326,7 +3362,7 @@ components:
       required:
       - conversation_id
     campaign.conversation_logged.v1:
-      title: campaign.conversation_logged.v1
+      title: ConversationLoggedV1
       description: A volunteer reported `count` conversations, held on one day in one unit.
       x-subject: conversation/{conversation_id}
       type: object
@@ -3356,6 +3392,7 @@ components:
           - own_network
           - phone
           description: This list may grow within the version. Accept values that you do not know.
+          title: ConversationLoggedV1Arena
         online:
           type: boolean
         held_on:
@@ -3376,7 +3413,7 @@ components:
       - held_on
       - count
     campaign.conversation_voided.v1:
-      title: campaign.conversation_voided.v1
+      title: ConversationVoidedV1
       description: A conversation report was voided. The fields repeat the report's values.
       x-subject: conversation/{conversation_id}
       type: object
@@ -3406,6 +3443,7 @@ components:
           - own_network
           - phone
           description: This list may grow within the version. Accept values that you do not know.
+          title: ConversationVoidedV1Arena
         online:
           type: boolean
         held_on:
@@ -3426,7 +3464,7 @@ components:
       - held_on
       - count
     membership.member_changed.v1:
-      title: membership.member_changed.v1
+      title: MemberChangedV1
       description: A member was added or changed, which includes leaving, moving, merging and erasure.
         Fetch the member, and delete your copy if they are merged, not found or outside your units. A
         member's `revision` can change without this event, so fetch the member again before an edit.
@@ -3439,7 +3477,7 @@ components:
       required:
       - member_id
     membership.member_confirmed.v1:
-      title: membership.member_confirmed.v1
+      title: MemberConfirmedV1
       description: A member who joined online was verified by a payment, a welcome call or an officer.
       x-subject: member/{member_id}
       type: object
@@ -3454,7 +3492,7 @@ components:
       - member_id
       - confirmed_at
     membership.member_erased.v1:
-      title: membership.member_erased.v1
+      title: MemberErasedV1
       description: A member was erased, after leaving or because their personal details are protected.
         Subscribers erase their data about the member, but keep their counts.
       x-subject: member/{member_id}
@@ -3466,7 +3504,7 @@ components:
       required:
       - member_id
     membership.member_joined.v1:
-      title: membership.member_joined.v1
+      title: MemberJoinedV1
       description: A person joined or rejoined the party. `joined_on` is a day, a month or a year. If
         it is unknown, it is omitted and the member does not count as recruited. Only a member with an
         exact day is due a welcome call. `rejoined` is true for a former member. `was_prospect` is true
@@ -3510,6 +3548,7 @@ components:
           - union
           - import
           description: This list may grow within the version. Accept values that you do not know.
+          title: MemberJoinedV1Source
         rejoined:
           type: boolean
         previous_left_on:
@@ -3540,7 +3579,7 @@ components:
       - source
       - rejoined
     membership.member_left.v1:
-      title: membership.member_left.v1
+      title: MemberLeftV1
       description: A membership ended. A correction can publish this event again for an old membership.
         `rejoined` is then true if the person has since rejoined the party.
       x-subject: member/{member_id}
@@ -3571,6 +3610,7 @@ components:
           - death
           - exclusion
           description: This list may grow within the version. Accept values that you do not know.
+          title: MemberLeftV1Reason
         revision:
           type: integer
           minimum: 1
@@ -3583,7 +3623,7 @@ components:
       - left_on
       - reason
     membership.member_merged.v1:
-      title: membership.member_merged.v1
+      title: MemberMergedV1
       description: A duplicate member was merged into the member `into_id`. One event is published for
         each of the duplicate's membership periods. Subscribers should undo that period's `member_joined`
         in `unit` and each of its transfers. If `left_on` is set, they should also undo the `member_left`
@@ -3625,6 +3665,7 @@ components:
           - union
           - import
           description: This list may grow within the version. Accept values that you do not know.
+          title: MemberMergedV1Source
         transfers:
           type: array
           items:
@@ -3659,6 +3700,7 @@ components:
             - from_unit
             - to_unit
             - 'on'
+            title: MemberMergedV1TransfersItem
         previous_left_on:
           type: string
           format: date
@@ -3687,6 +3729,7 @@ components:
           - death
           - exclusion
           description: This list may grow within the version. Accept values that you do not know.
+          title: MemberMergedV1Reason
         revision:
           type: integer
           minimum: 1
@@ -3698,7 +3741,7 @@ components:
       - source
       - transfers
     membership.member_transferred.v1:
-      title: membership.member_transferred.v1
+      title: MemberTransferredV1
       description: A member moved to another unit. This does not count as joining or leaving the party.
       x-subject: member/{member_id}
       type: object
@@ -3741,7 +3784,7 @@ components:
       - to_unit
       - 'on'
     membership.membership_voided.v1:
-      title: membership.membership_voided.v1
+      title: MembershipVoidedV1
       description: The earlier events about a membership were wrong. One event is published for each of
         the member's membership periods. Subscribers should undo that period's `member_joined` in `unit`
         and each of its transfers. If `left_on` is set, they should also undo the `member_left` in `left_unit`.
@@ -3780,6 +3823,7 @@ components:
           - union
           - import
           description: This list may grow within the version. Accept values that you do not know.
+          title: MembershipVoidedV1Source
         transfers:
           type: array
           items:
@@ -3814,6 +3858,7 @@ components:
             - from_unit
             - to_unit
             - 'on'
+            title: MembershipVoidedV1TransfersItem
         revision:
           type: integer
           minimum: 1
@@ -3848,6 +3893,7 @@ components:
           - death
           - exclusion
           description: This list may grow within the version. Accept values that you do not know.
+          title: MembershipVoidedV1Reason
       required:
       - member_id
       - unit
@@ -3855,7 +3901,7 @@ components:
       - transfers
       - revision
     membership.merge_voided.v1:
-      title: membership.merge_voided.v1
+      title: MergeVoidedV1
       description: An earlier merge of a member into `into_id` was a mistake and has been undone. The
         member's membership events are published again, with this `revision`.
       x-subject: member/{member_id}
@@ -3876,7 +3922,7 @@ components:
       - into_id
       - revision
     membership.role_changed.v1:
-      title: membership.role_changed.v1
+      title: RoleChangedV1
       description: A role was added or changed. Fetch it, and delete your copy if it is voided or gone.
       x-subject: role/{role_id}
       type: object
@@ -3887,7 +3933,7 @@ components:
       required:
       - role_id
     membership.role_ended.v1:
-      title: membership.role_ended.v1
+      title: RoleEndedV1
       description: A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
         `first` (their first role) and `days_since_joined` repeat the values in `role_started`.
       x-subject: role/{role_id}
@@ -3924,6 +3970,7 @@ components:
           - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
+          title: RoleEndedV1Sphere
         elected:
           type: boolean
         ended_on:
@@ -3947,7 +3994,7 @@ components:
       - ended_on
       - first
     membership.role_started.v1:
-      title: membership.role_started.v1
+      title: RoleStartedV1
       description: A member started a role in a unit, such as treasurer, or a volunteer task, such as
         mentor. `first` is true for the member's first role. `days_since_joined` counts from the member's
         latest join date, and is omitted if they were imported or the date is unknown. `uninvited` is
@@ -3991,6 +4038,7 @@ components:
           - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
+          title: RoleStartedV1Sphere
         elected:
           type: boolean
         started_on:
@@ -4018,7 +4066,7 @@ components:
       - started_on
       - first
     membership.role_term_changed.v1:
-      title: membership.role_term_changed.v1
+      title: RoleTermChangedV1
       description: The term of a member's role expired, or the member was re-elected after it had expired.
         Between terms, the member keeps the role and its access, but does not count as elected. `term_changes`
         alternates between the first day without a term and the first day of the next term. For example,
@@ -4070,7 +4118,7 @@ components:
       - role
       - term_changes
     membership.role_voided.v1:
-      title: membership.role_voided.v1
+      title: RoleVoidedV1
       description: The earlier events about a member's role were wrong. Subscribers should undo its `role_started`
         and `role_ended` events. If the role was corrected rather than removed, new events with this `revision`
         follow. `veteran` marks an imported role that may be over six months old, as in `role_started`.
@@ -4108,6 +4156,7 @@ components:
           - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
+          title: RoleVoidedV1Sphere
         elected:
           type: boolean
         started_on:
@@ -4137,7 +4186,7 @@ components:
       - first
       - revision
     membership.unit_changed.v1:
-      title: membership.unit_changed.v1
+      title: UnitChangedV1
       description: A unit was renamed, moved, closed or reopened, effective from `valid_from`.
       x-subject: unit/{code}
       type: object
@@ -4169,6 +4218,7 @@ components:
           - club
           - side_organisation
           description: This list may grow within the version. Accept values that you do not know.
+          title: UnitChangedV1Kind
         parent:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -4201,7 +4251,7 @@ components:
       - version
       - valid_from
     membership.unit_merged.v1:
-      title: membership.unit_merged.v1
+      title: UnitMergedV1
       description: A unit was closed on `merged_on`, and the unit `into` takes over everything it had
         planned. The closing, each child unit's move and each member's transfer have their own events.
       x-subject: unit/{code}
@@ -4237,7 +4287,7 @@ components:
       - into
       - merged_on
     membership.unit_registered.v1:
-      title: membership.unit_registered.v1
+      title: UnitRegisteredV1
       description: A unit was added to the organisation. `valid_from` is its first day.
       x-subject: unit/{code}
       type: object
@@ -4269,6 +4319,7 @@ components:
           - club
           - side_organisation
           description: This list may grow within the version. Accept values that you do not know.
+          title: UnitRegisteredV1Kind
         parent:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -4301,7 +4352,7 @@ components:
       - version
       - valid_from
     metrics.goal_status_changed.v1:
-      title: metrics.goal_status_changed.v1
+      title: GoalStatusChangedV1
       description: The status of a goal changed for the party, a district or a branch. Each change is
         published once, within about a minute. A status can also change just because time passes. Use
         `version` to order events for the same goal, unit and year. `carried_from` is the earlier year
@@ -4346,6 +4397,7 @@ components:
           - no_clear_change
           - too_close
           description: This list may grow within the version. Accept values that you do not know.
+          title: GoalStatusChangedV1Status
         previous:
           type: string
           enum:
@@ -4361,6 +4413,7 @@ components:
           - no_clear_change
           - too_close
           description: This list may grow within the version. Accept values that you do not know.
+          title: GoalStatusChangedV1Previous
         version:
           type: integer
           minimum: 1
@@ -4383,7 +4436,7 @@ components:
       - previous
       - version
     training.completion_changed.v1:
-      title: training.completion_changed.v1
+      title: CompletionChangedV1
       description: A course completion was recorded or changed, or its member was erased. Fetch it.
       x-subject: completion/{completion_id}
       type: object
@@ -4394,7 +4447,7 @@ components:
       required:
       - completion_id
     training.course_completed.v1:
-      title: training.course_completed.v1
+      title: CourseCompletedV1
       description: A member completed a course. If a completion is voided, the member can complete the
         course again, even on the same day. The new completion has another `completion_id`, so do not
         deduplicate by member and course.
@@ -4421,6 +4474,7 @@ components:
           - study_circle
           - argument_training
           description: This list may grow within the version. Accept values that you do not know.
+          title: CourseCompletedV1Kind
         member_id:
           type: string
           format: uuid
@@ -4450,7 +4504,7 @@ components:
       - completed_on
       - completion_id
     training.course_completion_voided.v1:
-      title: training.course_completion_voided.v1
+      title: CourseCompletionVoidedV1
       description: A completion was voided as a mistake. This reverses the `course_completed` event with
         the same `completion_id`.
       x-subject: session/{session_id}
@@ -4476,6 +4530,7 @@ components:
           - study_circle
           - argument_training
           description: This list may grow within the version. Accept values that you do not know.
+          title: CourseCompletionVoidedV1Kind
         member_id:
           type: string
           format: uuid
@@ -4505,7 +4560,7 @@ components:
       - completed_on
       - completion_id
     training.session_changed.v1:
-      title: training.session_changed.v1
+      title: SessionChangedV1
       description: A course session was added, or its details or numbers of participants changed. Fetch
         it.
       x-subject: session/{session_id}

@@ -190,11 +190,13 @@ export default {
     "The system loses its access within a minute. What it has already fetched stays with it. This cannot be undone.",
   "connections.revoked": "{name} was revoked. It loses its access within a minute.",
   "settings.tab.status": "Status",
+  "status.summary.well": "All is well.",
   "status.summary.failing": "Something needs attention. Tell the person who runs Samtal for you.",
   "status.summary.silent":
     "Samtal's monitoring has not reported lately, so backups and alerts may have stopped. Ask the person who runs Samtal for you to run: samtal doctor",
   "status.summary.demo":
     "This is the demo, which runs on one computer. A real installation checks all of this around the clock.",
+  "status.state.well": "Well",
   "status.state.failing": "Problem",
   "status.state.unused": "Not in use",
   "status.state.unknown": "Not checked",

@@ -195,11 +195,13 @@ export default {
     "Systemet förlorar sin åtkomst inom en minut. Det som det redan har hämtat finns kvar hos det. Det går inte att ångra.",
   "connections.revoked": "{name} är återkallat. Åtkomsten upphör inom en minut.",
   "settings.tab.status": "Status",
+  "status.summary.well": "Allt fungerar.",
   "status.summary.failing": "Något behöver åtgärdas. Säg till den som sköter driften av Samtal.",
   "status.summary.silent":
     "Övervakningen har inte hörts av på en stund, så säkerhetskopior och larm kan ha upphört. Be den som sköter driften att köra: samtal doctor",
   "status.summary.demo":
     "Det här är demon, som körs på en dator. En riktig installation kontrollerar allt detta dygnet runt.",
+  "status.state.well": "Fungerar",
   "status.state.failing": "Problem",
   "status.state.unused": "Används inte",
   "status.state.unknown": "Okänt",

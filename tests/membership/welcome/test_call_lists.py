@@ -84,7 +84,8 @@ def test_call_belongs_to_the_nearest_unit_with_a_caller(
 
     def own() -> list[set[UUID]]:
         people = (lists(database, unit, with_own=True) for unit in ("SE", "skane", "1280"))
-        return [set(each.get("own", ())) for each in people]
+        # The PostgreSQL database also has the people of other tests.
+        return [{newcomer, near, far}.intersection(each.get("own", ())) for each in people]
 
     branch = {newcomer, near}
     appoint("treasurer", "1280")

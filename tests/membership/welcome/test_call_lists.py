@@ -75,6 +75,8 @@ def test_call_belongs_to_the_nearest_unit_with_a_caller(
     any_database: Database, vault: Vault
 ) -> None:
     database = any_database
+    # The PostgreSQL database also has the people of other tests.
+    earlier = {each for people in lists(database, "SE").values() for each in people}
     newcomer = seed_member(database, vault, unit="1280", joined_on=TODAY)
     near, far = (prospect(database, vault, 1, unit=unit) for unit in ("1280", "2403"))
 
@@ -84,8 +86,7 @@ def test_call_belongs_to_the_nearest_unit_with_a_caller(
 
     def own() -> list[set[UUID]]:
         people = (lists(database, unit, with_own=True) for unit in ("SE", "skane", "1280"))
-        # The PostgreSQL database also has the people of other tests.
-        return [{newcomer, near, far}.intersection(each.get("own", ())) for each in people]
+        return [set(each.get("own", ())) - earlier for each in people]
 
     branch = {newcomer, near}
     appoint("treasurer", "1280")

@@ -226,7 +226,8 @@ export default {
   "me.passkey_added": "The passkey is added.",
   "me.passkey_removed": "The passkey is removed.",
   "me.passkeys": "Passkeys",
-  "me.no_payment": "We have no payment recorded for {year} yet. A recent payment can take a few weeks to show.",
+  "me.no_payment":
+    "We have no payment recorded for {year} that covers today. A recent payment can take a few weeks to show.",
   "me.pay": "Pay the fee",
   "me.pay_short": "Pay",
   "me.phone": "Telephone",

@@ -224,7 +224,8 @@ export default {
   "me.passkey_added": "Nyckeln är tillagd.",
   "me.passkey_removed": "Nyckeln är borttagen.",
   "me.passkeys": "Nycklar",
-  "me.no_payment": "Vi har ingen betalning registrerad för {year} än. Det kan ta några veckor innan en betalning syns.",
+  "me.no_payment":
+    "Vi har ingen betalning registrerad för {year} som gäller i dag. Det kan ta några veckor innan en betalning syns.",
   "me.pay": "Betala avgiften",
   "me.pay_short": "Betala",
   "me.phone": "Telefon",

@@ -73,6 +73,9 @@ def stages(plan: Plan) -> list[Stage]:
         stage("Conversations", reports),
         stage(
             "Roles and calls",
+            # These two wait for mail, so they come first, while other requests use the time.
+            replies.application(plan, own),
+            replies.petition(plan),
             (wave.invitation() for wave in waves),
             (roles.appointment(plan, held_role) for held_role in other_roles),
             members.calls(plan, everybody),
@@ -105,8 +108,6 @@ def stages(plan: Plan) -> list[Stage]:
         stage(
             "The panel",
             (wave.answers() for wave in waves),
-            replies.application(plan, own),
-            replies.petition(plan),
             voice.visibility(plan, held),
         ),
         stage("Departures", members.departures(everybody)),

@@ -22,6 +22,7 @@ PAGES = {
     "set_targets": "/goals/targets?year={year}&",
     "call_newcomers": "/calls?",
     "call_prospects": "/calls?",
+    "answer_hosts": "/activities?",
     "confirm_board": "/roles/new-board?",
     "end_lapses": "/fees?list=lapsed&",
     "answer_consultation": "/consultations?",

@@ -149,7 +149,7 @@ MAILED_ABOVE_BRANCHES: Collection[Kind] = (
 MAILED_IN_BRANCHES: Collection[Kind] = (
     *MAILED_ABOVE_BRANCHES,
     "check_expelled", "call_newcomers", "call_prospects", "invite_to_course", "plan_course",
-    "fill_role", "end_lapses", "plan_activity", "catch_up",
+    "answer_hosts", "fill_role", "end_lapses", "plan_activity", "catch_up",
 )  # fmt: skip
 
 

@@ -37,6 +37,7 @@ class Sources(FakeLookups):
     down: str | None = None
     is_done: bool = False
     facts: weeks.PeopleFacts | None = None
+    waiting: dict[str, int] = field(default_factory=dict)
     goals: weeks.GoalPaces = field(default_factory=lambda: weeks.GoalPaces(items=[]))
 
     def officers(self, unit: str) -> list[weeks.Officer]:
@@ -50,7 +51,9 @@ class Sources(FakeLookups):
         planned = weeks.Calendar(unit="1280", last_on=None, next_on=clock.today())
         return {
             "membership": weeks.PeopleOfUnits(items=[people]),
-            "campaign": weeks.Calendars(items=[planned] if self.is_done else []),
+            "campaign": weeks.Calendars(
+                items=[planned] if self.is_done else [], waiting=self.waiting
+            ),
             "training": weeks.TrainingWeek(seats=None),
             "metrics": self.goals,
         }[call.service]
@@ -125,6 +128,17 @@ def test_calls_are_one_line(mail_harness: MailHarness, sources: Sources, smtp: S
     [mail] = smtp.received(chair.email)
     assert "1. Call 3 new members and 6 others\n" in mail.text
     assert mail.text.count("/calls?") == 1
+
+
+def test_offer_to_host_is_mailed(
+    mail_harness: MailHarness, sources: Sources, smtp: SmtpServer
+) -> None:
+    sources.is_done, sources.waiting = True, {"answer_hosts": 1}
+    chair = appoint(mail_harness, sources, "chair", language="en")
+    write(mail_harness, sources)
+    mail_harness.send()
+    [mail] = smtp.received(chair.email)
+    assert "1. Answer a member who wants to host an activity\n" in mail.text
 
 
 def test_branch_without_members_gets_no_mail(
@@ -223,6 +237,7 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         " 4\n": Thing(kind="plan_course", count=4, day=DAY),
         "list=unreported": Thing(kind="report_activities", count=2, day=DAY),
         "/courses/sessions?": Thing(kind="record_completions", count=1, day=DAY),
+        "/activities?unit=1280": Thing(kind="answer_hosts", count=2),
         "list=expelled": Thing(kind="check_expelled", count=2),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY),
         "2026": Thing(kind="plan_activity", day=DAY),

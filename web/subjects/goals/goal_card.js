@@ -147,14 +147,14 @@ export const mustExceed = ({ key }) => Boolean(programme.goals[key]?.must_exceed
 
 /** @typedef {Pick<Goal, "kind" | "value" | "target"> & {key: string}} Figure */
 
-/** `of 23`, `of more than 27`, `of at most 7` or `(target 75%)`. A target of 100 % goes without saying. @param {Figure} goal */
+/** `of 23`, `of at most 7`, `(target over 27)` or `(target 75%)`. A target of 100 % goes without saying. @param {Figure} goal */
 function targetWords(goal) {
   if (!goal.target || (isShare(goal) && goal.target === 1)) return "";
   const target = formatValue(goal, goal.target);
   // "96% of 75%" would read as a share of a share.
   if (isShare(goal)) return t("goals.share_target", { target });
   if (goal.kind === "ceiling") return t("goals.of_at_most", { target });
-  return t(mustExceed(goal) ? "goals.of_more_than" : "goals.of", { target });
+  return t(mustExceed(goal) ? "goals.over_target" : "goals.of", { target });
 }
 
 /** Words a result with its target, as in `3 of 23`. Every screen uses this wording. @param {Figure} goal */

@@ -13,7 +13,7 @@ export default {
     "Samtal counts no members or activity for this unit. What is done locally counts in each {branch.one}.",
   "goals.of": "of {target}",
   "goals.of_at_most": "of at most {target}",
-  "goals.of_more_than": "of more than {target}",
+  "goals.over_target": "(target over {target})",
   "goals.pause": "Pause the updates",
   "goals.paused": "The updates are paused.",
   "goals.real_change": "{points} percentage points, a real change",

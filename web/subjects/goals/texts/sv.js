@@ -13,7 +13,7 @@ export default {
     "Samtal räknar inte medlemmar eller verksamhet för den här enheten. Det som görs lokalt räknas i varje {branch.one}.",
   "goals.of": "av {target}",
   "goals.of_at_most": "av högst {target}",
-  "goals.of_more_than": "av mer än {target}",
+  "goals.over_target": "(mål över {target})",
   "goals.pause": "Pausa uppdateringen",
   "goals.paused": "Uppdateringen är pausad.",
   "goals.real_change": "{points} procentenheter, säker förändring",

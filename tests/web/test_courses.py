@@ -193,9 +193,11 @@ def test_unreported_session_is_noted_until_nobody_completed_it(
     expect(page.locator("main h2")).to_have_text(["Att bocka av", "Kommande", "Hållna"])
     tab = page.locator("main > .tabs a", has_text="Tillfällen")
     expect(tab).to_contain_text("1")
+    expect(page.get_by_text("hamnar här när ni har bockat av")).to_be_visible()
     click(page, "Bocka av")
     submit(page, "Ingen gick kursen", "ingen gick kursen")
     expect(tab).to_have_text("Tillfällen")
+    expect(page.get_by_role("table", name="Hållna").locator("tbody tr")).to_have_count(1)
     expect(page.locator("main h2")).to_have_text(["Kommande", "Hållna"])
 
 

@@ -48,11 +48,23 @@ const columns = (unit, stage) => [
   ...LAST_COLUMNS[stage],
 ];
 
-/** Starts to load the sessions of a stage, and returns the function that draws them. @type {(unit: Unit, stage: Stage) => () => unknown} */
-function stageCard(unit, stage) {
-  const list = loadPages((cursor) =>
-    get("/training/sessions", { query: { unit: unit.code, stage, cursor, limit: 100 } }),
-  );
+/**
+ * @param {Unit} unit
+ * @param {Stage} stage
+ */
+const loadStage = (unit, stage) =>
+  loadPages((cursor) => get("/training/sessions", { query: { unit: unit.code, stage, cursor, limit: 100 } }));
+
+/**
+ * Returns the function that draws the sessions of a stage.
+ * @param {Unit} unit
+ * @param {Stage} stage
+ * @param {ReturnType<typeof loadStage>} unreported These have begun too, but are listed only in their own card.
+ */
+function stageCard(unit, stage, unreported) {
+  const list = stage === "unreported" ? unreported : loadStage(unit, stage);
+  /** @param {Session} session */
+  const belongsHere = ({ id }) => stage !== "begun" || !unreported.value?.items.some((each) => each.id === id);
   const title = stage === "unreported" ? t("courses.to_record") : t(`courses.stage.${stage}`);
   /** @type {Table<Session>} */
   const table = new Table({
@@ -63,14 +75,16 @@ function stageCard(unit, stage) {
   });
   return () => {
     if (stage === "unreported" && !list.error && !list.value?.items.length) return nothing;
-    const rows = part(list, ({ items, more }) => table.view(items, { more }));
+    const rows = part(list, ({ items, more }) => table.view(items.filter(belongsHere), { more }));
     return card({ title }, rows);
   };
 }
 
 /** @type {Screen} */
 export default function sessions({ unit }) {
-  const cards = [stageCard(unit, "unreported"), stageCard(unit, "upcoming"), stageCard(unit, "begun")];
+  const unreported = loadStage(unit, "unreported");
+  const stages = /** @type {const} */ (["unreported", "upcoming", "begun"]);
+  const cards = stages.map((stage) => stageCard(unit, stage, unreported));
   const actions = button(t("courses.plan_session"), () => planSession(unit), { variant: "primary", icon: "plus" });
   return () => page({ title: t("courses.title"), actions }, html`${cards.map((draw) => draw())}`);
 }

@@ -13,7 +13,7 @@ export default {
   "courses.empty.owed": "Nobody waits for an offer. New members and elected members appear here by themselves.",
   "courses.empty.offered": "Those who have been invited appear here, until they have taken the course.",
   "courses.empty.upcoming": "No session is planned. Choose Plan a session.",
-  "courses.empty.begun": "A session appears here when it has begun.",
+  "courses.empty.begun": "A session appears here when you have recorded who completed it.",
   "courses.owed_since": "Owed since",
   "courses.offer_by": "Offer by",
   "courses.offered_on": "Offered",

@@ -13,7 +13,7 @@ export default {
   "courses.empty.owed": "Ingen väntar på ett erbjudande. Nya medlemmar och förtroendevalda hamnar här av sig själva.",
   "courses.empty.offered": "Här hamnar de som har bjudits in, tills de har gått kursen.",
   "courses.empty.upcoming": "Inget kurstillfälle är planerat. Välj Planera kurstillfälle.",
-  "courses.empty.begun": "Ett kurstillfälle hamnar här när det har börjat.",
+  "courses.empty.begun": "Ett kurstillfälle hamnar här när ni har bockat av vilka som gick kursen.",
   "courses.owed_since": "Har rätt sedan",
   "courses.offer_by": "Erbjud senast",
   "courses.offered_on": "Erbjuden",

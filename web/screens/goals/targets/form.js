@@ -54,7 +54,7 @@ const explain = ({ more: { goal, left } }) =>
     : undefined;
 
 export class TargetForm {
-  /** Whether something is typed but not saved. Leaving the page to divide a target would lose it. */
+  /** Whether something is typed but not saved. Leaving the page would lose it. */
   #isChanged = false;
 
   /**
@@ -73,9 +73,17 @@ export class TargetForm {
     this.form = new Form({
       fields: (fields) => this.#tables(fields),
       save: (values) => this.#save(values),
-      secondary: this.background,
       explain,
     });
+  }
+
+  /**
+   * Returns a control that leaves the page, or the reminder in its place while something is unsaved.
+   * @param {Content} control
+   * @param {string} reminder
+   */
+  whenSaved(control, reminder) {
+    return this.#isChanged ? html`<span class="soft">${reminder}</span>` : control;
   }
 
   get #goals() {
@@ -129,13 +137,12 @@ export class TargetForm {
     if (!divisible || !(target || broken_down)) return nothing;
     const state = broken_down ? describeRemainder(remainder ?? 0) : null;
     if (!this.rights.canEdit) return state && html`<span>${state}</span>`;
-    if (this.#isChanged) return html`<span class="soft">${t("targets.save_first")}</span>`;
     const variant = state ? "tertiary" : "secondary";
     const link = button(state ?? t("targets.break_down"), targetsAddress(this.period, key), {
       variant,
       about: nameOf(key),
     });
-    return html`${link}${carriedNote(parts_carried_from)}`;
+    return this.whenSaved(html`${link}${carriedNote(parts_carried_from)}`, t("targets.save_first"));
   }
 
   /** @param {Target} goal */
@@ -178,6 +185,7 @@ export class TargetForm {
   view() {
     const { canEdit, canAssign, hasLocal } = this.rights;
     if (!canEdit) return card({}, html`${this.#tables(null)}<div class="buttons">${this.background}</div>`);
+    this.form.options.secondary = this.whenSaved(this.background, t("targets.unsaved"));
     const about = t(hasLocal ? "targets.about_local" : "targets.about_party");
     return card(
       {},

@@ -146,6 +146,7 @@ export default {
   "targets.edit": "Ändra",
   "targets.from.programme": "Från programmet",
   "targets.heading": "Måltal för {year}",
+  "targets.save_before_year": "Spara innan du byter år",
   "targets.save_first": "Spara innan du fördelar",
   "targets.to_exceed": "{label}, mer än",
   "targets.year_without": "Programmet har inget mål för det här året, men ni kan sätta ett.",

@@ -42,8 +42,11 @@ def visit(
     context.close()
 
 
-def take(page: Page, name: str, url: str) -> None:
-    """Save one picture with the screen at desk and phone width, reduced to 256 colours."""
+def take(page: Page, name: str, url: str, button: str | None = None) -> None:
+    """Save one picture with the screen at desk and phone width, reduced to 256 colours.
+
+    With `button`, the picture shows the form that this button opens.
+    """
     sheet = Image.new("RGB", (sum(WIDTHS) + 3 * MARGIN, HEIGHT + 2 * MARGIN), "#d9dce2")
     left = MARGIN
     for width in WIDTHS:
@@ -51,6 +54,10 @@ def take(page: Page, name: str, url: str) -> None:
         page.set_viewport_size({"width": width, "height": HEIGHT})
         page.goto(url)
         page.wait_for_load_state("networkidle")
+        if button:
+            page.get_by_role("button", name=button).first.click()
+            page.locator("dialog form").wait_for()
+            page.mouse.move(0, 0)
         page.wait_for_function(IS_DRAWN)
         sheet.paste(Image.open(BytesIO(page.screenshot())), (left, MARGIN))
         left += width + MARGIN
@@ -75,11 +82,10 @@ def take_events(page: Page) -> None:
     save(Image.open(BytesIO(page.screenshot(full_page=True))).convert("RGB"), "events")
 
 
-def first_row(page: Page, url: str, text: str = "") -> str:
-    """Return the link of the first table row that contains `text`."""
+def first_row(page: Page, url: str) -> str:
+    """Return the link of the first table row."""
     page.goto(url)
-    link = page.locator("tbody tr").filter(has_text=text).locator("th a").first
-    return str(link.get_attribute("href"))
+    return str(page.locator("tbody th a").first.get_attribute("href"))
 
 
 def take_all(browser: Browser) -> None:
@@ -92,9 +98,9 @@ def take_all(browser: Browser) -> None:
             take(page, f"{prefix}me", "/me")
     with visit(browser, "chair") as page:
         take(page, "goals", "/goals")
+        take(page, "new-member", "/members", "New member")
+        take(page, "completions", "/courses/sessions", "Record who completed it")
         take(page, "courses", "/courses")
-        take(page, "fees", "/fees")
-        take(page, "consultation-result", first_row(page, "/consultations", "fight for"))
         take(page, "member", first_row(page, "/members?list=new"))
         take(page, "activity", first_row(page, "/activities?list=upcoming"))
     with visit(browser, "chair", "SE") as page:
@@ -104,8 +110,8 @@ def take_all(browser: Browser) -> None:
         take(page, "report", "/annual-report")
         take(page, "settings", "/settings")
     with visit(browser, "member") as page:
+        take(page, "conversation", "/me", "I had a conversation")
         take(page, "me-calendar", "/me/calendar")
-        take(page, "me-host", "/me/host")
     with visit(browser) as page:
         take(page, "mot-oss", f"/mot-oss/{BRANCH}")
     # These come last, because each volunteer takes an area, which other screens would show.

@@ -90,6 +90,11 @@ class Tree:
         parts = [self.population(child) for child in self.children(code) if self._nodes[child].open]
         return sum(filter(None, parts)) if parts and None not in parts else None
 
+    def branch_of(self, code: str) -> str | None:
+        """Return the branch that a unit is or belongs to, if any. Raises Invalid if unknown."""
+        branches = (each for each in self.path(code) if self.check_known(each).kind == "branch")
+        return next(branches, None)
+
     def branch_units(self, code: str) -> list[str]:
         """Return all units in the branch that contains `code`, or `[code]` if no branch does."""
         for above in self.path(code):

@@ -103,8 +103,8 @@ def make_offer(
     session: Session, tree: Tree, member: CurrentMember, request: HostOfferRequest
 ) -> tuple[HostOffer, bool]:
     """Store an offer, and return it with whether it is new. Call `lock_merges` first."""
-    path = tree.path(member.require_confirmed_unit())
-    unit = next((code for code in path if tree.check_known(code).kind == "branch"), path[0])
+    home = member.require_confirmed_unit()
+    unit = tree.branch_of(home) or home
     expires_at = min(request.starts_at, clock.now() + RETENTION.host_offers)
     advisory_lock(session, AdvisoryLock.HOST_OFFERS)
     return create_one(

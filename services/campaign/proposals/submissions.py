@@ -53,8 +53,7 @@ def receive_from_member(
     Naming a smaller unit, such as the member's club, could reveal who wrote it.
     """
     unit = member.require_confirmed_unit()
-    branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
-    proposal = _build(request, "member", next(branches, unit))
+    proposal = _build(request, "member", tree.branch_of(unit) or unit)
 
     def take_slot(session: Session, proposal: Proposal) -> None:
         if not set_author(session, cipher, proposal, member.id):

@@ -101,8 +101,7 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
 
     The smaller unit would reveal where the member lives or works. `member.unit` is unchanged.
     """
-    branches = (each for each in tree.path(member.unit) if tree.check_known(each).kind == "branch")
-    branch = next(branches, member.unit)
+    branch = tree.branch_of(member.unit) or member.unit
     if branch != member.unit:
         move: dict[str, Any] = {
             "member_id": member.id,

@@ -508,5 +508,4 @@ def _contact(view: MemberView, personal: bytes | None) -> ContactResponse:
 
 
 def _branch_name(tree: Tree, unit: str) -> str:
-    nodes = map(tree.check_known, tree.path(unit))
-    return next((node for node in nodes if node.kind == "branch"), tree.check_known(unit)).name
+    return tree.check_known(tree.branch_of(unit) or unit).name

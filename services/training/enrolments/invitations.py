@@ -142,7 +142,7 @@ def describe_upcoming(
             free_seats=each.capacity and max(0, each.capacity - counts[each.id, "enrolled"]),
             km=None
             if each.mode == "remote"
-            else distances.get(each.place or _branch_of(tree, each.unit) or ""),
+            else distances.get(each.place or tree.branch_of(each.unit) or ""),
         )
         for each in course_sessions
         if not each.is_over
@@ -151,12 +151,8 @@ def describe_upcoming(
 
 def _distances(tree: Tree, unit: str) -> dict[str, int]:
     """Map the municipalities near the unit's branch to their distance in kilometres."""
-    branch = _branch_of(tree, unit)
+    branch = tree.branch_of(unit)
     return municipalities_near(branch) if branch else {}
-
-
-def _branch_of(tree: Tree, unit: str) -> str | None:
-    return next((code for code in tree.path(unit) if tree.check_known(code).kind == "branch"), None)
 
 
 def participants_of(session: Session, course_session: CourseSession) -> Participants:

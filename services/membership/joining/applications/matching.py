@@ -120,10 +120,7 @@ def find_similar_names(
 ) -> dict[UUID, list[Reason]]:
     """Return the ids of the members in `unit` whose name and one more detail fit the applicant."""
     details = details_of(vault, application)
-    branches = (
-        each for each in tree.path(application.unit) if tree.check_known(each).kind == "branch"
-    )
-    branch = next(branches, application.unit)
+    branch = tree.branch_of(application.unit) or application.unit
     named = _members_of(tree, unit).where(_shares_name(tree, vault, details["name"], branch))
     likely = {}
     for member in session.scalars(named):

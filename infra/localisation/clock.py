@@ -1,7 +1,7 @@
 """Date and time helpers. Timestamps are in UTC, and dates are in the party's time zone."""
 
 from calendar import monthrange
-from datetime import UTC, date, datetime, time
+from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from infra.programme.current import PROGRAMME
@@ -19,6 +19,15 @@ def today() -> date:
 
 def day_of(instant: datetime) -> date:
     return instant.astimezone(TIME_ZONE).date()
+
+
+def local_midnight(day: date) -> datetime:
+    """Return when `day` begins in the programme's time zone, in UTC, since SQLite ignores zones."""
+    return datetime.combine(day, time(), TIME_ZONE).astimezone(UTC)
+
+
+def monday_of(day: date) -> date:
+    return day - timedelta(days=day.weekday())
 
 
 def are_whole_days(start: datetime, end: datetime) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
@@ -204,7 +204,7 @@ def _annual_plan_entry(
 def _activities(
     session: Session, tree: Tree, unit: str, since: date, site: str | None
 ) -> Iterator[Occasion]:
-    first = datetime.combine(since, time(), clock.TIME_ZONE).astimezone(UTC)
+    first = clock.local_midnight(since)
     query = (
         select(Activity)
         .where(Activity.unit.in_(tree.path(unit)), Activity.open, Activity.starts_at >= first)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, time
+from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -99,7 +99,7 @@ def is_topic_visible() -> ColumnElement[bool]:
     all are voided. Subtracting a single voided report would reveal the topics raised at that door.
     """
     today = clock.today()
-    midnight = datetime.combine(today, time(), clock.TIME_ZONE).astimezone(UTC)
+    midnight = clock.local_midnight(today)
     had_valid_report = exists().where(
         Conversation.topic_group == TopicCount.topic_group,
         or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),

@@ -5,7 +5,7 @@ Volunteer links are shared openly, so their users are not fully trusted.
 
 from collections import Counter
 from collections.abc import Iterable
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import case, func, select
@@ -132,10 +132,7 @@ def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
 
 def instants_of_day(day: date) -> tuple[datetime, datetime]:
     """Return the first and last instant of a day in local time."""
-    start, end = (
-        datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
-        for each in (day, day + timedelta(days=1))
-    )
+    start, end = clock.local_midnight(day), clock.local_midnight(day + timedelta(days=1))
     return start, end - timedelta(microseconds=1)
 
 

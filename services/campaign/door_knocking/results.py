@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
@@ -153,7 +153,7 @@ def _describe(logged_by: str | None, reporter: _Reporter) -> ReporterResult:
 
 
 def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
-    start, end = _midnight(day), _midnight(day + ONE_DAY)
+    start, end = clock.local_midnight(day), clock.local_midnight(day + ONE_DAY)
     group_key = (AreaAssignment.assignee, Area.id, Area.name)
     query = (
         select(*group_key, func.min(Visit.logged_at), func.max(Visit.logged_at))
@@ -225,7 +225,9 @@ def _nearest_day(
     )
     handed_out = select(nearest(assigned_at)).where(
         is_within(AreaAssignment.unit, tree, unit),
-        assigned_at >= _midnight(day + ONE_DAY) if is_later else assigned_at < _midnight(day),
+        assigned_at >= clock.local_midnight(day + ONE_DAY)
+        if is_later
+        else assigned_at < clock.local_midnight(day),
     )
     instant = session.scalar(handed_out)
     days = [each for each in (session.scalar(talked), instant and clock.day_of(instant)) if each]
@@ -234,7 +236,3 @@ def _nearest_day(
 
 def _is_at_door(tree: Tree, unit: str) -> ColumnElement[bool]:
     return and_(Conversation.arena == "door", is_within(Conversation.unit, tree, unit))
-
-
-def _midnight(day: date) -> datetime:
-    return datetime.combine(day, time(), clock.TIME_ZONE).astimezone(UTC)

@@ -1,11 +1,10 @@
-from datetime import date, timedelta
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import TEXT, ColumnElement, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock
-from infra.localisation import clock
 
 
 class Proposal(Base):
@@ -51,12 +50,6 @@ class Proposal(Base):
     @classmethod
     def is_waiting(cls) -> ColumnElement[bool]:
         return cls.answer.is_(None) & cls.statement_id.is_(None)
-
-
-def this_week() -> date:
-    """Return the Monday of the current week."""
-    today = clock.today()
-    return today - timedelta(days=today.weekday())
 
 
 def lock_proposals(session: Session) -> None:

@@ -28,7 +28,7 @@ from services.campaign.proposals.authors import (
     set_author,
 )
 from services.campaign.proposals.events import ProposalReceived
-from services.campaign.proposals.models import Proposal, lock_proposals, this_week
+from services.campaign.proposals.models import Proposal, lock_proposals
 from services.campaign.proposals.schemas import (
     DoorProposalRequest,
     ProposalRequest,
@@ -95,7 +95,7 @@ def _build(
         source=source,
         topic=request.topic,
         text=request.text,
-        week=this_week(),
+        week=clock.monday_of(clock.today()),
         meeting_on=meeting_on,
         is_declined=False,
         is_counted=False,

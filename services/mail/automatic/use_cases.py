@@ -186,16 +186,11 @@ def is_monday_mail_due(session: Session) -> bool:
     If the service was down all Monday, the mail is sent on the first weekday on which it runs.
     """
     today = clock.today()
-    monday_morning = morning_of(_last_monday())
+    monday_morning = morning_of(clock.monday_of(today))
     is_queued = exists().where(Message.kind == "week", Message.created_at >= monday_morning)
     is_time = today.weekday() <= FRIDAY and morning_of(today) <= clock.now()
     is_time = is_time and event_cutoff(session) < monday_morning
     return is_time and not session.scalar(select(is_queued))
-
-
-def _last_monday() -> date:
-    today = clock.today()
-    return today - timedelta(days=today.weekday())
 
 
 def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
@@ -205,7 +200,7 @@ def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
         member_ids[officer.unit].add(officer.member_id)
     recipients = {}
     for unit, ids in sorted(member_ids.items()):
-        message_id = automatic_id(WEEKS, f"{unit} {_last_monday()}")
+        message_id = automatic_id(WEEKS, f"{unit} {clock.monday_of(clock.today())}")
         recipients[new_message(id=message_id, kind="week", unit=unit)] = ids
     _queue(session, recipients)
 

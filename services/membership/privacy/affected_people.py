@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -101,8 +101,8 @@ def find_readings(
     groups = (Access.member_id, Access.what, Access.purpose)
     query = select(*groups, func.min(Access.at), func.max(Access.at)).where(
         Access.who.in_(reader.subjects),
-        Access.at >= _local_midnight(first_day),
-        Access.at < _local_midnight(last_day + timedelta(days=1)),
+        Access.at >= clock.local_midnight(first_day),
+        Access.at < clock.local_midnight(last_day + timedelta(days=1)),
     )
     found: dict[UUID, Readings] = defaultdict(Readings)
     for logged_id, what, purpose, *times in session.execute(query.group_by(*groups)):
@@ -113,11 +113,6 @@ def find_readings(
         found[person_id].what.add(DESCRIPTIONS[what])
         found[person_id].purposes.add(purpose)
     return found
-
-
-def _local_midnight(day: date) -> datetime:
-    """Return when `day` begins in the programme's time zone, in UTC, since SQLite ignores zones."""
-    return datetime.combine(day, time(), clock.TIME_ZONE).astimezone(UTC)
 
 
 def find_gaps(

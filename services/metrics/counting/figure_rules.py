@@ -1,10 +1,10 @@
 """Stateless counting rules for statistics that are not tied to a goal."""
 
 from collections.abc import Callable, Iterator, Sequence
-from datetime import timedelta
 from typing import Any
 
 from infra.events.event import Event
+from infra.localisation import clock
 from services.metrics.counting import prospects_asked
 from services.metrics.counting.counters import FIRST_TASK, Increment, reversed_increments
 from services.metrics.counting.measures import MeasureFamily, claim_measure
@@ -71,7 +71,7 @@ def mentorship_voided(event: Event[VoidedMentorshipData]) -> Iterator[Increment]
 
 def proposal_received(event: Event[ProposalData]) -> Iterator[Increment]:
     """Count a proposal on the first day of its week in that year, so no figure shows its day."""
-    monday = event.day - timedelta(days=event.day.weekday())
+    monday = clock.monday_of(event.day)
     day = max(monday, event.day.replace(month=1, day=1))
     yield Increment(event.data.unit, PROPOSALS.of(event.data.source), day, 1)
 

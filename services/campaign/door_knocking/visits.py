@@ -158,7 +158,7 @@ def log_visits(
     The caller must hold the row locks on the areas. If `reporter` is given, a visit is accepted
     only in an area assigned to that volunteer.
     """
-    batch = _VisitBatch(session, tree, areas, requests, reporter)
+    batch = _VisitBatch(session, tree, areas, reporter)
 
     def check(request: VisitRequest) -> None:
         batch.check(request)
@@ -194,7 +194,6 @@ class _VisitBatch:
         session: Session,
         tree: Tree,
         areas: Mapping[UUID, AreaSummary],
-        requests: Sequence[VisitRequest],
         reporter: str | None,
     ) -> None:
         self._session = session

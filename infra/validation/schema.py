@@ -11,7 +11,7 @@ The type and the default of a field say everything about it:
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from copy import copy
-from dataclasses import MISSING, is_dataclass
+from dataclasses import MISSING, dataclass, is_dataclass
 from dataclasses import fields as dataclass_fields
 from datetime import date, datetime
 from inspect import get_annotations
@@ -70,6 +70,11 @@ MAX_ERRORS = 100
 
 MAX_UNKNOWN_FIELDS = 10
 """An object with more unknown fields than this is rejected with a single error."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EmptyRequest:
+    """An empty object."""
 
 
 class TypedSchema(Schema):

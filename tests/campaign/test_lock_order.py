@@ -11,10 +11,11 @@ import pytest
 from sqlalchemy import Select, event
 from sqlalchemy.orm import ORMExecuteState, Session
 
+from infra.validation.schema import EmptyRequest
 from services.campaign import known_members
 from services.campaign.activities import schemas
 from services.campaign.activities.series import SeriesRequest
-from services.campaign.activities.signups.use_cases import SignupCancelRequest, SignupRequest
+from services.campaign.activities.signups.use_cases import SignupRequest
 from services.campaign.annual_plans.conferences import ConferenceRequest
 from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
 from services.campaign.conversations.models import Conversation
@@ -57,7 +58,7 @@ def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
         ("cancel_activity", CANCEL),
         ("restore_activity", schemas.ActivityRestoreRequest()),
         ("record_attendance", schemas.AttendanceRequest(member_ids=[ANNA])),
-        ("void_attendance", schemas.ActivityUndoRequest()),
+        ("void_attendance", EmptyRequest()),
         ("sign_up", SignupRequest(member_id=ANNA)),
         ("attend_conference", ConferenceRequest(units=["1280"])),
     ],
@@ -82,7 +83,7 @@ def test_cancel_signup_locks_merges_before_the_activity(
     service.sign_up(activity.id, signup)
     locks.clear()
 
-    service.cancel_signup(activity.id, signup.id, SignupCancelRequest())
+    service.cancel_signup(activity.id, signup.id, EmptyRequest())
 
     assert locks == ["merges", "activity"]
 

@@ -14,7 +14,7 @@ from infra.domain.organisation.units import load_tree
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
-from services.membership.joining.applications.schemas import DecisionRequest
+from infra.validation.schema import EmptyRequest
 from services.membership.member_details import identities
 from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.member_details.schemas import RevisedMemberPatch
@@ -30,7 +30,7 @@ PATCH = RevisedMemberPatch(paid_until=JOINED)
 @pytest.mark.parametrize(
     ("route", "arguments", "expected"),
     [
-        ("approve_application", [DecisionRequest()], ["tree", "identities", "Application"]),
+        ("approve_application", [EmptyRequest()], ["tree", "identities", "Application"]),
         ("change_member", [PATCH, OptionalPurpose()], ["identities", "Member"]),
         ("transfer_member", [TRANSFER], ["tree", "Member"]),
         ("leave", [DEPARTURE], ["Member"]),

@@ -13,8 +13,8 @@ from sqlalchemy.orm import ORMExecuteState, Session
 
 from infra.database import Database
 from infra.domain.organisation.units import Units, load_tree
+from infra.validation.schema import EmptyRequest
 from services.training.enrolments.completions import CompletionRequest
-from services.training.enrolments.own_courses import OwnEnrolmentRequest
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
 from services.training.service import TrainingService
 from tests.training.factories import MEMBER, NOW, course, enrol, join, plan
@@ -42,8 +42,8 @@ def locked_tables() -> Iterator[list[str]]:
         ("enrol", [EnrolRequest(member_ids=[MEMBER])]),
         ("withdraw_enrolment", [MEMBER, WithdrawEnrolmentRequest()]),
         ("complete_course", [CompletionRequest(member_id=MEMBER, completed_on=NOW.date())]),
-        ("enrol_self", [OwnEnrolmentRequest()]),
-        ("withdraw_self", [OwnEnrolmentRequest()]),
+        ("enrol_self", [EmptyRequest()]),
+        ("withdraw_self", [EmptyRequest()]),
     ],
 )
 def test_route_locks_member_before_session(

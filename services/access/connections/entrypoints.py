@@ -7,13 +7,12 @@ from infra.formats import json
 from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.service import http, timer
 from infra.transport.http import Created, RawResponse
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionResponse
 from services.access.dependencies import AccessBase
 from services.access.members import owners
-from services.access.sessions.browsers import EmptyRequest
 from services.access.sessions.tokens import check_can_sign
 from services.access.webhooks.models import Webhook
 from services.access.webhooks.use_cases import check_party_wide

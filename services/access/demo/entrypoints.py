@@ -6,15 +6,13 @@ from infra.programme.tree import ROOT
 from infra.security.loopback import is_local_demo
 from infra.service import http
 from infra.transport.http import RawResponse
+from infra.validation.schema import EmptyRequest
 from services.access.demo import roles, tokens
 from services.access.dependencies import AccessBase
 from services.access.links import phones
 from services.access.links.canvasses import CanvassLinkRequest, create_link
 from services.access.roles.holders import held_roles, holder_ids
-from services.access.sessions.browsers import (
-    EmptyRequest,
-    with_cookie,
-)
+from services.access.sessions.browsers import with_cookie
 from services.access.sessions.use_cases import (
     Proof,
     end_browser_session,

@@ -139,11 +139,6 @@ class CanvassLinkPreview:
 
 
 @dataclass(frozen=True, kw_only=True)
-class RevokeRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
 class OwnCanvass:
     """A canvass in the member's branch. `is_full` means that no more phones can join it."""
 

@@ -16,7 +16,7 @@ from infra.programme.tree import ROOT, Tree
 from infra.security.caller import LinkSession
 from infra.service import http, internal_rpc
 from infra.transport.http import Created, RawResponse
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.dependencies import AccessBase
 from services.access.links import canvasses, consultations, phones
 from services.access.links.canvasses import (
@@ -29,7 +29,7 @@ from services.access.links.canvasses import (
 )
 from services.access.links.phones import DeviceSession, SessionResponse
 from services.access.roles.scopes import RESPONDENT, VOLUNTEER
-from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
+from services.access.sessions.browsers import BrowserHeaders, with_cookie
 from services.access.sessions.tokens import TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import check_caller, lock_member
 
@@ -72,7 +72,7 @@ class LinkEntrypoints(AccessBase):
 
     @http("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", everyday=True)
     def revoke_canvass_link(
-        self, session: Session, link: CanvassLink, body: canvasses.RevokeRequest
+        self, session: Session, link: CanvassLink, body: EmptyRequest
     ) -> canvasses.CanvassLinkResponse:
         """Revoke a volunteers' sign-in link, and sign out the devices that used it."""
         check_caller(session, self.caller)

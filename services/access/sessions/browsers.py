@@ -27,11 +27,6 @@ class BrowserHeaders:
             raise Forbidden("Another site sent this request. Open the page itself.")
 
 
-@dataclass(frozen=True, kw_only=True)
-class EmptyRequest:
-    pass
-
-
 @dataclass(frozen=True)
 class Cookie:
     """An HttpOnly cookie that holds a secret.

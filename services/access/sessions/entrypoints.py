@@ -11,13 +11,13 @@ from infra.programme.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service, http, timer
 from infra.transport.http import RawResponse
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import delete_expired_labels
 from services.access.roles.holders import KnownRole, grant_covers_unit, held_roles, holder_ids
 from services.access.roles.scopes import scopes_of
 from services.access.sessions import schemas, use_cases
-from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
+from services.access.sessions.browsers import BrowserHeaders, with_cookie
 from services.access.sessions.limits import Attempt
 from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign

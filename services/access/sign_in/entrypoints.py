@@ -17,16 +17,11 @@ from infra.security.caller import Person
 from infra.security.link_tokens import new_token
 from infra.service import http
 from infra.transport.http import RawResponse
-from infra.validation.schema import from_attributes, not_none
+from infra.validation.schema import EmptyRequest, from_attributes, not_none
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
 from services.access.roles.holders import grant_covers_unit, held_roles
-from services.access.sessions.browsers import (
-    BrowserHeaders,
-    EmptyRequest,
-    describe_device,
-    with_cookie,
-)
+from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
 from services.access.sessions.schemas import SignedIn
 from services.access.sessions.use_cases import (
     Proof,

@@ -14,9 +14,9 @@ from infra.service import http
 from infra.service.dependencies import Provider
 from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
+from infra.validation.schema import EmptyRequest
 from services.access.connections.use_cases import check_manager
 from services.access.dependencies import AccessBase
-from services.access.sessions.browsers import EmptyRequest
 from services.access.webhooks import schemas, use_cases
 from services.access.webhooks.deliverer import Deliverer
 from services.access.webhooks.models import Webhook

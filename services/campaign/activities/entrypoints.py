@@ -22,7 +22,7 @@ from infra.service import Service, http, internal_rpc
 from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import Created, RawResponse, exports
 from infra.validation.query_strings import Paging
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, EmptyRequest, from_attributes
 from services.campaign.activities import attendance, kinds, queries, schemas, series, use_cases
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.kinds import ActivityKindRequest
@@ -244,7 +244,7 @@ class ActivityEntrypoints(Service):
         everyday=True,
     )
     def void_attendance(
-        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
+        self, session: Session, activity: OrganisedActivity, body: EmptyRequest
     ) -> Activity:
         """Delete an activity's attendance and evaluation. It no longer counts as held."""
         attendance.void_attendance(session, activity)

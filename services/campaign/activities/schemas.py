@@ -330,8 +330,3 @@ class ActivityEvaluationRequest:
 class ActivityRestoreRequest:
     link: Link | None = None
     """The URL of the online meeting. Required if a member hosted it, as cancelling deletes it."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class ActivityUndoRequest:
-    pass

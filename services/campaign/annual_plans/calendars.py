@@ -86,11 +86,6 @@ class CalendarTokenMade(CalendarTokenResponse):
     address: Annotated[str | None, Text(max_length=500)]
 
 
-@dataclass(frozen=True, kw_only=True)
-class RevokeRequest:
-    pass
-
-
 def create_token(
     session: Session, tree: Tree, unit: str, token_id: UUID, creator: UUID | None = None
 ) -> tuple[CalendarToken, str | None]:

@@ -15,7 +15,7 @@ from infra.service.token_revocations import check_may_create_link_token
 from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.annual_plans import (
     calendars,
     conferences,
@@ -31,7 +31,6 @@ from services.campaign.annual_plans.calendars import (
     CalendarTokenMade,
     CalendarTokenRequest,
     CalendarTokenResponse,
-    RevokeRequest,
     check_token,
     create_token,
     list_tokens,
@@ -46,7 +45,6 @@ from services.campaign.annual_plans.queries import annual_plan_progress
 from services.campaign.annual_plans.templates import (
     ReviewRequest,
     ReviewResponse,
-    ShareRequest,
     Template,
     TemplateListed,
     TemplateQuery,
@@ -133,7 +131,7 @@ class AnnualPlanEntrypoints(Service):
         passkey=False,
     )
     def publish_annual_plan(
-        self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
+        self, session: Session, plan: AnnualPlan, body: EmptyRequest
     ) -> AnnualPlan:
         """Publish an annual plan, making it visible to the units that it covers."""
         return use_cases.publish_annual_plan(session, plan)
@@ -146,7 +144,7 @@ class AnnualPlanEntrypoints(Service):
         passkey=False,
     )
     def unpublish_annual_plan(
-        self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
+        self, session: Session, plan: AnnualPlan, body: EmptyRequest
     ) -> AnnualPlan:
         """Make an annual plan a draft again. Units keep their activities and local changes."""
         plan.published_at = None
@@ -266,7 +264,7 @@ class AnnualPlanEntrypoints(Service):
 
     @http("POST", "/templates/<uuid:template_id>/share", "campaign:activities", everyday=True)
     def share_template(
-        self, session: Session, template: Template, body: ShareRequest
+        self, session: Session, template: Template, body: EmptyRequest
     ) -> TemplateResponse:
         """Let every unit see and use a template."""
         template.share()
@@ -274,7 +272,7 @@ class AnnualPlanEntrypoints(Service):
 
     @http("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", everyday=True)
     def unshare_template(
-        self, session: Session, template: Template, body: ShareRequest
+        self, session: Session, template: Template, body: EmptyRequest
     ) -> TemplateResponse:
         """Stop sharing a template. Annual plans that already use it are not affected."""
         template.unshare()
@@ -418,7 +416,7 @@ class AnnualPlanEntrypoints(Service):
         everyday=True,
     )
     def revoke_calendar_token(
-        self, session: Session, calendar: CalendarToken, body: RevokeRequest
+        self, session: Session, calendar: CalendarToken, body: EmptyRequest
     ) -> CalendarToken:
         """Revoke a calendar token."""
         calendar.revoke()

@@ -63,11 +63,6 @@ class AnnualPlanQuery:
 
 
 @dataclass(frozen=True, kw_only=True)
-class PublishRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
 class NextAnnualPlanRequest:
     id: NewId = field(default_factory=new_id)
     title: Annotated[str, ImpersonalText()]

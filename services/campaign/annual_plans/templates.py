@@ -249,11 +249,6 @@ class TemplateQuery:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ShareRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
 class ReviewRequest:
     unit: UnitCode
     version: Annotated[int | None, StrictInt(1, MAX_VERSIONS)] = None

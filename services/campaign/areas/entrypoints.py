@@ -10,7 +10,7 @@ from infra.service import Service, http, timer
 from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import MAX_BODY, Created
 from infra.validation.query_strings import Paging, UnitQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.activities.use_cases import unlist_area
 from services.campaign.areas import election_districts, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
@@ -79,9 +79,7 @@ class AreaEntrypoints(Service):
         return response
 
     @http("POST", "/areas/<uuid:area_id>/reopen", "campaign:write", everyday=True)
-    def reopen_area(
-        self, session: Session, area: Area, body: schemas.ReopenRequest
-    ) -> schemas.AreaResponse:
+    def reopen_area(self, session: Session, area: Area, body: EmptyRequest) -> schemas.AreaResponse:
         """Make an area that a volunteer marked as done available again in the same round."""
         use_cases.reopen_area(session, area)
         return _response(session, area)

@@ -272,10 +272,5 @@ class AreasQuery(UnitPageQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReopenRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
 class RoundRequest:
     round: Annotated[int, StrictInt(2, MAX_ROUNDS)]

@@ -13,7 +13,7 @@ from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import Service, http, internal_rpc, timer
 from infra.transport.http import Created, RawResponse, exports
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.consultations import board_answers, drafts, schemas, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import (
@@ -185,7 +185,7 @@ class ConsultationEntrypoints(Service):
         session: Session,
         tree: Tree,
         consultation: Consultation,
-        body: schemas.CloseConsultationRequest,
+        body: EmptyRequest,
     ) -> schemas.ConsultationResponse:
         """Close a consultation early, and publish its results."""
         close_early(session, tree, self.data_cipher(), consultation)

@@ -98,11 +98,6 @@ class WithdrawConsultationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CloseConsultationRequest:
-    """A request to close a consultation early. It has no fields."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class BoardAnswerRequest:
     """The board's answer to a result. It is mailed to members, and shown to volunteers."""
 

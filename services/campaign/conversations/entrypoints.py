@@ -14,7 +14,7 @@ from infra.transport.api.arguments import UNLOCKED, check_related
 from infra.transport.http import Created, RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.campaigns.topics import Topic, TopicResponse, list_topics
 from services.campaign.conversations import (
@@ -35,7 +35,6 @@ from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.own_conversations import (
     OwnConversation,
     OwnConversationRequest,
-    OwnVoidRequest,
 )
 from services.campaign.conversations.permissions import (
     check_day,
@@ -196,7 +195,7 @@ class ConversationEntrypoints(Service):
         manual_auth=("conversation_id",),
     )
     def void_own_conversation(
-        self, session: Session, conversation_id: UUID, body: OwnVoidRequest
+        self, session: Session, conversation_id: UUID, body: EmptyRequest
     ) -> OwnConversation:
         """Void one of the caller's conversation reports as a mistake."""
         member = signed_in_member(session, self.caller)

@@ -54,11 +54,6 @@ class OwnConversation:
     can_void: bool
 
 
-@dataclass(frozen=True, kw_only=True)
-class OwnVoidRequest:
-    pass
-
-
 def log_conversation(
     session: Session, tree: Tree, member: CurrentMember, request: OwnConversationRequest
 ) -> tuple[OwnConversation, bool]:

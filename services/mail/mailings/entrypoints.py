@@ -27,6 +27,7 @@ from infra.programme.tree import Tree
 from infra.service import event_handler, http, internal_rpc, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import Paging, UnitQuery
+from infra.validation.schema import EmptyRequest
 from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, fee_reminders, missed, news, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
@@ -169,7 +170,7 @@ class MailingEntrypoints(MailBase):
 
     @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", passkey=False)
     def stop_message(
-        self, session: Session, message: OfficersMessage, body: schemas.StopRequest
+        self, session: Session, message: OfficersMessage, body: EmptyRequest
     ) -> schemas.MessageResponse:
         """Stop a mailing or an invitation. Sent messages cannot be recalled."""
         stopping.stop_message(session, message)
@@ -177,7 +178,7 @@ class MailingEntrypoints(MailBase):
 
     @http("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
     def confirm_message(
-        self, session: Session, message: OfficersMessage, body: schemas.ResendRequest
+        self, session: Session, message: OfficersMessage, body: EmptyRequest
     ) -> schemas.MessageResponse:
         """Take over a paused message, which is then sent at its time, or at once if that is past.
 
@@ -218,7 +219,7 @@ class MailingEntrypoints(MailBase):
         everyday=True,
     )
     def resend_message(
-        self, tree: Tree, message_id: UUID, body: schemas.ResendRequest
+        self, tree: Tree, message_id: UUID, body: EmptyRequest
     ) -> missed.ResendResponse:
         """Send a message again, only to the members who did not get it and can be reached now.
 

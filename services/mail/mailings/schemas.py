@@ -191,13 +191,3 @@ class MessagesQuery(UnitPageQuery):
     finished: QueryBool | None = None
     paused: QueryBool | None = None
     about_id: UUID | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class StopRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
-class ResendRequest:
-    pass

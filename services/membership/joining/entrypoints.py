@@ -21,7 +21,7 @@ from infra.security import context
 from infra.service import http, internal_rpc, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, from_attributes, not_none, provided_fields
+from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining import interest_form, personal_links, proofs
 from services.membership.joining.applications import forms, settings
@@ -33,7 +33,6 @@ from services.membership.joining.applications.schemas import (
     ApplicationStatus,
     ConfirmationRequest,
     ConfirmedApplication,
-    DecisionRequest,
     JoiningPreview,
     JoiningRequest,
     JoiningResponse,
@@ -66,7 +65,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
 from services.membership.register import admissions
 from services.membership.register.duplicates import log_comparison
-from services.membership.roles.held_roles import VoidRequest
 from services.membership.roles.oversight import PaymentDetailsChanged, nearest_chairs
 
 REGISTERING = "Registering a prospect"
@@ -196,7 +194,7 @@ class JoiningEntrypoints(EntrypointsBase):
         everyday=True,
     )
     def void_prospect_ask(
-        self, session: Session, ask: RecruitmentContact, body: VoidRequest
+        self, session: Session, ask: RecruitmentContact, body: EmptyRequest
     ) -> Prospect:
         """Void a mistaken record that a prospect was asked to join, including their answer."""
         prospect = get_prospect(session, ask.prospect_id, lock=True)
@@ -249,7 +247,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @http("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", everyday=True)
     def discard_interest(
-        self, session: Session, prospect: Prospect, body: interest_form.DiscardRequest
+        self, session: Session, prospect: Prospect, body: EmptyRequest
     ) -> interest_form.InterestResponse:
         """Discard as spam everything that a prospect sent through the public form.
 
@@ -368,7 +366,7 @@ class JoiningEntrypoints(EntrypointsBase):
         tree: LockedTree,
         vault: Vault,
         application: Annotated[Application, check_application],
-        body: DecisionRequest,
+        body: EmptyRequest,
     ) -> ApplicationStatus:
         """Make the applicant a member from today. A former member rejoins with their old record."""
         admissions.approve(session, tree, vault, application)
@@ -384,7 +382,7 @@ class JoiningEntrypoints(EntrypointsBase):
         self,
         session: Session,
         application: Annotated[Application, check_application],
-        body: DecisionRequest,
+        body: EmptyRequest,
     ) -> ApplicationStatus:
         """Decline an application, and tell the applicant by mail. The form is deleted in a week."""
         forms.decline(session, application)

@@ -127,11 +127,6 @@ class WithdrawalRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class DiscardRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class InterestResponse:
     """An empty object, so that the response does not reveal whether the person is known."""
 

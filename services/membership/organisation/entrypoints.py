@@ -19,6 +19,7 @@ from infra.service import event_handler, http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining import public_pages
 from services.membership.joining.public_pages import PageSettingsRequest, PublicPage, picture_owner
@@ -327,7 +328,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         session: Session,
         vault: Vault,
         agreement: SupportAgreement,
-        body: support.SupportAgreementUndoRequest,
+        body: EmptyRequest,
     ) -> support.SupportAgreementResponse:
         """Reopen a support agreement that has ended."""
         agreement.reopen()
@@ -344,7 +345,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         session: Session,
         vault: Vault,
         agreement: SupportAgreement,
-        body: support.SupportAgreementUndoRequest,
+        body: EmptyRequest,
     ) -> support.SupportAgreementResponse:
         """Void a support agreement that was a mistake, and delete its text.
 

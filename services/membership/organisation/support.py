@@ -142,11 +142,6 @@ class ListedSupportAgreement(SupportAgreementResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SupportAgreementUndoRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class SupportAgreementEndRequest:
     ended_on: date
 

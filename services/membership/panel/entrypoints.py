@@ -18,7 +18,7 @@ from infra.security.caller import Caller
 from infra.service import http, internal_rpc, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.vault import Vault
 from services.membership.panel import schemas, use_cases
@@ -80,7 +80,7 @@ class PanelEntrypoints(EntrypointsBase):
 
     @http("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", passkey=False)
     def close_wave(
-        self, session: Session, wave: PartyWave, body: schemas.CloseRequest
+        self, session: Session, wave: PartyWave, body: EmptyRequest
     ) -> schemas.WaveResponse:
         """Close a round of the member survey, and publish its answers as anonymous events."""
         return _with_counts(session, use_cases.close_wave(session, wave))

@@ -60,11 +60,6 @@ class InvitationsResponse(InvitationsRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CloseRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class PanelRequest:
     """An anonymous answer to the member survey, authorised by the token from an invitation."""
 

@@ -16,7 +16,7 @@ from infra.transport.http import Created
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
@@ -65,14 +65,12 @@ from services.membership.register.memberships import (
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import MergeRequest, delete_old_details
 from services.membership.register.new_memberships import check_joined_recently, join, join_all
-from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.union_contacts import (
     UnionChoice,
     UnionConsent,
     UnionContactsResponse,
 )
 from services.membership.register.updates import changes_personal_data, update_member
-from services.membership.roles.held_roles import VoidRequest
 
 COMPARING = "Looking for duplicates"
 
@@ -358,7 +356,7 @@ class RegisterEntrypoints(EntrypointsBase):
         everyday=True,
     )
     def void_merge(
-        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: VoidRequest
+        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EmptyRequest
     ) -> MemberResponse:
         """Undo a mistaken merge within 30 days. This needs the same permissions as a merge."""
         self.caller.require(PERSONAL_SCOPE)

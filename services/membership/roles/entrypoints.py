@@ -12,7 +12,7 @@ from infra.service import http, timer
 from infra.service.token_revocations import TokenRevocations
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from infra.validation.schema import UNSET, from_attributes, not_none
+from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
@@ -104,9 +104,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         response=held_roles.RoleResponse,
         everyday=True,
     )
-    def void_role(
-        self, session: Session, held_role: HeldRole, body: held_roles.VoidRequest
-    ) -> HeldRole:
+    def void_role(self, session: Session, held_role: HeldRole, body: EmptyRequest) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
         self._check_appointer(held_role.role)
         held_roles.void_role(session, held_role)
@@ -198,9 +196,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         response=tasks.TaskRequest,
         everyday=True,
     )
-    def withdraw_task(
-        self, session: Session, task: LocalTask, body: tasks.WithdrawTaskRequest
-    ) -> LocalTask:
+    def withdraw_task(self, session: Session, task: LocalTask, body: EmptyRequest) -> LocalTask:
         """Withdraw an unassigned task."""
         tasks.withdraw_task(session, task)
         return task
@@ -337,7 +333,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         change_log=None,
     )
     def discard_nominee(
-        self, session: Session, nomination: Nomination, body: nominees.DiscardNominationRequest
+        self, session: Session, nomination: Nomination, body: EmptyRequest
     ) -> NominationResponse:
         """Delete a nomination."""
         session.delete(nomination)

@@ -136,11 +136,6 @@ class RoleEvaluationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class VoidRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class RolesQuery(UnitPageQuery):
     own: QueryBool | None = None
     """Whether the role is in the unit itself, and not in a descendant."""

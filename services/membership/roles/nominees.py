@@ -112,11 +112,6 @@ class MatchRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class DiscardNominationRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class ListedNomination:
     """A nomination in a list. `contact` is set if the nominee is a known member of the unit."""
 

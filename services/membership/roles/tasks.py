@@ -91,11 +91,6 @@ class TaskPatch:
 
 
 @dataclass(frozen=True, kw_only=True)
-class WithdrawTaskRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class OpenTaskResponse:
     """A volunteer task that nobody holds, such as making coffee at meetings.
 

@@ -10,7 +10,7 @@ from infra.programme.tree import Tree
 from infra.service import event_handler, http
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
@@ -28,12 +28,7 @@ from services.membership.register.lists.search import (
     search_members,
     search_prospects,
 )
-from services.membership.roles.held_roles import (
-    EndRequest,
-    RolesQuery,
-    VoidRequest,
-    list_roles,
-)
+from services.membership.roles.held_roles import EndRequest, RolesQuery, list_roles
 from services.membership.welcome import call_lists, mentorships
 from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import (
@@ -149,7 +144,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         manual_auth=("call_id",),
         everyday=True,
     )
-    def void_member_call(self, session: Session, call_id: UUID, body: VoidRequest) -> MemberCall:
+    def void_member_call(self, session: Session, call_id: UUID, body: EmptyRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The previous call becomes the latest again."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         return void_call(session, call_id, require_access)

@@ -29,7 +29,7 @@ from infra.transport.http import Created, batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.training.courses.catalogue import create_first_courses
 from services.training.courses.models import CourseSession
 from services.training.enrolments import (
@@ -242,7 +242,7 @@ class EnrolmentEntrypoints(Service):
         manual_auth=("session_id",),
     )
     def enrol_self(
-        self, session: Session, tree: Tree, session_id: UUID, body: own_courses.OwnEnrolmentRequest
+        self, session: Session, tree: Tree, session_id: UUID, body: EmptyRequest
     ) -> Enrolment:
         """Enrol the signed-in member in a session, or on its waiting list if it is full."""
         member_id = self.caller.require_person().member_id
@@ -255,9 +255,7 @@ class EnrolmentEntrypoints(Service):
         response=own_courses.OwnEnrolmentResponse,
         manual_auth=("session_id",),
     )
-    def withdraw_self(
-        self, session: Session, session_id: UUID, body: own_courses.OwnEnrolmentRequest
-    ) -> Enrolment:
+    def withdraw_self(self, session: Session, session_id: UUID, body: EmptyRequest) -> Enrolment:
         """Give up the signed-in member's seat, or their place on the waiting list."""
         member_id = self.caller.require_person().member_id
         return own_courses.withdraw_self(session, member_id, session_id)

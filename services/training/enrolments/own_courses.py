@@ -70,11 +70,6 @@ class OwnCoursesResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class OwnEnrolmentRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
 class OwnEnrolmentResponse:
     session_id: UUID
     state: Annotated[str, ChoiceField(*STATES)]

@@ -15,6 +15,7 @@ from infra.service import Service, event_handler, http, timer
 from infra.transport.http import Created, RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
+from infra.validation.schema import EmptyRequest
 from services.training.obligations import offers, overdue, queries, schemas, use_cases
 from services.training.obligations.mailed_offers import MailedOfferData, store_mailed_offers
 from services.training.obligations.models import Obligation
@@ -111,7 +112,7 @@ class ObligationEntrypoints(Service):
         everyday=True,
     )
     def withdraw_offer(
-        self, session: Session, tree: Tree, offer_id: UUID, body: offers.WithdrawalRequest
+        self, session: Session, tree: Tree, offer_id: UUID, body: EmptyRequest
     ) -> Offer:
         """Withdraw a training offer.
 

@@ -72,11 +72,6 @@ class OfferResponse(OfferRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class WithdrawalRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
 class KindWithdrawalRequest:
     kind: Annotated[str, ChoiceField(*OBLIGATION_KINDS)]
 

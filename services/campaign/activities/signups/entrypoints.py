@@ -10,6 +10,7 @@ from infra.programme.tree import Tree
 from infra.service import Service, event_handler, http
 from infra.transport.http import Created
 from infra.validation.query_strings import Paging
+from infra.validation.schema import EmptyRequest
 from services.campaign.activities import guest_links, own_activities
 from services.campaign.activities.attendance import JoinedProspect
 from services.campaign.activities.guest_links import (
@@ -81,7 +82,7 @@ class SignupEntrypoints(Service):
         tree: Tree,
         activity: Annotated[Activity, check_open_or_reachable],
         signup_id: UUID,
-        body: use_cases.SignupCancelRequest,
+        body: EmptyRequest,
     ) -> Signup:
         """Cancel a sign-up. The seat goes to the first person on the waiting list."""
         signup = use_cases.get_signup(session, activity, signup_id)

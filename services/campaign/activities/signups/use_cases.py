@@ -69,11 +69,6 @@ class SignupsQuery(Paging):
     status: Annotated[str | None, ChoiceField(*SIGNUP_STATUSES)] = None
 
 
-@dataclass(frozen=True, kw_only=True)
-class SignupCancelRequest:
-    pass
-
-
 class SignupCounts(NamedTuple):
     members: int
     prospects: int

@@ -107,11 +107,6 @@ class JoiningPreview:
 
 
 @dataclass(frozen=True, kw_only=True)
-class DecisionRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class ApplicationStatus:
     """The status of an application to join. `waiting` means that a registrar must decide."""
 

@@ -15,10 +15,11 @@ from infra.service import http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.transport.http import Created, RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.petitions import schemas, signers, signing, use_cases
 from services.membership.joining.petitions.models import Petition, Signature
-from services.membership.joining.petitions.schemas import NoContent, PetitionResponse
+from services.membership.joining.petitions.schemas import PetitionResponse
 from services.membership.joining.petitions.use_cases import describe_petition
 from services.membership.joining.proofs import ConfirmationResponse, FormResponse, MailedLinkRequest
 from services.membership.member_details.audit_log import record
@@ -76,7 +77,7 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @http("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, passkey=False)
     def close_petition(
-        self, session: Session, tree: LockedTree, petition: Petition, body: NoContent
+        self, session: Session, tree: LockedTree, petition: Petition, body: EmptyRequest
     ) -> PetitionResponse:
         """Close a petition before its last day has passed. This is final."""
         use_cases.close_petition(petition)
@@ -178,13 +179,15 @@ class PetitionEntrypoints(EntrypointsBase):
         passkey=False,
         change_log=None,
     )
-    def remove_signature(self, session: Session, signature_id: UUID, body: NoContent) -> NoContent:
+    def remove_signature(
+        self, session: Session, signature_id: UUID, body: EmptyRequest
+    ) -> EmptyRequest:
         """Delete a signature that is fake, or at the signer's request. This is audit-logged."""
         signature = get_row(session, Signature, signature_id)
         petition = self.get_reachable(session, Petition, signature.petition_id)
         signers.withdraw_signature(session, signature)
         record(session, "signature_removed", petition.unit, [None])
-        return NoContent()
+        return EmptyRequest()
 
     @http("POST", "/signatures", None, max_body=MAX_BODY)
     def submit_signature(
@@ -238,11 +241,13 @@ class PetitionEntrypoints(EntrypointsBase):
         return signers.describe_own(session, vault, signers.find_by_link(session, body.token))
 
     @http("POST", "/signatures/withdraw", None, max_body=MAX_BODY)
-    def withdraw_signature(self, session: Session, body: schemas.SignatureLinkRequest) -> NoContent:
+    def withdraw_signature(
+        self, session: Session, body: schemas.SignatureLinkRequest
+    ) -> EmptyRequest:
         """Delete the signer's own signature, if it exists. It no longer counts."""
         if signature := signers.find_by_link(session, body.token):
             signers.withdraw_signature(session, signature)
-        return NoContent()
+        return EmptyRequest()
 
     @internal_rpc(GET_SIGNER_LETTERS, "membership:mail")
     def internal_get_signer_letters(self, body: SignersRequest) -> SignerLetters:

@@ -141,11 +141,6 @@ class SignatureLinkRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class NoContent:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class ListedSignature:
     id: UUID
     name: str

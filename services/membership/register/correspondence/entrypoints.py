@@ -50,6 +50,7 @@ from infra.contracts.weeks import (
 from infra.events.event import Event
 from infra.programme.tree import ROOT
 from infra.service import event_handler, http, internal_rpc, timer
+from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
@@ -85,7 +86,6 @@ from services.membership.register.correspondence.recipients import (
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
 from services.membership.register.notices import publish_notices
-from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.single_sign_on import (
     SingleSignOnMatching,
     describe_matching,

@@ -7,7 +7,7 @@ from infra.programme.tree import Tree
 from infra.service import http, timer
 from infra.transport.http import Created
 from infra.validation.query_strings import UnitQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
@@ -15,7 +15,6 @@ from services.membership.register.lapses import endings
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndingResponse, LapseEnding
 from services.membership.register.lists.fees import FEES_SCOPE, Fee
-from services.membership.register.own_pages.details import EmptyRequest
 
 PAUSE_SECONDS = 0.05
 """The pause after each batch of memberships, which lets the process serve requests."""

@@ -85,11 +85,6 @@ class MePatch:
 
 
 @dataclass(frozen=True, kw_only=True)
-class EmptyRequest:
-    """An empty object."""
-
-
-@dataclass(frozen=True, kw_only=True)
 class LeftResponse:
     left_on: date
 

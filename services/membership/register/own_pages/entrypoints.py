@@ -22,6 +22,7 @@ from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import ROOT, Tree
 from infra.service import http, internal_rpc
+from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.permissions import NAMES_SCOPE
@@ -65,7 +66,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     @http("POST", "/me/address", "me")
     def request_new_address(
         self, session: Session, vault: Vault, body: new_address.NewAddressRequest
-    ) -> details.EmptyRequest:
+    ) -> EmptyRequest:
         """Mail a code to the e-mail address that the signed-in member wants to change to.
 
         If the current address has bounced, the member can give it again to verify that it works.
@@ -74,7 +75,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         """
         member = get_own_member(session, lock=True)
         new_address.request_address(session, vault, member, body.email)
-        return details.EmptyRequest()
+        return EmptyRequest()
 
     @http("POST", "/me/address/confirm", "me")
     def confirm_new_address(
@@ -154,7 +155,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
     @http("POST", "/me/tasks/<uuid:role_id>/end", "me", manual_auth=("role_id",))
     def end_my_task(
-        self, session: Session, vault: Vault, role_id: UUID, body: details.EmptyRequest
+        self, session: Session, vault: Vault, role_id: UUID, body: EmptyRequest
     ) -> tasks.OwnTasks:
         """Give up one of the signed-in member's volunteer tasks, so that others can take it."""
         member = get_own_member(session, lock=True)
@@ -162,7 +163,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         return tasks.list_tasks(session, vault, self.unit_tree(session), member)
 
     @http("POST", "/me/leave", "me")
-    def leave_party(self, session: Session, body: details.EmptyRequest) -> details.LeftResponse:
+    def leave_party(self, session: Session, body: EmptyRequest) -> details.LeftResponse:
         """End the membership of the member who has signed in, today and at their own request.
 
         An officer must have just used their passkey.

@@ -172,6 +172,18 @@ def test_units_that_need_support_are_the_first_rows_of_the_linked_page(
         assert rows.all_inner_texts()[:5] == names
 
 
+def test_map_keeps_the_shapes_of_branches_that_a_demo_left_out(
+    page: Page, embedded: System
+) -> None:
+    sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
+    page.route(
+        "**/member-counts?*level=branch*", lambda route: route.fulfill(json={"children": []})
+    )
+    page.set_viewport_size(DESK)
+    page.goto("/")
+    expect(page.locator(".map [data-unit]")).to_have_count(8)
+
+
 def test_figures_show_last_years_months_until_march(page: Page, embedded: System) -> None:
     unit = unused_branch()
     for day in ("2022-01-10", "2022-09-01", "2022-09-30", "2023-02-01"):

@@ -18,7 +18,7 @@ from infra.localisation.texts import ADDRESSES, CATALOGUES, TEXTS
 from infra.programme.current import PROGRAMME
 from infra.transport.http import RawResponse
 from services.access.pages.preloads import find_screen, list_modules, list_styles
-from services.access.pages.programme import MAP, programme_tag
+from services.access.pages.programme import MAP, programme_tag, read_map
 
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
@@ -147,7 +147,7 @@ class WebFiles:
                 )
         if MAP.is_file():
             files[MAP.name] = RawResponse.tagged(
-                MAP.read_bytes(), CONTENT_TYPES[".json"], HEADERS, compress=True
+                read_map(), CONTENT_TYPES[".json"], HEADERS, compress=True
             )
         return files | {WORKER: _build_worker(files)}
 

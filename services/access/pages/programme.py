@@ -58,6 +58,16 @@ def programme_tag(*, with_details: bool) -> bytes:
     return b'<script type="application/json" id="programme">' + body + b"</script>"
 
 
+def read_map() -> bytes:
+    """Return the programme's map as JSON, with each shape's district under `districts`.
+
+    The districts let the pages draw a place whose branch does not exist, as in the demo.
+    """
+    country = orjson.loads(MAP.read_bytes())
+    districts = {each.code: each.parent for each in PROGRAMME.units if each.kind == "branch"}
+    return orjson.dumps(country | {"districts": districts})
+
+
 def _list_built_in_texts() -> list[Mapping[str, str]]:
     """Return course titles and similar texts in all languages, as the services store only one."""
     courses = PROGRAMME.courses.values()

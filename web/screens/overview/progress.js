@@ -100,7 +100,7 @@ export function progressMap(goal, { areas, viewBox, radius }, units, pinned) {
     const about = result && `${result.name}: ${resultText(goal, result)}. ${t(`goals.state.${result.state}`)}`;
     // The outline is drawn first, so that the area's own colour hides the borders between its branches.
     return svg`<path class="outline" d=${path} /><path d=${path} data-unit=${code} data-state=${result?.state ?? nothing}
-      @click=${() => location.assign(addressOf("/", { unit: code }))}><title>${about}</title></path>`;
+      @click=${() => result && location.assign(addressOf("/", { unit: code }))}><title>${about}</title></path>`;
   });
   const pins = pinned.map(({ unit }, index) => {
     const path = areas.get(unit);

@@ -31,6 +31,8 @@ function viewBoxOf(paths) {
   return [left - margin, top - margin, width + 2 * margin, height + 2 * margin].join(" ");
 }
 
+/** @typedef {{width: number, height: number, paths: Record<string, string>, districts: Record<string, string>}} Country */
+
 /** Returns all branches of the party, each with its district and its number of members. */
 const readBranches = async () =>
   (await get("/metrics/member-counts", { query: { unit: PARTY, level: "branch" } })).children;
@@ -40,7 +42,7 @@ const readBranches = async () =>
  * @param {string[]} lineage The codes of the unit and of the units above it.
  */
 export async function readMap(lineage) {
-  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["MemberCount"][]]} */
+  /** @type {[Country, Metrics["MemberCount"][]]} */
   const [country, branches] = await Promise.all([
     send(new URL("../../map.json", import.meta.url).href),
     readBranches(),
@@ -48,7 +50,7 @@ export async function readMap(lineage) {
   const byCode = new Map(branches.map((branch) => [branch.unit, branch]));
   const all = Object.entries(country.paths).map(([code, path]) => {
     const branch = byCode.get(code);
-    return { code, path, district: branch?.parent, name: branch?.name };
+    return { code, path, district: branch?.parent ?? country.districts[code], name: branch?.name };
   });
   const own = all.filter(({ code }) => lineage.includes(code));
   const chosen = own.length

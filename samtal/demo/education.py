@@ -43,16 +43,23 @@ def _course_id(plan: Plan, kind: str) -> str:
 
 def sessions(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the party's remote course sessions, which are held once a quarter."""
-    for months in range(0, 12 * len(plan.years), 3):
-        planned_on = add_months(plan.first_day, months)
+    for planned_on in _quarters(plan):
         day = _next_session(planned_on)
         for kind in (EDUCATION, LEADERS):
             ids = {"id": plan.id("session", kind, day), "course_id": _course_id(plan, kind)}
             body = {**ids, "unit": ROOT, "starts_on": day, "mode": "remote"}
             yield StoryEvent(planned_on, [Request("training", "/sessions", body)])
-        # The demo has no completions of leader education, and the party would be asked for them.
+
+
+def leader_session_reports(plan: Plan) -> Iterator[StoryEvent]:
+    """Yield the reports that nobody completed leader education, which the party is asked for."""
+    for day in map(_next_session, _quarters(plan)):
         path = f"/sessions/{plan.id('session', LEADERS, day)}/nobody-completed"
         yield StoryEvent(day, [Request("training", path, {"nobody_completed": True})])
+
+
+def _quarters(plan: Plan) -> list[date]:
+    return [add_months(plan.first_day, months) for months in range(0, 12 * len(plan.years), 3)]
 
 
 def _next_session(day: date) -> date:

@@ -104,7 +104,12 @@ def stages(plan: Plan) -> list[Stage]:
             voice.leaders(plan, first_roles, activities.next_open(plan, calendar)),
         ),
         stage("Courses", education.offers(plan, everybody, held), after=("training",)),
-        stage("Courses", education.completions(plan, everybody), education.own_sessions(plan, own)),
+        stage(
+            "Courses",
+            education.completions(plan, everybody),
+            education.leader_session_reports(plan),
+            education.own_sessions(plan, own),
+        ),
         stage(
             "The panel",
             (wave.answers() for wave in waves),

@@ -258,6 +258,5 @@ def rows(results: Results) -> Iterator[Row]:
         elif name != "samtal":
             label, start = f"{start} with {peer.label}", "…"
             yield speed_row(label, rates["samtal"], rates[name], f"counting, {name}")
-    if "batches" in results:
-        label, batches = "Samtal's transactions for those events", median_high(results["batches"])
-        yield limit_row(label, batches, "batches", "batches of counting")
+    label, batches = "Samtal's transactions for those events", median_high(results["batches"])
+    yield limit_row(label, batches, "batches", "batches of counting")

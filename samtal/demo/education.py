@@ -52,7 +52,7 @@ def sessions(plan: Plan) -> Iterator[StoryEvent]:
 
 
 def leader_session_reports(plan: Plan) -> Iterator[StoryEvent]:
-    """Yield the reports that nobody completed leader education, which the party is asked for."""
+    """Report that nobody completed the leaders' sessions, so that they do not wait for results."""
     for day in map(_next_session, _quarters(plan)):
         path = f"/sessions/{plan.id('session', LEADERS, day)}/nobody-completed"
         yield StoryEvent(day, [Request("training", path, {"nobody_completed": True})])

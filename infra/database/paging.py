@@ -59,7 +59,7 @@ def page_of_rows(
 ) -> Page[Row[*Columns]]:
     """Like `page`, but for a statement that selects several columns.
 
-    The selected columns must include the sort key, which must never change in a public list.
+    The selected columns must include the sort key, which must never change in a stable list.
     """
     return _cut(session.execute(_after(statement, key, paging, ascending)).all(), key, paging)
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from infra.core.ids import new_id
 from infra.security.caller import Person
-from infra.security.scopes import FIXED_ORDER, PUBLIC_ONLY
+from infra.security.scopes import FIXED_ORDER, STABLE_ONLY
 
 # https://www.w3.org/TR/trace-context/#traceparent-header
 TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}\Z")
@@ -36,7 +36,7 @@ class Context:
     client: Client | None = None
     person: Person | None = None
     scopes: Collection[str] = ()
-    is_public_operation: bool = False
+    is_stable_operation: bool = False
 
     @property
     def logged_as(self) -> str | None:
@@ -57,12 +57,12 @@ class Context:
     @property
     def is_connection(self) -> bool:
         """Whether the caller is another system, which may keep a copy of what it reads."""
-        return PUBLIC_ONLY in self.scopes
+        return STABLE_ONLY in self.scopes
 
     @property
     def needs_fixed_order(self) -> bool:
         """Whether a list must be sorted so that no row can move between its pages."""
-        return self.is_connection or (self.is_public_operation and FIXED_ORDER in self.scopes)
+        return self.is_connection or (self.is_stable_operation and FIXED_ORDER in self.scopes)
 
     def of(
         self, caller: str, unit: str, person: Person | None = None, scopes: Collection[str] = ()

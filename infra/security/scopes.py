@@ -109,7 +109,7 @@ as why members left), without any passkey check.
 """
 
 FIXED_ORDER = "fixed-order"
-"""The scope with which a token from `samtal token` gets public lists in a connection's order."""
+"""The scope with which a token from `samtal token` gets stable lists in a connection's order."""
 
-PUBLIC_ONLY = "connection"
-"""The scope that limits an external system's token to the public API."""
+STABLE_ONLY = "connection"
+"""The scope that limits an external system's token to the stable operations."""

@@ -181,9 +181,9 @@ class Service(DeadLetters, UnitAccess):
 
     @http("GET", "/openapi.json", None)
     def get_openapi(self) -> dict[str, Any]:
-        """Get the OpenAPI 3.1 document of this service's public operations."""
+        """Get the OpenAPI 3.1 document of this service's stable operations."""
         service_cls: type = type(self)
-        return openapi.document(service_cls, public=True)
+        return openapi.document(service_cls, stable=True)
 
     @http("GET", "/docs", None)
     def docs(self) -> RawResponse:
@@ -230,7 +230,7 @@ class Service(DeadLetters, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @http("GET", "/events", "events:read", response=FeedPage, public=True, quiet=True)
+    @http("GET", "/events", "events:read", response=FeedPage, stable=True, quiet=True)
     def list_events(self, query: EventsQuery) -> RawResponse:
         """List the events that this service has published, in order of position.
 
@@ -242,7 +242,7 @@ class Service(DeadLetters, UnitAccess):
             page = feed_table.read(session, start.after, query.limit, names, start.epoch)
         return RawResponse(feed.render(page), "application/json")
 
-    @http("GET", "/events.jsonl", "events:read", public=True)
+    @http("GET", "/events.jsonl", "events:read", stable=True)
     def export_event_lines(self, query: FeedQuery) -> RawResponse:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = feed.select_names(self.name, self.caller.events)

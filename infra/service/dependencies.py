@@ -116,7 +116,7 @@ class CallerProvider(DependencyProvider):
             data.get("traceparent"),
             worker_ctx.service_name,
             client=data.get("client"),
-            is_public_operation=route is not None and route.public,
+            is_stable_operation=route is not None and route.stable,
         )
         if caller is not None:
             about = about.of(caller.name, caller.unit, caller.person, caller.scopes)

@@ -14,7 +14,7 @@ from infra.events.event import Event
 from infra.localisation import clock
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest
-from infra.security.scopes import PUBLIC_ONLY
+from infra.security.scopes import STABLE_ONLY
 from infra.service.base import Service
 from infra.service.event_handlers import event_handler
 from infra.validation.fields import UnitCode
@@ -58,7 +58,7 @@ class RevokedConnectionTokens:
 class TokenRevocations(Service):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        if caller.person is not None or PUBLIC_ONLY in caller.scopes:
+        if caller.person is not None or STABLE_ONLY in caller.scopes:
             with database.read_only() as session:
                 _check_token(session, caller)
 

@@ -20,7 +20,7 @@ from scripts.published import metric_names
 def published_names() -> Iterator[str]:
     """Yield one line per name, such as `command samtal goals --unit`."""
     for service in SERVICES:
-        yield from _api_names(service, openapi.document(service_class(service), public=True))
+        yield from _api_names(service, openapi.document(service_class(service), stable=True))
     yield from (f"error {code}" for code in ERROR_CODES)
     yield from (f"metric {metric.name}" for metric in metric_names.metrics())
     yield from (f"lock {lock.name} {lock.value}" for lock in AdvisoryLock)

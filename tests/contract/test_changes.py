@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from infra.security.scopes import CONNECTION_SCOPES, PUBLIC_ONLY
+from infra.security.scopes import CONNECTION_SCOPES, STABLE_ONLY
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.seeded_data import SeededData
@@ -34,7 +34,7 @@ class Reader:
 
     def __init__(self, api: Api, service: str) -> None:
         self.api, self.service = api, service
-        self.token = api.system.token(" ".join([*CONNECTION_SCOPES, PUBLIC_ONLY]))
+        self.token = api.system.token(" ".join([*CONNECTION_SCOPES, STABLE_ONLY]))
         self.kinds = [kind for kind, name in LISTS.items() if name.startswith(service)]
         self.position = 0
         self.records: dict[str, Any] = {}

@@ -10,7 +10,7 @@ import orjson
 import pytest
 
 from infra.config import SERVICES
-from infra.security.scopes import CONNECTION_SCOPES, FIXED_ORDER, PUBLIC_ONLY
+from infra.security.scopes import CONNECTION_SCOPES, FIXED_ORDER, STABLE_ONLY
 from infra.transport.http import openapi
 from samtal.feeds.catalogue import public_event_classes
 from samtal.installation.run import service_class
@@ -38,10 +38,10 @@ STANDARD_SCHEMAS = {"Problem", "FeedEvent", "FeedPage"}
 
 @cache
 def reference(service: str) -> dict[str, Any]:
-    return openapi.document(service_class(service), public=True)
+    return openapi.document(service_class(service), stable=True)
 
 
-def public_fields() -> Iterator[tuple[str, str, Schema]]:
+def stable_fields() -> Iterator[tuple[str, str, Schema]]:
     """Yield the owner's name, the name and the schema of each field in a request or response."""
     for service in SERVICES:
         for owner, schema in reference(service)["components"]["schemas"].items():
@@ -66,7 +66,7 @@ def shape_of(field: Schema) -> str:
 
 def test_field_name_has_one_type_in_all_services() -> None:
     shapes: dict[str, dict[str, str]] = defaultdict(dict)
-    for owner, name, field in public_fields():
+    for owner, name, field in stable_fields():
         if owner not in STANDARD_SCHEMAS:
             shapes[name][shape_of(field)] = owner
 
@@ -74,9 +74,9 @@ def test_field_name_has_one_type_in_all_services() -> None:
     assert {name: owners for name, owners in shapes.items() if len(owners) > 1} == {}
 
 
-def test_every_public_id_can_be_listed_and_fetched() -> None:
-    """`test_connection_scopes_open_every_public_operation` checks the operations' scopes."""
-    fields, events = [(name, field) for _, name, field in public_fields()], documents.schemas()
+def test_every_published_id_can_be_listed_and_fetched() -> None:
+    """`test_connection_scopes_open_every_stable_operation` checks the operations' scopes."""
+    fields, events = [(name, field) for _, name, field in stable_fields()], documents.schemas()
     for event_class in public_event_classes():
         fields += events[event_class.type()]["properties"].items()
     ids = {name.replace("_ids", "_id") for name, field in fields if "uuid" in shape_of(field)}
@@ -98,7 +98,7 @@ def test_connection_pages_every_list_by_a_key_that_cannot_change(seeded: SeededD
         "/templates": [f"{TOMORROW}T00:00:00Z", some_id],
         "/vocabulary": ["interest", "vård"],
     }
-    token = api.token(" ".join([*CONNECTION_SCOPES, PUBLIC_ONLY]))
+    token = api.token(" ".join([*CONNECTION_SCOPES, STABLE_ONLY]))
     for op in api.operations:
         if "cursor" in op.query and "get" in reference(op.service)["paths"].get(op.path, {}):
             cursor = urlsafe_b64encode(orjson.dumps(keys.get(op.path, [some_id]))).decode()
@@ -107,7 +107,7 @@ def test_connection_pages_every_list_by_a_key_that_cannot_change(seeded: SeededD
                 assert answer.ok, f"{op}: {answer.text}"
 
 
-@pytest.mark.parametrize("scope", [PUBLIC_ONLY, FIXED_ORDER])
+@pytest.mark.parametrize("scope", [STABLE_ONLY, FIXED_ORDER])
 def test_session_that_moves_between_two_pages_is_read_once(seeded: SeededData, scope: str) -> None:
     api, course_id = seeded.api, seeded.training.course()
     ids = [seeded.training.upcoming_session(course_id=course_id) for _ in range(2)]

@@ -82,21 +82,21 @@ def test_jsonl_feed_matches_paginated_feed(seeded: SeededData, api: Api, service
         assert [json.loads(line) for line in rest[: len(lines) - 1]] == lines[1:]
 
 
-def test_public_exports_are_documented_and_match_their_workbooks(
+def test_stable_exports_are_documented_and_match_their_workbooks(
     seeded: SeededData, api: Api
 ) -> None:
     api.system.settle()
     routes = re.findall(r"^\| (\w+) \| `(\S+)` \|", GUIDE, re.MULTILINE)
-    public = {
+    stable = {
         (service, path)
         for service in SERVICES
         for path in api.system.call("GET", service, "/openapi.json").json()["paths"]
     }
-    assert set(routes) == {(service, path) for service, path in public if path.endswith(".csv")}
+    assert set(routes) == {(service, path) for service, path in stable if path.endswith(".csv")}
     for service, path in routes:
         address = f"{path.format(key='conversations')}?unit={seeded.home}"
         table = list(csv.reader(io.StringIO(exported(api, service, address), newline="")))
-        if (service, path.replace(".csv", ".xlsx")) in public:
+        if (service, path.replace(".csv", ".xlsx")) in stable:
             sheet = cells(api.system.call("GET", service, address.replace(".csv", ".xlsx")).content)
             assert sheet[0] == table[0], path
             assert [row[0] for row in sheet] == [row[0] for row in table], path

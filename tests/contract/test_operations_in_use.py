@@ -79,7 +79,7 @@ def find_uncalled() -> Iterator[str]:
         for _, route in list_routes(service_class(service)):
             path = PATH_VARIABLE.sub("{}", route.url)
             ways = {(name, verb, path) for name in (service, ANY) for verb in (route.method, ANY)}
-            if not route.public and not ways & calls:
+            if not route.stable and not ways & calls:
                 yield f"{service} {route.method} {path}"
 
 
@@ -89,7 +89,7 @@ def test_every_internal_operation_is_called_or_has_a_reason() -> None:
 
     unused = [name for name, spellings in uncalled.items() if not spellings & explained]
     assert not unused, (
-        f"Use these in a page or a command, make them public or remove them: {unused}"
+        f"Use these in a page or a command, make them stable or remove them: {unused}"
     )
     needless = explained.difference(*uncalled.values())
     assert not needless, f"Remove these from REASONS: {needless}"

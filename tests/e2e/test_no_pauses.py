@@ -12,7 +12,7 @@ import requests
 from nameko.exceptions import RemoteError
 
 from infra.localisation import clock
-from infra.security.scopes import PUBLIC_ONLY
+from infra.security.scopes import STABLE_ONLY
 from tests.conftest import System
 from tests.servers import RabbitServer
 from tests.support.branches import unused_branch
@@ -23,7 +23,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 BRANCH = unused_branch()
 MEMBERS = 20
-SCOPES = f"membership:write campaign:write training:read training:write {PUBLIC_ONLY}"
+SCOPES = f"membership:write campaign:write training:read training:write {STABLE_ONLY}"
 
 
 def call(system: System, service: str, path: str, body: Any = None) -> Any:

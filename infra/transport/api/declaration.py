@@ -12,7 +12,7 @@ from infra.formats import json
 from infra.observability.refusals import describe_refusal
 from infra.security import context
 from infra.security.caller import Caller
-from infra.security.scopes import PUBLIC_ONLY
+from infra.security.scopes import STABLE_ONLY
 from infra.validation.fields import SubtreeFilter
 from infra.validation.schema import load, schema_of
 
@@ -72,7 +72,7 @@ class Route:
     """Whether the method returns a Page. If so, `response` describes one item."""
     creates: bool = False
     """Whether the route can respond with 201 Created."""
-    public: bool = False
+    stable: bool = False
     """Whether the route is in the stable API for other systems. If not, it is only for Samtal."""
     untraced: bool = False
     """If true, requests leave no log line, trace or change log entry that could name the sender."""
@@ -101,7 +101,7 @@ class Route:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
         caller.require(self.scope or "")
-        if PUBLIC_ONLY in caller.scopes and not self.public:
+        if STABLE_ONLY in caller.scopes and not self.stable:
             raise Forbidden("The operation is internal. A connection can call those at /docs.")
 
     def check_headers(self, names: Container[str]) -> None:

@@ -40,7 +40,7 @@ def http(
     scope: str | None,
     *,
     response: type[Any] | None = None,
-    public: bool = False,
+    stable: bool = False,
     untraced: bool = False,
     quiet: bool = False,
     takes_link_token: bool = False,
@@ -49,7 +49,6 @@ def http(
     manual_auth: tuple[str, ...] = (),
     passkey: bool = True,
     change_log: ChangeLog = "long",
-    everyday: bool = False,
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
@@ -62,11 +61,10 @@ def http(
     `writes` defaults to true for every method but GET.
 
     By default, a change by an officer or a system needs a recent passkey from a person, and gets a
-    long entry in the change log. `everyday` is short for no passkey and a short entry. None of this
-    applies to a GET, to an untraced route, or to what visitors and members do for themselves.
+    long entry in the change log. `passkey=False` and `change_log="short"` relax these safeguards.
+    Neither safeguard applies to a GET, to an untraced route, or to what visitors and members do for
+    themselves.
     """
-    if everyday:
-        passkey, change_log = False, "short"
     if method == "GET" or scope in (None, "me") or untraced:
         passkey, change_log = False, None
 
@@ -83,7 +81,7 @@ def http(
             response=response or (content if _has_schema(content) else None),
             many=container is Page,
             creates=container is Created,
-            public=public,
+            stable=stable,
             untraced=untraced,
             quiet=quiet,
             takes_link_token=takes_link_token,

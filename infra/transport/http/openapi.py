@@ -97,21 +97,21 @@ UNAVAILABLE = {
 _building = Semaphore()
 
 
-def document(service_cls: type, *, public: bool = False) -> dict[str, Any]:
+def document(service_cls: type, *, stable: bool = False) -> dict[str, Any]:
     """Return a service's OpenAPI 3.1 document. It is built once and then cached.
 
-    With `public`, it has only the public operations, and adds field descriptions and examples.
+    With `stable`, it has only the stable operations, and adds field descriptions and examples.
     """
     with _building:
-        return _build_document(service_cls, public)
+        return _build_document(service_cls, stable)
 
 
 @cache
-def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
+def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
     name = service_cls.name  # type: ignore[attr-defined]
     routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
-    if public:
-        routes = [pair for pair in routes if pair[1].public]
+    if stable:
+        routes = [pair for pair in routes if pair[1].stable]
         core_operation = getattr(service_cls, "core_operation", None)
         routes.sort(key=lambda pair: pair[0].__name__ != core_operation)
     tags = dict.fromkeys(_tag(route) for _, route in routes)
@@ -130,7 +130,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     spec.components.schema("ErrorCode", ERROR_CODE)
     spec.components.schema("Problem", PROBLEM)
     schemas = plugin.converter
-    schemas.describes = public
+    schemas.describes = stable
     # Requests come first, so that the remaining classes are known to be responses.
     for _, route in routes:
         if route.body is not None:
@@ -138,7 +138,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     schemas.in_responses = True
     for method, route in routes:
         operation = _operation(route, method, schemas)
-        if public:
+        if stable:
             add_example(operation, method)
         spec.path(
             PATH_VARIABLE.sub(r"{\2}", route.url), operations={route.method.lower(): operation}
@@ -186,7 +186,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     for wider in CONNECTION_SCOPES:
         if route.scope in INCLUDED_SCOPES.get(wider, ()):
             access += f" The scope `{wider}` includes it."
-    if route.public and route.many:
+    if route.stable and route.many:
         access += " A connection gets the rows by id or code if their usual order could change."
     if route.takes_link_token:
         access += " A `token` in the query replaces the access token."

@@ -1,4 +1,4 @@
-"""Adds an example request and response to each public operation in the OpenAPI document.
+"""Adds an example request and response to each stable operation in the OpenAPI document.
 
 The examples come from the `examples.json` of each service and of `infra/service`. A test sends
 their requests in order, and can record the responses.

@@ -25,7 +25,7 @@ class Schemas(OpenAPIConverter):
     in_responses = False
     """Whether the schemas now being converted describe responses rather than requests."""
     describes = False
-    """Whether this is the public document, whose fields get descriptions from the source code."""
+    """Whether this is the stable document, whose fields get descriptions from the source code."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -43,7 +43,7 @@ class Schemas(OpenAPIConverter):
 
     def resolve_nested_schema(self, schema: Any) -> JsonSchema:
         reference: JsonSchema = super().resolve_nested_schema(schema)  # type: ignore[no-untyped-call]
-        # Samtal's own pages are released with the services, so only public responses are open.
+        # Samtal's own pages are released with the services, so only stable responses are open.
         if self.in_responses and self.describes and not isinstance(schema, str):
             component = self.spec.components.schemas[reference["$ref"].rpartition("/")[2]]
             component.pop("additionalProperties", None)

@@ -13,7 +13,7 @@ from werkzeug.datastructures import Authorization
 from infra.localisation import clock
 from infra.security.auth import Tokens
 from infra.security.link_tokens import digest
-from infra.security.scopes import PUBLIC_ONLY
+from infra.security.scopes import STABLE_ONLY
 from infra.security.system_names import NAME
 from services.access.connections.models import Connection
 
@@ -50,7 +50,7 @@ def grant_token(
     # Without the list, even an empty one, the token could read every event type.
     events = connection.events.split()
     token = tokens.sign(
-        connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds, events=events
+        connection.name, f"{scopes} {STABLE_ONLY}", connection.unit, seconds, events=events
     )
     return TokenReply(
         {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}

@@ -67,7 +67,7 @@ class DemoEntrypoints(AccessBase):
     def issue_demo_token(
         self, headers: roles.DemoHeaders, body: EmptyRequest
     ) -> tokens.DemoTokenResponse:
-        """Get a token that can call the public operations and read the core events in the demo.
+        """Get a token that can call the stable operations and read the core events in the demo.
 
         The browser's sessions are neither needed nor changed.
         """

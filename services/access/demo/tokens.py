@@ -14,7 +14,7 @@ SUBJECT = "demo-visitor"
 """Every token has the same subject, because only the sender of a request can repeat it."""
 
 SCOPES = " ".join(scope for scope in CONNECTION_SCOPES if not scope.startswith("broker:"))
-"""Every public operation can be tried, since any visitor can also sign in as the party's chair."""
+"""Every stable operation can be tried, since any visitor can also sign in as the party's chair."""
 
 LIFETIME_SECONDS = 3600
 """An hour gives the visitor time to experiment with a command that was copied from the page."""

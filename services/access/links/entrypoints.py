@@ -35,7 +35,7 @@ from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkEntrypoints(AccessBase):
-    @http("POST", "/canvass-links", "access:invite", everyday=True)
+    @http("POST", "/canvass-links", "access:invite", passkey=False, change_log="short")
     def create_canvass_link(
         self, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
@@ -70,7 +70,13 @@ class LinkEntrypoints(AccessBase):
         ]
         return Page(items, links.next)
 
-    @http("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", everyday=True)
+    @http(
+        "POST",
+        "/canvass-links/<uuid:link_id>/revoke",
+        "access:invite",
+        passkey=False,
+        change_log="short",
+    )
     def revoke_canvass_link(
         self, session: Session, link: CanvassLink, body: EmptyRequest
     ) -> canvasses.CanvassLinkResponse:
@@ -206,7 +212,8 @@ class LinkEntrypoints(AccessBase):
         "/sessions/<uuid:session_id>/revoke",
         "access:invite",
         manual_auth=("session_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def revoke_session(
         self, session: Session, session_id: UUID, body: EmptyRequest

@@ -61,8 +61,9 @@ class ActivityEntrypoints(Service):
         "/activities",
         "campaign:activities",
         response=ActivityResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def plan_activity(
         self, session: Session, tree: Tree, body: schemas.ActivityRequest
@@ -75,7 +76,7 @@ class ActivityEntrypoints(Service):
             check_template(session, tree, body.template_id, body.unit)
         return Created(activity, is_new)
 
-    @http("GET", "/activities", "campaign:calendar", public=True)
+    @http("GET", "/activities", "campaign:calendar", stable=True)
     def list_activities(
         self, session: Session, tree: Tree, query: schemas.ActivitiesQuery
     ) -> Page[schemas.ListedActivity]:
@@ -120,21 +121,21 @@ class ActivityEntrypoints(Service):
             tree = self.authorise_unit(session, ROOT)
             return PublicActivities(items=list_public_activities(session, tree, body))
 
-    @http("GET", "/activities.csv", "campaign:calendar", public=True)
+    @http("GET", "/activities.csv", "campaign:calendar", stable=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as CSV."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
         read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @http("GET", "/activities.xlsx", "campaign:calendar", public=True)
+    @http("GET", "/activities.xlsx", "campaign:calendar", stable=True)
     def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as an Excel file."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
         read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @http("GET", "/activities/<uuid:activity_id>", "campaign:calendar", public=True)
+    @http("GET", "/activities/<uuid:activity_id>", "campaign:calendar", stable=True)
     def get_activity(
         self, tree: Tree, activity: Annotated[Activity, check_visible]
     ) -> ActivityResponse:
@@ -169,8 +170,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>",
         "campaign:activities",
         response=ActivityResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def change_activity(
         self, session: Session, tree: Tree, activity: OrganisedActivity, body: ActivityChange
@@ -186,8 +188,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/cancel",
         "campaign:activities",
         response=ActivityResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def cancel_activity(
         self, session: Session, activity: OrganisedActivity, body: ActivityCancelRequest
@@ -201,8 +204,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/restore",
         "campaign:activities",
         response=ActivityResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def restore_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityRestoreRequest
@@ -211,7 +215,7 @@ class ActivityEntrypoints(Service):
         use_cases.restore_activity(session, activity, body.link)
         return activity
 
-    @http("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", public=True)
+    @http("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", stable=True)
     def get_attendance(self, session: Session, activity: OrganisedActivity) -> attendance.Attendees:
         """Show which members and prospects attended an activity."""
         return attendance.get_attendees(session, activity)
@@ -226,8 +230,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/attendance",
         "campaign:activities",
         response=ActivityResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def record_attendance(
         self, session: Session, activity: OrganisedActivity, body: schemas.AttendanceRequest
@@ -241,7 +246,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/attendance/void",
         "campaign:activities",
         response=ActivityResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_attendance(
         self, session: Session, activity: OrganisedActivity, body: EmptyRequest
@@ -255,7 +261,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:activities",
         response=ActivityResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def evaluate_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityEvaluationRequest
@@ -264,7 +271,7 @@ class ActivityEntrypoints(Service):
         activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
-    @http("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, public=True)
+    @http("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, stable=True)
     def list_activity_kinds(self, session: Session, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
         return kinds.list_kinds(session, query)
@@ -282,7 +289,8 @@ class ActivityEntrypoints(Service):
         "/activities/series",
         "campaign:activities",
         response=ActivityResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
         """Plan a series of repeating activities, and return the first activity.
@@ -302,7 +310,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series",
         "campaign:activities",
         response=ActivityResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def change_series(
         self,
@@ -327,7 +336,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series/cancel",
         "campaign:activities",
         response=ActivityResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def cancel_series(
         self,

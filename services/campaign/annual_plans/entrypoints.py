@@ -84,7 +84,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def plan_annual_plan(
         self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
@@ -155,7 +156,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/next",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def plan_next_annual_plan(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
@@ -168,7 +170,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries",
         "campaign:write",
         response=schemas.EntryResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def add_annual_plan_entry(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
@@ -201,7 +204,8 @@ class AnnualPlanEntrypoints(Service):
         "campaign:write",
         response=schemas.EntryResponse,
         manual_auth=("entry_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def change_annual_plan_entry(
         self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
@@ -215,7 +219,8 @@ class AnnualPlanEntrypoints(Service):
         "campaign:write",
         response=schemas.AdaptationResponse,
         manual_auth=("entry_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def adapt_annual_plan_entry(
         self,
@@ -241,7 +246,7 @@ class AnnualPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
-    @http("POST", "/templates", "campaign:activities", everyday=True)
+    @http("POST", "/templates", "campaign:activities", passkey=False, change_log="short")
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -254,7 +259,8 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/versions",
         "campaign:activities",
         response=VersionResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def add_template_version(
         self, session: Session, template: Template, body: VersionRequest
@@ -262,7 +268,13 @@ class AnnualPlanEntrypoints(Service):
         """Add a version to a template."""
         return Created(*templates.add_version(session, template, body))
 
-    @http("POST", "/templates/<uuid:template_id>/share", "campaign:activities", everyday=True)
+    @http(
+        "POST",
+        "/templates/<uuid:template_id>/share",
+        "campaign:activities",
+        passkey=False,
+        change_log="short",
+    )
     def share_template(
         self, session: Session, template: Template, body: EmptyRequest
     ) -> TemplateResponse:
@@ -270,7 +282,13 @@ class AnnualPlanEntrypoints(Service):
         template.share()
         return describe_template(session, template)
 
-    @http("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", everyday=True)
+    @http(
+        "POST",
+        "/templates/<uuid:template_id>/unshare",
+        "campaign:activities",
+        passkey=False,
+        change_log="short",
+    )
     def unshare_template(
         self, session: Session, template: Template, body: EmptyRequest
     ) -> TemplateResponse:
@@ -278,7 +296,13 @@ class AnnualPlanEntrypoints(Service):
         template.unshare()
         return describe_template(session, template)
 
-    @http("PUT", "/templates/<uuid:template_id>/hosting", "campaign:activities", everyday=True)
+    @http(
+        "PUT",
+        "/templates/<uuid:template_id>/hosting",
+        "campaign:activities",
+        passkey=False,
+        change_log="short",
+    )
     def set_template_hosting(
         self, session: Session, template: Template, body: templates.TemplateHosting
     ) -> TemplateResponse:
@@ -294,7 +318,7 @@ class AnnualPlanEntrypoints(Service):
         templates.take_down(session, template, body.part)
         return describe_template(session, template)
 
-    @http("GET", "/templates", "campaign:calendar", public=True)
+    @http("GET", "/templates", "campaign:calendar", stable=True)
     def list_templates(
         self, session: Session, tree: Tree, query: TemplatesQuery
     ) -> Page[TemplateListed]:
@@ -302,7 +326,7 @@ class AnnualPlanEntrypoints(Service):
         page = templates.list_templates(session, tree, query)
         return Page(with_results(session, page.items), page.next)
 
-    @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", public=True)
+    @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", stable=True)
     def get_template(
         self,
         session: Session,
@@ -317,7 +341,8 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/reviews",
         "campaign:activities",
         response=ReviewResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def review_template(
         self,
@@ -343,7 +368,8 @@ class AnnualPlanEntrypoints(Service):
         "/conferences/<uuid:activity_id>/attendance",
         "campaign:write",
         manual_auth=("activity_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def attend_conference(
         self, session: Session, tree: Tree, activity_id: UUID, body: ConferenceRequest
@@ -387,7 +413,7 @@ class AnnualPlanEntrypoints(Service):
         text = render(code, name, clock.today(), occasions)
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @http("POST", "/units/<code>/calendar", "campaign:write", everyday=True)
+    @http("POST", "/units/<code>/calendar", "campaign:write", passkey=False, change_log="short")
     def create_calendar_token(
         self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
     ) -> Created[CalendarTokenMade]:
@@ -413,7 +439,8 @@ class AnnualPlanEntrypoints(Service):
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",
         response=CalendarTokenResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def revoke_calendar_token(
         self, session: Session, calendar: CalendarToken, body: EmptyRequest

@@ -33,7 +33,7 @@ EXPIRY_BATCH_SIZE = 500
 
 
 class AreaEntrypoints(Service):
-    @http("POST", "/areas", "campaign:write", everyday=True)
+    @http("POST", "/areas", "campaign:write", passkey=False, change_log="short")
     def create_area(
         self, session: Session, tree: Tree, body: schemas.AreaRequest
     ) -> Created[schemas.AreaResponse]:
@@ -54,7 +54,7 @@ class AreaEntrypoints(Service):
         rounds = rounds_of_area(session, area.id)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
-    @http("PATCH", "/areas/<uuid:area_id>", "campaign:write", everyday=True)
+    @http("PATCH", "/areas/<uuid:area_id>", "campaign:write", passkey=False, change_log="short")
     def change_area(
         self,
         session: Session,
@@ -70,7 +70,7 @@ class AreaEntrypoints(Service):
         use_cases.change_area(session, tree, area, body)
         return _response(session, area)
 
-    @http("DELETE", "/areas/<uuid:area_id>", "campaign:write", everyday=True)
+    @http("DELETE", "/areas/<uuid:area_id>", "campaign:write", passkey=False, change_log="short")
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
         response = _response(session, area)
@@ -78,7 +78,9 @@ class AreaEntrypoints(Service):
         use_cases.delete_area(session, area)
         return response
 
-    @http("POST", "/areas/<uuid:area_id>/reopen", "campaign:write", everyday=True)
+    @http(
+        "POST", "/areas/<uuid:area_id>/reopen", "campaign:write", passkey=False, change_log="short"
+    )
     def reopen_area(self, session: Session, area: Area, body: EmptyRequest) -> schemas.AreaResponse:
         """Make an area that a volunteer marked as done available again in the same round."""
         use_cases.reopen_area(session, area)
@@ -91,7 +93,9 @@ class AreaEntrypoints(Service):
         """List an area's assignments, latest first."""
         return queries.list_assignments(session, area.id, query)
 
-    @http("POST", "/areas/<uuid:area_id>/rounds", "campaign:write", everyday=True)
+    @http(
+        "POST", "/areas/<uuid:area_id>/rounds", "campaign:write", passkey=False, change_log="short"
+    )
     def begin_area_round(
         self, session: Session, area: Area, body: schemas.RoundRequest
     ) -> schemas.AreaResponse:
@@ -104,7 +108,8 @@ class AreaEntrypoints(Service):
         "/areas/<uuid:area_id>/assignments",
         "campaign:write",
         response=schemas.AreaAssignmentResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def assign_area(
         self, session: Session, tree: Tree, area: Area, body: schemas.AreaAssignmentRequest
@@ -117,7 +122,8 @@ class AreaEntrypoints(Service):
         "/areas/<uuid:area_id>/release",
         "campaign:report",
         response=schemas.AreaAssignmentResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def release_area(
         self, session: Session, area: Area, body: schemas.ReleaseRequest
@@ -158,7 +164,14 @@ class AreaEntrypoints(Service):
         """Show a unit's own election districts, with their turnout and the party's vote share."""
         return describe_districts(session, query.unit)
 
-    @http("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY, everyday=True)
+    @http(
+        "PUT",
+        "/election-districts",
+        "campaign:write",
+        max_body=MAX_BODY,
+        passkey=False,
+        change_log="short",
+    )
     def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
         """Replace a unit's election districts, without changing its door-knocking areas.
 
@@ -171,7 +184,14 @@ class AreaEntrypoints(Service):
             election_districts.replace_districts(session, tree, body.unit, districts)
             return describe_districts(session, body.unit)
 
-    @http("PUT", "/election-results", "campaign:write", max_body=MAX_BODY, everyday=True)
+    @http(
+        "PUT",
+        "/election-results",
+        "campaign:write",
+        max_body=MAX_BODY,
+        passkey=False,
+        change_log="short",
+    )
     def replace_election_results(
         self, session: Session, body: ElectionResultsRequest
     ) -> DistrictsResponse:

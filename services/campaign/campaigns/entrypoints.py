@@ -40,14 +40,21 @@ from services.campaign.known_members import signed_in_member
 
 
 class CampaignEntrypoints(Service):
-    @http("POST", "/campaigns", "campaign:write", response=CampaignResponse, everyday=True)
+    @http(
+        "POST",
+        "/campaigns",
+        "campaign:write",
+        response=CampaignResponse,
+        passkey=False,
+        change_log="short",
+    )
     def create_campaign(
         self, session: Session, tree: Tree, body: CampaignRequest
     ) -> Created[Campaign]:
         """Create a campaign for a unit and all units below it."""
         return Created(*campaigns.create_campaign(session, tree, body))
 
-    @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, public=True)
+    @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, stable=True)
     def list_campaigns(self, session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
         """List the campaigns of a unit and the units above and below it, latest start first."""
         return campaigns.list_campaigns(session, tree, query)
@@ -57,7 +64,7 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:read",
         response=CampaignResponse,
-        public=True,
+        stable=True,
     )
     def get_campaign(self, campaign: Annotated[Campaign, check_related]) -> Campaign:
         """Show a campaign."""
@@ -68,7 +75,8 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
         response=CampaignResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def change_campaign(
         self, session: Session, tree: Tree, campaign: Campaign, body: CampaignChange
@@ -82,7 +90,8 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>/end",
         "campaign:write",
         response=CampaignResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def end_campaign(
         self, session: Session, campaign: Campaign, body: CampaignEndRequest
@@ -96,14 +105,21 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
         response=CampaignResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def delete_campaign(self, session: Session, campaign: Campaign) -> Campaign:
         """Delete a campaign that has no conversations, areas or activities."""
         delete_unused_campaign(session, campaign)
         return campaign
 
-    @http("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write", everyday=True)
+    @http(
+        "PUT",
+        "/campaigns/<uuid:campaign_id>/goals/<unit>",
+        "campaign:write",
+        passkey=False,
+        change_log="short",
+    )
     def set_campaign_goal(
         self,
         session: Session,
@@ -121,12 +137,12 @@ class CampaignEntrypoints(Service):
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 
-    @http("GET", "/topics", "campaign:read", response=TopicResponse, public=True)
+    @http("GET", "/topics", "campaign:read", response=TopicResponse, stable=True)
     def list_topics(self, session: Session, query: Paging) -> Page[Topic]:
         """List the topics that a conversation can have."""
         return topics.list_topics(session, query)
 
-    @http("POST", "/topics", "campaign:write", everyday=True)
+    @http("POST", "/topics", "campaign:write", passkey=False, change_log="short")
     def add_topics(self, session: Session, body: TopicsRequest) -> TopicsResponse:
         """Add topics for the whole party."""
         self.authorise_unit(session, ROOT)

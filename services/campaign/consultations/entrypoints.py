@@ -63,7 +63,13 @@ class ConsultationEntrypoints(Service):
         """Show a consultation."""
         return describe_consultation(tree, consultation)
 
-    @http("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write", everyday=True)
+    @http(
+        "PATCH",
+        "/consultations/<uuid:consultation_id>",
+        "campaign:write",
+        passkey=False,
+        change_log="short",
+    )
     def change_draft(
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
     ) -> schemas.ConsultationResponse:
@@ -76,7 +82,8 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/statements",
         "campaign:write",
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def add_statement(
         self,
@@ -94,7 +101,8 @@ class ConsultationEntrypoints(Service):
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
         manual_auth=("statement_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def reword_statement(
         self,
@@ -113,7 +121,8 @@ class ConsultationEntrypoints(Service):
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
         manual_auth=("statement_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def remove_statement(
         self, session: Session, tree: Tree, consultation: Consultation, statement_id: UUID

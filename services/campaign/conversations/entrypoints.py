@@ -74,7 +74,7 @@ class ConversationEntrypoints(Service):
         "POST",
         "/conversations",
         "campaign:report",
-        public=True,
+        stable=True,
         passkey=False,
         change_log=None,
     )
@@ -94,7 +94,7 @@ class ConversationEntrypoints(Service):
         "POST",
         "/conversations/batch",
         "campaign:report",
-        public=True,
+        stable=True,
         passkey=False,
         change_log=None,
     )
@@ -103,7 +103,7 @@ class ConversationEntrypoints(Service):
         return self._log_all(body.items)
 
     @http(
-        "GET", "/conversations", "campaign:read", response=schemas.ConversationResponse, public=True
+        "GET", "/conversations", "campaign:read", response=schemas.ConversationResponse, stable=True
     )
     def list_conversations(
         self, session: Session, tree: Tree, query: schemas.ConversationsQuery
@@ -116,19 +116,19 @@ class ConversationEntrypoints(Service):
         "/conversations/<uuid:conversation_id>",
         "campaign:read",
         response=schemas.ConversationResponse,
-        public=True,
+        stable=True,
     )
     def get_conversation(self, conversation: Conversation) -> Conversation:
         """Read a conversation report, even if it was voided."""
         return conversation
 
-    @http("GET", "/conversations.csv", "campaign:read", public=True)
+    @http("GET", "/conversations.csv", "campaign:read", stable=True)
     def export_conversations(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as CSV."""
         read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @http("GET", "/conversations.xlsx", "campaign:read", public=True)
+    @http("GET", "/conversations.xlsx", "campaign:read", stable=True)
     def export_conversation_workbook(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as an Excel file."""
         read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
@@ -139,8 +139,9 @@ class ConversationEntrypoints(Service):
         "/conversations/<uuid:conversation_id>/void",
         "campaign:report",
         response=schemas.ConversationResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def void_conversation(
         self,
@@ -160,8 +161,9 @@ class ConversationEntrypoints(Service):
         "POST",
         "/conversations/<uuid:conversation_id>/correct",
         "campaign:write",
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def correct_conversation(
         self,
@@ -263,7 +265,7 @@ class ConversationEntrypoints(Service):
         """Add a workplace to the party's list."""
         return Created(*workplaces.add_workplace(session, tree, body))
 
-    @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, public=True)
+    @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, stable=True)
     def list_workplaces(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[Workplace]:

@@ -83,7 +83,8 @@ class DoorKnockingEntrypoints(Service):
         "/areas/hand-out",
         "campaign:report",
         response=AreaAssignmentResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def hand_out_area(
         self, session: Session, tree: Tree, body: HandOutRequest
@@ -100,7 +101,7 @@ class DoorKnockingEntrypoints(Service):
         self.caller.require_access(tree, activity.unit)
         return Created(*hand_out_area_of_activity(session, tree, activity, body))
 
-    @http("POST", "/areas/take-back", "campaign:write", everyday=True)
+    @http("POST", "/areas/take-back", "campaign:write", passkey=False, change_log="short")
     def take_back_areas(
         self, session: Session, tree: Tree, body: TakeBackRequest
     ) -> TakeBackResponse:
@@ -162,7 +163,8 @@ class DoorKnockingEntrypoints(Service):
         "/visits/<uuid:visit_id>/void",
         "campaign:report",
         manual_auth=("visit_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_visit(
         self, session: Session, visit_id: UUID, body: VoidRequest
@@ -182,7 +184,8 @@ class DoorKnockingEntrypoints(Service):
         "campaign:report",
         response=schemas.TallyResponse,
         manual_auth=("tally_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_tally(self, session: Session, tally_id: UUID, body: VoidRequest) -> Tally:
         """Void a tally (one area's door-knocking totals for a day) and its conversations."""

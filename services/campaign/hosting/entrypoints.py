@@ -54,7 +54,13 @@ class HostingEntrypoints(Service):
         """Show the offers to host that wait for a unit, and count its unreported activities."""
         return queries.get_hosting(session, tree, query.unit, boards_of_caller(self.caller))
 
-    @http("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", everyday=True)
+    @http(
+        "POST",
+        "/host-offers/<uuid:offer_id>/answer",
+        "campaign:activities",
+        passkey=False,
+        change_log="short",
+    )
     def answer_host_offer(
         self, session: Session, tree: Tree, offer: HostOffer, body: HostAnswerRequest
     ) -> HostOfferResponse:

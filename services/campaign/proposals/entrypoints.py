@@ -109,21 +109,21 @@ class ProposalEntrypoints(Service):
         waiting = queries.summarise_inboxes(session, [query.unit]).get(query.unit)
         return ProposalCount(count=waiting.count if waiting else 0)
 
-    @http("POST", "/proposals/answer", "campaign:write", everyday=True)
+    @http("POST", "/proposals/answer", "campaign:write", passkey=False, change_log="short")
     def answer_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalAnswerRequest
     ) -> ProposalCount:
         """Answer proposals, or decline them with a reason. This is final."""
         return ProposalCount(count=outcomes.answer_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/pass", "campaign:write", everyday=True)
+    @http("POST", "/proposals/pass", "campaign:write", passkey=False, change_log="short")
     def pass_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalPassRequest
     ) -> ProposalCount:
         """Pass proposals to a unit above, which then gives the outcome."""
         return ProposalCount(count=outcomes.pass_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/include", "campaign:write", everyday=True)
+    @http("POST", "/proposals/include", "campaign:write", passkey=False, change_log="short")
     def include_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalInclusionRequest
     ) -> ProposalCount:
@@ -133,14 +133,14 @@ class ProposalEntrypoints(Service):
         """
         return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/join", "campaign:write", everyday=True)
+    @http("POST", "/proposals/join", "campaign:write", passkey=False, change_log="short")
     def join_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalJoinRequest
     ) -> ProposalCount:
         """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
         return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/classify", "campaign:write", everyday=True)
+    @http("POST", "/proposals/classify", "campaign:write", passkey=False, change_log="short")
     def classify_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalTopicRequest
     ) -> ProposalCount:

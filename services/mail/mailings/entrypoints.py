@@ -101,7 +101,14 @@ class MailingEntrypoints(MailBase):
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
-    @http("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY, everyday=True)
+    @http(
+        "POST",
+        "/invitations",
+        "mail:invite",
+        max_body=schemas.MAX_BODY,
+        passkey=False,
+        change_log="short",
+    )
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
     ) -> Created[schemas.MessageResponse]:
@@ -216,7 +223,8 @@ class MailingEntrypoints(MailBase):
         "/messages/<uuid:message_id>/resend",
         "mail:send",
         manual_auth=("message_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def resend_message(
         self, tree: Tree, message_id: UUID, body: EmptyRequest

@@ -71,7 +71,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """Read how a unit has mapped the columns of address lists, borders and election results."""
         return column_mappings.read_mappings(session, vault, query.unit)
 
-    @http("PUT", "/column-mappings", "campaign:write", everyday=True)
+    @http("PUT", "/column-mappings", "campaign:write", passkey=False, change_log="short")
     def remember_column_mapping(
         self, session: Session, vault: Vault, body: column_mappings.ColumnMappingRequest
     ) -> column_mappings.ColumnMappings:
@@ -79,7 +79,7 @@ class ImportingEntrypoints(EntrypointsBase):
         column_mappings.store_mapping(session, vault, body)
         return column_mappings.read_mappings(session, vault, body.unit)
 
-    @http("POST", "/imports", FEES_SCOPE, everyday=True)
+    @http("POST", "/imports", FEES_SCOPE, passkey=False, change_log="short")
     def create_import(
         self, session: Session, tree: LockedTree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
@@ -102,7 +102,8 @@ class ImportingEntrypoints(EntrypointsBase):
         "/imports/<uuid:import_id>/parts",
         FEES_SCOPE,
         max_body=PART_BYTES * 2,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def upload_import_part(
         self,
@@ -118,7 +119,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, everyday=True)
+    @http("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, passkey=False, change_log="short")
     def read_import(
         self,
         session: Session,
@@ -131,7 +132,9 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_reading(vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, everyday=True)
+    @http(
+        "POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, passkey=False, change_log="short"
+    )
     def preview_import(
         self,
         session: Session,
@@ -161,7 +164,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, everyday=True)
+    @http("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, passkey=False, change_log="short")
     def cancel_import(
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:

@@ -82,8 +82,9 @@ class JoiningEntrypoints(EntrypointsBase):
         "/prospects",
         "membership:prospect",
         response=schemas.ProspectResponse,
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def register_prospect(
         self, session: Session, tree: LockedTree, vault: Vault, body: schemas.ProspectRequest
@@ -108,7 +109,7 @@ class JoiningEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
         return Created(prospect, new)
 
-    @http("GET", "/prospects", "membership:read", public=True)
+    @http("GET", "/prospects", "membership:read", stable=True)
     def list_prospects(
         self, session: Session, tree: Tree, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:
@@ -137,14 +138,20 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return Page(items, page.next)
 
-    @http("GET", "/prospects/<uuid:prospect_id>", "membership:read", public=True)
+    @http("GET", "/prospects/<uuid:prospect_id>", "membership:read", stable=True)
     def get_prospect(
         self, prospect: Annotated[Prospect, check_prospect]
     ) -> schemas.ProspectResponse:
         """Read a prospect, without personal data."""
         return from_attributes(schemas.ProspectResponse, prospect)
 
-    @http("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome", everyday=True)
+    @http(
+        "PATCH",
+        "/prospects/<uuid:prospect_id>",
+        "membership:welcome",
+        passkey=False,
+        change_log="short",
+    )
     def change_prospect(
         self,
         session: Session,
@@ -175,7 +182,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "/prospects/<uuid:prospect_id>/asks",
         "membership:welcome",
         response=schemas.AskResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def record_prospect_ask(
         self,
@@ -191,7 +199,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "/asks/<uuid:ask_id>/void",
         "membership:welcome",
         response=schemas.ProspectResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: EmptyRequest
@@ -245,7 +254,13 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
-    @http("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", everyday=True)
+    @http(
+        "POST",
+        "/prospects/<uuid:prospect_id>/discard",
+        "membership:welcome",
+        passkey=False,
+        change_log="short",
+    )
     def discard_interest(
         self, session: Session, prospect: Prospect, body: EmptyRequest
     ) -> interest_form.InterestResponse:
@@ -359,7 +374,13 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return response
 
-    @http("POST", "/applications/<uuid:application_id>/approve", "membership:write", everyday=True)
+    @http(
+        "POST",
+        "/applications/<uuid:application_id>/approve",
+        "membership:write",
+        passkey=False,
+        change_log="short",
+    )
     def approve_application(
         self,
         session: Session,

@@ -204,7 +204,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/erase",
         "membership:erase",
-        public=True,
+        stable=True,
         manual_auth=("member_id",),
         passkey=False,
         change_log=None,

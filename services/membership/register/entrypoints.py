@@ -83,7 +83,7 @@ class MembersBatch(Batch):
 
 
 class RegisterEntrypoints(EntrypointsBase):
-    @http("POST", "/members", "membership:join", public=True, everyday=True)
+    @http("POST", "/members", "membership:join", stable=True, passkey=False, change_log="short")
     def join(
         self, session: Session, tree: LockedTree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
@@ -107,7 +107,7 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return Created(describe_member(member), new)
 
-    @http("POST", "/members/batch", "membership:write", public=True, passkey=False)
+    @http("POST", "/members/batch", "membership:write", stable=True, passkey=False)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.is_demo and self.caller.subject != DEMO_CALLER:
@@ -129,7 +129,13 @@ class RegisterEntrypoints(EntrypointsBase):
 
         return store_items(MemberRequest, body.items, store, self.event_wait)
 
-    @http("POST", "/members/<uuid:member_id>/confirm", "membership:welcome", everyday=True)
+    @http(
+        "POST",
+        "/members/<uuid:member_id>/confirm",
+        "membership:welcome",
+        passkey=False,
+        change_log="short",
+    )
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
@@ -138,7 +144,7 @@ class RegisterEntrypoints(EntrypointsBase):
             record(session, "member_confirmed", member.unit, [member.id])
         return describe_member(member)
 
-    @http("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
+    @http("POST", "/members/<uuid:member_id>/leave", "membership:write", stable=True)
     def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
         """End a membership. Record a departure on its day or later: a future day is refused."""
         check_revision(member, body.revision)
@@ -160,7 +166,7 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/correct",
         "membership:write",
-        public=True,
+        stable=True,
         passkey=False,
     )
     def correct_membership(
@@ -186,7 +192,7 @@ class RegisterEntrypoints(EntrypointsBase):
             self.caller.require_recent_auth()
         return describe_member(member)
 
-    @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
+    @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", stable=True)
     def transfer_member(
         self, session: Session, tree: LockedTree, member: Member, body: TransferRequest
     ) -> MemberResponse:
@@ -215,7 +221,7 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/rejoin",
         "membership:write",
-        public=True,
+        stable=True,
         passkey=False,
     )
     def rejoin(
@@ -231,8 +237,9 @@ class RegisterEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>",
         "membership:welcome",
         manual_auth=("member_id",),
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def change_member(
         self,
@@ -305,14 +312,14 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return PairsResponse(items=pairs, next=page.next, total=total)
 
-    @http("POST", "/duplicates/dismiss", "membership:write", everyday=True)
+    @http("POST", "/duplicates/dismiss", "membership:write", passkey=False, change_log="short")
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         duplicates.dismiss_duplicate(session, body, require_access)
         return body
 
-    @http("POST", "/duplicates/dismiss/void", "membership:write", everyday=True)
+    @http("POST", "/duplicates/dismiss/void", "membership:write", passkey=False, change_log="short")
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Undo the decision that two members are different, so they are listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
@@ -324,7 +331,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/merge",
         "membership:write",
         manual_auth=("member_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def merge_member(
         self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
@@ -353,7 +361,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/merge/void",
         "membership:write",
         manual_auth=("member_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_merge(
         self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EmptyRequest

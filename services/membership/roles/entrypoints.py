@@ -51,7 +51,14 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
                 check_still_holder(session, caller.person, caller.unit)
         super().check_caller(database, caller)
 
-    @http("POST", "/roles", "membership:welcome", response=held_roles.RoleResponse, everyday=True)
+    @http(
+        "POST",
+        "/roles",
+        "membership:welcome",
+        response=held_roles.RoleResponse,
+        passkey=False,
+        change_log="short",
+    )
     def start_role(
         self, session: Session, tree: LockedTree, body: held_roles.RoleRequest
     ) -> Created[HeldRole]:
@@ -69,7 +76,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/end",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def end_role(
         self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
@@ -84,7 +92,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def evaluate_role(
         self,
@@ -102,7 +111,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/void",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_role(self, session: Session, held_role: HeldRole, body: EmptyRequest) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
@@ -128,7 +138,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         with self.database.transaction() as session:
             return terms.expire_terms(session) == terms.BATCH_SIZE
 
-    @http("GET", "/roles", "membership:read", public=True)
+    @http("GET", "/roles", "membership:read", stable=True)
     def list_roles(
         self,
         session: Session,
@@ -165,12 +175,19 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         ]
         return Page(items, page.next)
 
-    @http("GET", "/roles/<uuid:role_id>", "membership:read", public=True)
+    @http("GET", "/roles/<uuid:role_id>", "membership:read", stable=True)
     def get_role(self, held_role: HeldRole) -> held_roles.RoleResponse:
         """Read a role, even if it has ended or was voided."""
         return from_attributes(held_roles.RoleResponse, held_role)
 
-    @http("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest, everyday=True)
+    @http(
+        "POST",
+        "/tasks",
+        "membership:welcome",
+        response=tasks.TaskRequest,
+        passkey=False,
+        change_log="short",
+    )
     def add_task(
         self, session: Session, tree: LockedTree, body: tasks.TaskRequest
     ) -> Created[LocalTask]:
@@ -182,7 +199,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks/<uuid:task_id>",
         "membership:welcome",
         response=tasks.TaskRequest,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def change_task(self, session: Session, task: LocalTask, body: tasks.TaskPatch) -> LocalTask:
         """Change an unassigned task."""
@@ -194,7 +212,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks/<uuid:task_id>/withdraw",
         "membership:welcome",
         response=tasks.TaskRequest,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def withdraw_task(self, session: Session, task: LocalTask, body: EmptyRequest) -> LocalTask:
         """Withdraw an unassigned task."""

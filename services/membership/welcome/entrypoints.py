@@ -125,7 +125,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/calls",
         "membership:welcome",
         response=MemberCallResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def record_member_call(
         self, session: Session, member: Member, body: MemberCallRequest
@@ -142,7 +143,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "membership:welcome",
         response=MemberCallResponse,
         manual_auth=("call_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def void_member_call(self, session: Session, call_id: UUID, body: EmptyRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The previous call becomes the latest again."""
@@ -164,7 +166,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def start_mentorship(
         self, session: Session, tree: LockedTree, body: mentorships.MentorshipRequest
@@ -177,7 +180,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships/<uuid:mentorship_id>/end",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def end_mentorship(
         self, session: Session, mentorship: Mentorship, body: EndRequest

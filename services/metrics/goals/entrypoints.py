@@ -84,12 +84,12 @@ class GoalEntrypoints(WithLag):
     boards = Shared(lambda resources: BoardCache(resources.database))
     last_check = Shared(lambda _: statuses.LastCheck())
 
-    @http("GET", "/goals", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 
-    @http("GET", "/goals/<key>", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
@@ -108,7 +108,7 @@ class GoalEntrypoints(WithLag):
             behind_seconds=board.behind_seconds,
         )
 
-    @http("GET", "/goals/<key>/breakdown", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/breakdown", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def get_goal_breakdown(
         self, session: Session, tree: Tree, key: str, query: BreakdownQuery
     ) -> BreakdownResponse:
@@ -125,7 +125,7 @@ class GoalEntrypoints(WithLag):
         period = requested_period(query.year, query.as_of)
         return GoalReader(session, tree, period).member_counts(query.unit, query.level)
 
-    @http("GET", "/goals.csv", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals.csv", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def export_goals(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as CSV.
 
@@ -133,7 +133,7 @@ class GoalEntrypoints(WithLag):
         """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @http("GET", "/goals.xlsx", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals.xlsx", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def export_goal_workbook(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
@@ -152,7 +152,7 @@ class GoalEntrypoints(WithLag):
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @http("GET", "/targets", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/targets", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
         reader = GoalReader(session, tree, requested_period(query.year))
@@ -177,7 +177,7 @@ class GoalEntrypoints(WithLag):
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[each.key for each in body.goals])
 
-    @http("PUT", TARGET_URL, "metrics:targets", public=True, passkey=False)
+    @http("PUT", TARGET_URL, "metrics:targets", stable=True, passkey=False)
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
@@ -192,7 +192,7 @@ class GoalEntrypoints(WithLag):
             self._check_above(tree, unit)
         return breakdown.give_target(reader, goal, unit, body, by=by)
 
-    @http("DELETE", TARGET_URL, "metrics:targets", public=True, passkey=False)
+    @http("DELETE", TARGET_URL, "metrics:targets", stable=True, passkey=False)
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:

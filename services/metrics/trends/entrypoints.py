@@ -19,14 +19,14 @@ from services.metrics.trends.series import goal_series, series_table, values_by_
 
 
 class TrendEntrypoints(Service):
-    @http("GET", "/goals/<key>/series", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/series", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def get_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> schemas.SeriesResponse:
         """A time series of one goal for a unit."""
         return self._series(session, tree, key, query)
 
-    @http("GET", "/goals/<key>/series.csv", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/series.csv", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def export_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> RawResponse:
@@ -35,7 +35,7 @@ class TrendEntrypoints(Service):
             csv.lines(series_table(self._series(session, tree, key, query))), csv.CONTENT_TYPE
         )
 
-    @http("GET", "/goals/<key>/waves", "metrics:read", manual_auth=ANY_UNIT, public=True)
+    @http("GET", "/goals/<key>/waves", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def get_goal_waves(
         self, session: Session, tree: Tree, key: str, query: schemas.WavesQuery
     ) -> schemas.WavesResponse:

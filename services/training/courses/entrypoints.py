@@ -49,7 +49,7 @@ class CourseEntrypoints(Service):
         for event in events:
             hand_over_courses(session, resolve_merge(session, event.data))
 
-    @http("POST", "/courses", "training:write", everyday=True)
+    @http("POST", "/courses", "training:write", passkey=False, change_log="short")
     def create_course(
         self, session: Session, tree: Tree, body: catalogue.CourseRequest
     ) -> Created[catalogue.CourseResponse]:
@@ -58,7 +58,7 @@ class CourseEntrypoints(Service):
         (response,) = _course_responses(session, [course])
         return Created(response, new)
 
-    @http("PATCH", "/courses/<uuid:course_id>", "training:write", everyday=True)
+    @http("PATCH", "/courses/<uuid:course_id>", "training:write", passkey=False, change_log="short")
     def change_course(
         self, session: Session, course: Course, body: catalogue.CourseChange
     ) -> catalogue.CourseResponse:
@@ -66,7 +66,13 @@ class CourseEntrypoints(Service):
         catalogue.change_course(session, course, body)
         return _course_responses(session, [course])[0]
 
-    @http("PUT", "/courses/<uuid:course_id>/required", "training:write", everyday=True)
+    @http(
+        "PUT",
+        "/courses/<uuid:course_id>/required",
+        "training:write",
+        passkey=False,
+        change_log="short",
+    )
     def set_required_courses(
         self, session: Session, course: Course, body: catalogue.RequiredRequest
     ) -> catalogue.CourseResponse:
@@ -74,7 +80,7 @@ class CourseEntrypoints(Service):
         catalogue.require_courses(session, course, body.required)
         return _course_responses(session, [course])[0]
 
-    @http("GET", "/courses", "training:read", public=True)
+    @http("GET", "/courses", "training:read", stable=True)
     def list_courses(
         self, session: Session, tree: Tree, query: catalogue.CoursesQuery
     ) -> Page[catalogue.CourseResponse]:
@@ -87,13 +93,13 @@ class CourseEntrypoints(Service):
         "/courses/<uuid:course_id>",
         "training:read",
         manual_auth=("course_id",),
-        public=True,
+        stable=True,
     )
     def get_course(self, session: Session, course_id: UUID) -> catalogue.CourseResponse:
         """Read a course. Any unit can do so, because any unit can hold a session of it."""
         return _course_responses(session, [get_row(session, Course, course_id)])[0]
 
-    @http("POST", "/sessions", "training:write", public=True, everyday=True)
+    @http("POST", "/sessions", "training:write", stable=True, passkey=False, change_log="short")
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
@@ -101,7 +107,14 @@ class CourseEntrypoints(Service):
         course_session, new = sessions.plan_session(session, tree, body)
         return Created(_session_responses(session, [course_session])[0], new)
 
-    @http("PATCH", "/sessions/<uuid:session_id>", "training:write", public=True, everyday=True)
+    @http(
+        "PATCH",
+        "/sessions/<uuid:session_id>",
+        "training:write",
+        stable=True,
+        passkey=False,
+        change_log="short",
+    )
     def change_session(
         self,
         session: Session,
@@ -114,7 +127,7 @@ class CourseEntrypoints(Service):
             update_participants(session, course_session)
         return _session_responses(session, [course_session])[0]
 
-    @http("GET", "/sessions", "training:read", public=True)
+    @http("GET", "/sessions", "training:read", stable=True)
     def list_sessions(
         self, session: Session, tree: Tree, query: sessions.SessionsQuery
     ) -> Page[sessions.SessionResponse]:
@@ -123,7 +136,7 @@ class CourseEntrypoints(Service):
         page = sessions.list_sessions(session, tree, query, *conditions)
         return Page(_session_responses(session, page.items), page.next)
 
-    @http("GET", "/sessions/<uuid:session_id>", "training:read", public=True)
+    @http("GET", "/sessions/<uuid:session_id>", "training:read", stable=True)
     def get_session(
         self, session: Session, course_session: VisibleSession
     ) -> sessions.SessionResponse:
@@ -137,8 +150,9 @@ class CourseEntrypoints(Service):
         "POST",
         "/sessions/<uuid:session_id>/nobody-completed",
         "training:write",
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def set_nobody_completed(
         self,
@@ -161,7 +175,12 @@ class CourseEntrypoints(Service):
         return RawResponse.tagged(text, CONTENT_TYPE)
 
     @http(
-        "POST", "/sessions/<uuid:session_id>/cancel", "training:write", public=True, everyday=True
+        "POST",
+        "/sessions/<uuid:session_id>/cancel",
+        "training:write",
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def cancel_session(
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest

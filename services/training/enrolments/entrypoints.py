@@ -76,8 +76,9 @@ class EnrolmentEntrypoints(Service):
         "/sessions/<uuid:session_id>/enrolments",
         "training:write",
         manual_auth=("session_id",),
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def enrol(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
@@ -102,7 +103,7 @@ class EnrolmentEntrypoints(Service):
             items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
         )
 
-    @http("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", public=True)
+    @http("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", stable=True)
     def list_enrolments(
         self, session: Session, course_session: CourseSession, query: schemas.EnrolmentsQuery
     ) -> Page[schemas.ListedEnrolment]:
@@ -114,7 +115,7 @@ class EnrolmentEntrypoints(Service):
         "/members/<uuid:member_id>/courses",
         "training:read",
         manual_auth=("member_id",),
-        public=True,
+        stable=True,
     )
     def get_member_courses(
         self, session: Session, tree: Tree, member_id: UUID
@@ -129,8 +130,9 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         response=schemas.EnrolmentResponse,
         manual_auth=("session_id", "member_id"),
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def withdraw_enrolment(
         self,
@@ -160,8 +162,9 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         response=completions.CompletionResponse,
         manual_auth=("session_id",),
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def complete_course(
         self, session: Session, tree: Tree, session_id: UUID, body: completions.CompletionRequest
@@ -176,7 +179,7 @@ class EnrolmentEntrypoints(Service):
         return Created(*completions.complete_course(session, can_access, course_session, body))
 
     @http(
-        "GET", "/completions", "training:read", response=completions.CompletionResponse, public=True
+        "GET", "/completions", "training:read", response=completions.CompletionResponse, stable=True
     )
     def list_completions(
         self, session: Session, tree: Tree, query: UnitPageQuery
@@ -190,7 +193,7 @@ class EnrolmentEntrypoints(Service):
         "training:read",
         response=completions.CompletionResponse,
         manual_auth=("completion_id",),
-        public=True,
+        stable=True,
     )
     def get_completion(self, session: Session, tree: Tree, completion_id: UUID) -> Completion:
         """Read a completion, even if it was voided. Those of erased members are not found."""
@@ -198,7 +201,14 @@ class EnrolmentEntrypoints(Service):
             session, partial(self.caller.can_access, tree), completion_id
         )
 
-    @http("POST", "/completions/batch", "training:write", public=True, everyday=True)
+    @http(
+        "POST",
+        "/completions/batch",
+        "training:write",
+        stable=True,
+        passkey=False,
+        change_log="short",
+    )
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(
@@ -211,8 +221,9 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         response=completions.CompletionResponse,
         manual_auth=("completion_id",),
-        public=True,
-        everyday=True,
+        stable=True,
+        passkey=False,
+        change_log="short",
     )
     def void_completion(
         self,

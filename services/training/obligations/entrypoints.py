@@ -39,7 +39,7 @@ class OffersBatch(Batch):
 
 
 class ObligationEntrypoints(Service):
-    @http("GET", "/obligations", "training:read", public=True)
+    @http("GET", "/obligations", "training:read", stable=True)
     def list_obligations(
         self, session: Session, tree: Tree, query: schemas.ObligationsQuery
     ) -> Page[schemas.ObligationResponse]:
@@ -47,7 +47,7 @@ class ObligationEntrypoints(Service):
         page = queries.list_obligations(session, tree, query)
         return Page(queries.describe_obligations(session, page.items), page.next)
 
-    @http("GET", "/obligations.csv", "training:read", public=True)
+    @http("GET", "/obligations.csv", "training:read", stable=True)
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> RawResponse:
         """Export the obligations to offer members training, in and below a unit, as CSV."""
         read = self.export_reader(queries.export_rows, schemas.ObligationsQuery, query)
@@ -67,7 +67,7 @@ class ObligationEntrypoints(Service):
         """Count training obligations by status, for a unit and each of its direct children."""
         return Page(queries.summarise_parts(session, tree, query), None)
 
-    @http("POST", "/obligations/open", "training:write", everyday=True)
+    @http("POST", "/obligations/open", "training:write", passkey=False, change_log="short")
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
@@ -85,7 +85,14 @@ class ObligationEntrypoints(Service):
             if batch.selected < size or opened == limit:
                 return schemas.OpeningResponse(opened=opened)
 
-    @http("POST", "/offers", "training:offer", response=offers.OfferResponse, everyday=True)
+    @http(
+        "POST",
+        "/offers",
+        "training:offer",
+        response=offers.OfferResponse,
+        passkey=False,
+        change_log="short",
+    )
     def record_offer(
         self, session: Session, tree: Tree, body: offers.OfferRequest
     ) -> Created[Offer]:
@@ -96,7 +103,7 @@ class ObligationEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return Created(*offers.record_offer(session, can_access, body))
 
-    @http("POST", "/offers/batch", "training:write", everyday=True)
+    @http("POST", "/offers/batch", "training:write", passkey=False, change_log="short")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(
@@ -109,7 +116,8 @@ class ObligationEntrypoints(Service):
         "training:offer",
         response=offers.OfferResponse,
         manual_auth=("offer_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def withdraw_offer(
         self, session: Session, tree: Tree, offer_id: UUID, body: EmptyRequest
@@ -128,7 +136,8 @@ class ObligationEntrypoints(Service):
         "training:offer",
         response=offers.KindWithdrawalResponse,
         manual_auth=("member_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def withdraw_member_offers(
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest

@@ -21,7 +21,7 @@ def new_connection() -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("method", ["client_secret_basic", "client_secret_post"])
-def test_stock_client_calls_public_operations_until_revoked(system: System, method: str) -> None:
+def test_stock_client_calls_stable_operations_until_revoked(system: System, method: str) -> None:
     connection = new_connection()
     ok(system.call("POST", "access", "/connections", connection))
     with OAuth2Session(
@@ -65,7 +65,7 @@ def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
     ]
 
 
-def test_connection_scopes_open_every_public_operation() -> None:
+def test_connection_scopes_open_every_stable_operation() -> None:
     routes = [route for name in SERVICES for _, route in list_routes(service_class(name))]
     included = {each for scope in CONNECTION_SCOPES for each in INCLUDED_SCOPES.get(scope, ())}
-    assert {route.scope for route in routes if route.public} <= {*CONNECTION_SCOPES, *included}
+    assert {route.scope for route in routes if route.stable} <= {*CONNECTION_SCOPES, *included}

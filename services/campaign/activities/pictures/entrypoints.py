@@ -22,7 +22,8 @@ class PictureEntrypoints(Service):
         "campaign:activities",
         max_body=MAX_PICTURE_BODY,
         writes=False,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def set_activity_picture(
         self, activity: OrganisedActivity, body: PictureRequest
@@ -32,7 +33,7 @@ class PictureEntrypoints(Service):
         title = select(Activity.title).filter_by(id=activity.id)
         return upload_picture(self.database, activity.picture_owner, body, title)
 
-    @http("DELETE", PICTURE_URL, "campaign:activities", everyday=True)
+    @http("DELETE", PICTURE_URL, "campaign:activities", passkey=False, change_log="short")
     def delete_activity_picture(
         self, session: Session, activity: OrganisedActivity
     ) -> PictureResponse:

@@ -38,7 +38,8 @@ class SignupEntrypoints(Service):
         "/activities/<uuid:activity_id>/signups",
         "campaign:activities",
         response=SignupResponse,
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def sign_up(
         self,
@@ -74,7 +75,8 @@ class SignupEntrypoints(Service):
         "campaign:activities",
         response=SignupResponse,
         manual_auth=("signup_id",),
-        everyday=True,
+        passkey=False,
+        change_log="short",
     )
     def cancel_signup(
         self,

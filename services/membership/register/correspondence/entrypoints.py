@@ -210,7 +210,13 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.single_sign_on_field)
 
-    @http("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome", everyday=True)
+    @http(
+        "POST",
+        "/members/<uuid:member_id>/bounce/remove",
+        "membership:welcome",
+        passkey=False,
+        change_log="short",
+    )
     def remove_member_bounce(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> EmptyRequest:
@@ -222,7 +228,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/opt-out",
         "membership:welcome",
-        public=True,
+        stable=True,
         passkey=False,
     )
     def record_member_opt_out(
@@ -233,7 +239,11 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         return body
 
     @http(
-        "POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome", everyday=True
+        "POST",
+        "/prospects/<uuid:prospect_id>/bounce/remove",
+        "membership:welcome",
+        passkey=False,
+        change_log="short",
     )
     def remove_prospect_bounce(
         self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest

@@ -165,7 +165,7 @@ class ListEntrypoints(EntrypointsBase):
         "/members/search",
         CONTACTS_SCOPE,
         writes=False,
-        public=True,
+        stable=True,
         passkey=False,
         change_log=None,
     )
@@ -238,7 +238,7 @@ class ListEntrypoints(EntrypointsBase):
         "/fees/search",
         FEES_SCOPE,
         writes=False,
-        public=True,
+        stable=True,
         passkey=False,
         change_log=None,
     )
@@ -265,7 +265,7 @@ class ListEntrypoints(EntrypointsBase):
         """Count the members by whether they have paid their fee. This reads no personal data."""
         return fees.count_fees(session, tree, query.unit, self.caller.scopes)
 
-    @http("GET", "/fee-system/changes", EXPORT_SCOPE, public=True)
+    @http("GET", "/fee-system/changes", EXPORT_SCOPE, stable=True)
     def list_fee_system_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
     ) -> Page[outgoing.FeeSystemChange]:
@@ -313,7 +313,14 @@ class ListEntrypoints(EntrypointsBase):
                 report_export(session, tree, caller, query.unit)
         return page
 
-    @http("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True, everyday=True)
+    @http(
+        "PUT",
+        "/members/<uuid:member_id>/fee",
+        FEES_SCOPE,
+        stable=True,
+        passkey=False,
+        change_log="short",
+    )
     def set_fee(
         self,
         session: Session,

@@ -42,7 +42,7 @@ def test_schema_names_need_no_number_to_be_unique(service: str) -> None:
 
 
 def test_problem_type_lists_the_codes_and_admits_later_ones() -> None:
-    schemas = openapi.document(MembershipService, public=True)["components"]["schemas"]
+    schemas = openapi.document(MembershipService, stable=True)["components"]["schemas"]
     assert {"not_found", "confirmation_needed", "id_in_use"} <= set(schemas["ErrorCode"]["enum"])
     choices = schemas["Problem"]["properties"]["type"]["anyOf"]
     assert choices == [{"$ref": "#/components/schemas/ErrorCode"}, {"type": "string"}]
@@ -86,7 +86,7 @@ def closed_parts(part: Any, schemas: dict[str, Any], path: str = "") -> Iterator
 
 
 @EACH_SERVICE
-def test_public_responses_admit_new_values_and_fields(service: str) -> None:
-    document = openapi.document(service_class(service), public=True)
+def test_stable_responses_admit_new_values_and_fields(service: str) -> None:
+    document = openapi.document(service_class(service), stable=True)
     responses = [each["responses"] for path in document["paths"].values() for each in path.values()]
     assert list(closed_parts(responses, dict(document["components"]["schemas"]))) == []

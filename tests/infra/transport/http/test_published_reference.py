@@ -1,4 +1,4 @@
-"""The published reference has only public operations, each described and with a true example.
+"""The published reference has only stable operations, each described and with a true example.
 
 With RECORD_EXAMPLES=1, the last test writes the responses that an `examples.json` lacks.
 """
@@ -77,7 +77,7 @@ SETUP = (
 
 
 def reference(service: str) -> dict[str, Any]:
-    return openapi.document(service_class(service), public=True)
+    return openapi.document(service_class(service), stable=True)
 
 
 def operations(document: dict[str, Any]) -> dict[str, Any]:
@@ -89,10 +89,10 @@ def operations(document: dict[str, Any]) -> dict[str, Any]:
 
 
 @EACH_SERVICE
-def test_served_reference_has_exactly_the_public_operations(embedded: System, service: str) -> None:
+def test_served_reference_has_exactly_the_stable_operations(embedded: System, service: str) -> None:
     routes = openapi.list_routes(service_class(service))
     served = operations(embedded.call("GET", service, "/openapi.json").json())
-    assert set(served) == {method.__name__ for method, route in routes if route.public}
+    assert set(served) == {method.__name__ for method, route in routes if route.stable}
 
 
 @pytest.mark.parametrize("service", ["membership", "campaign", "training", "metrics"])
@@ -106,7 +106,7 @@ def test_reference_begins_with_its_purpose_and_core_operation(service: str) -> N
 
 
 @EACH_SERVICE
-def test_every_public_field_has_a_description(service: str) -> None:
+def test_every_stable_field_has_a_description(service: str) -> None:
     document, fields = reference(service), {}
     for name, operation in operations(document).items():
         fields |= {f"{name}({each['name']})": each for each in operation["parameters"]}
@@ -126,7 +126,7 @@ def parts_with_example(operation: dict[str, Any]) -> Iterator[dict[str, Any]]:
 
 
 @EACH_SERVICE
-def test_every_public_operation_has_a_valid_example(service: str) -> None:
+def test_every_stable_operation_has_a_valid_example(service: str) -> None:
     document = reference(service)
     for name, operation in operations(document).items():
         parts = list(parts_with_example(operation))

@@ -7,13 +7,13 @@ import pytest
 
 from infra.localisation import clock
 from infra.security.caller import Person
-from infra.security.scopes import PUBLIC_ONLY
+from infra.security.scopes import STABLE_ONLY
 from tests.membership.client import Client
 
 
 def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) -> None:
     number, fee = {"member_number": "880417"}, {"paid_until": "2027-12-31"}
-    member_id, scopes = membership.post_member(**number)["id"], f"membership:fees {PUBLIC_ONLY}"
+    member_id, scopes = membership.post_member(**number)["id"], f"membership:fees {STABLE_ONLY}"
     token = membership.token(scopes, "1280", subject="fees")
 
     paid = membership.send("PUT", f"/members/{member_id}/fee", fee, token, "A payment")
@@ -63,7 +63,7 @@ def test_connection_finds_no_record_with_a_code_name(membership: Client) -> None
         f"/members/{record['id']}": None,
         "/members/search": {"name": record["code_name"]},
     }
-    connection = membership.token(f"membership:read membership:personal {PUBLIC_ONLY}")
+    connection = membership.token(f"membership:read membership:personal {STABLE_ONLY}")
     for path, body in requests.items():
         assert record["id"] in membership.with_purpose(path, body).text
         assert record["id"] not in membership.with_purpose(path, body, connection).text
@@ -74,7 +74,7 @@ def test_connection_cannot_tell_erased_records_from_unknown_ones(
     membership: Client, action: str
 ) -> None:
     ids = [membership.post_member(unit="2425")["id"] for _ in range(3)]
-    scopes = f"membership:read membership:write {PUBLIC_ONLY}"
+    scopes = f"membership:read membership:write {STABLE_ONLY}"
     tokens = {unit: membership.token(scopes, unit) for unit in ("SE", "2425")}
     for duplicate, into in pairwise(ids):
         assert membership.with_purpose(f"/members/{duplicate}/merge", {"into": into}).ok

@@ -8,7 +8,7 @@ from nameko's own.
 from infra.service.base import Service
 from infra.service.dependencies import Provider, Shared
 from infra.service.event_handlers import event_handler
-from infra.service.jobs import timer
+from infra.service.timers import timer
 from infra.service.token_revocations import TokenRevocations
 from infra.transport.http.entrypoint import http
 from infra.transport.rpc.internal import internal_rpc

@@ -41,8 +41,8 @@ from infra.service.dependencies import (
     UnitsProvider,
 )
 from infra.service.job_monitor import JobMonitor, JobsReport
-from infra.service.jobs import timer
 from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
+from infra.service.timers import timer
 from infra.service.unit_access import UnitAccess
 from infra.transport.http import RawResponse, Route, not_found, openapi
 from infra.transport.http.entrypoint import http

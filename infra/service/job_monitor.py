@@ -20,7 +20,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, job_records, upsert_all
 from infra.localisation import clock
 from infra.service.dependencies import Provider
-from infra.service.jobs import Job, JobState
+from infra.service.timers import JobState, Timer
 from infra.transport.workers import spawn_thread
 
 RENEW_SECONDS = 5.0
@@ -65,9 +65,9 @@ class JobMonitor(Provider):
 
     def setup(self) -> None:
         self._should_stop, self._read_at = Event(), -math.inf
-        self._jobs: dict[str, list[Job]] = defaultdict(list)
+        self._jobs: dict[str, list[Timer]] = defaultdict(list)
         for entrypoint in self.container.entrypoints:
-            if isinstance(entrypoint, Job):
+            if isinstance(entrypoint, Timer):
                 self._jobs[entrypoint.method_name].append(entrypoint)
 
     def start(self) -> None:
@@ -78,7 +78,7 @@ class JobMonitor(Provider):
         self._thread.wait()
 
     def worker_setup(self, worker_ctx: Any) -> None:
-        if isinstance(worker_ctx.entrypoint, Job):
+        if isinstance(worker_ctx.entrypoint, Timer):
             job_records.CURRENT.set(worker_ctx.entrypoint.records)
 
     def get_dependency(self, worker_ctx: Any) -> "JobMonitor":

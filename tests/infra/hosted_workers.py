@@ -126,7 +126,7 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
         *results(hosted, "copy_units"),
         *results(hosted, "close_waves"),
     ]
-    assert {each["entrypoint_type"] for each in traces} == {*PEOPLE, "EventHandler", "Job"}
+    assert {each["entrypoint_type"] for each in traces} == {*PEOPLE, "EventHandler", "Timer"}
     assert [hosted.hooks[each["call_id"]] for each in traces] == [HOOKS] * len(traces)
     logged = "\n".join(
         f"{logging.Formatter().format(each)} {vars(each)}" for each in hosted.records()

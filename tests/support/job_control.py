@@ -17,7 +17,7 @@ import eventlet
 import eventlet.wsgi
 from eventlet.semaphore import Semaphore
 
-from infra.service.jobs import Job
+from infra.service.timers import Timer
 from tests.support.process import JOBS_PORT_VARIABLE, SHARED_VARIABLE
 
 REQUEST_JOB_SECONDS = 2
@@ -31,20 +31,20 @@ RARE_JOB_SECONDS = 600
 
 NEVER_SECONDS = 24 * 3600
 
-_names: dict[Job, set[str]] = {}
-_locks: dict[Job, Semaphore] = {}
-_start_timer, _run_job = Job.start, Job.handle_timer_tick
+_names: dict[Timer, set[str]] = {}
+_locks: dict[Timer, Semaphore] = {}
+_start_timer, _run_job = Timer.start, Timer.handle_timer_tick
 
 
 def install() -> None:
     """Take control of the jobs that this process will start, and listen for the test's requests."""
-    Job.start, Job.handle_timer_tick = _start, _run_in_turn
+    Timer.start, Timer.handle_timer_tick = _start, _run_in_turn
     if port := os.getenv(JOBS_PORT_VARIABLE):
         listener = eventlet.listen(("127.0.0.1", int(port)))
         eventlet.spawn(eventlet.wsgi.server, listener, _run_named_jobs, log_output=False)
 
 
-def _start(job: Job) -> None:
+def _start(job: Timer) -> None:
     service = job.container.service_name
     _names[job], _locks[job] = {f"{service}.{job.method_name}"}, Semaphore()
     if job.interval <= FREQUENT_JOB_SECONDS:
@@ -55,7 +55,7 @@ def _start(job: Job) -> None:
     _start_timer(job)
 
 
-def _run_in_turn(job: Job) -> None:
+def _run_in_turn(job: Timer) -> None:
     """Run the job after any run that is under way, so that all its work is done on return."""
     with _locks[job]:
         _run_job(job)

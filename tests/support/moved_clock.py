@@ -30,7 +30,7 @@ def main() -> None:
         respond("200 OK", [])
         return []
 
-    import_module("infra.service.jobs").Job.start = register
+    import_module("infra.service.timers").Timer.start = register
     listener = eventlet.listen(("127.0.0.1", int(os.environ[PORT_VARIABLE])))
     serve = import_module("eventlet.wsgi").server
     eventlet.spawn(serve, listener, move_and_run_jobs, log_output=False)

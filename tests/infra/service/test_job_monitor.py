@@ -11,7 +11,7 @@ from sqlalchemy.exc import OperationalError
 from infra.database import Database, job_records
 from infra.localisation import clock
 from infra.observability import outages
-from infra.service import jobs
+from infra.service import timers
 from infra.service.job_monitor import JobMonitor
 
 
@@ -26,7 +26,7 @@ class Replica:
             name = "campaign"
             monitor = JobMonitor()
 
-            @jobs.timer(interval=24 * 3600)
+            @timers.timer(interval=24 * 3600)
             def sweep(self) -> bool:
                 replica.work()
                 return False
@@ -86,7 +86,7 @@ def test_repeated_fault_outlives_a_restart_until_the_job_succeeds(
 def test_hanging_job_is_reported_by_every_replica(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(jobs, "MAX_CALL_SECONDS", 0)
+    monkeypatch.setattr(timers, "MAX_CALL_SECONDS", 0)
     first, second = Replica(database, monkeypatch), Replica(database, monkeypatch)
     states: list[str] = []
     first.work = lambda: states.extend([first.state(), first.state(), second.state()])

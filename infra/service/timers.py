@@ -9,7 +9,7 @@ from typing import Any, Literal, TypeVar
 
 import structlog
 from nameko.extensions import register_entrypoint
-from nameko.timer import Timer
+from nameko.timer import Timer as NamekoTimer
 
 from infra.core.errors import Unavailable
 from infra.database import is_outage
@@ -38,7 +38,7 @@ class Fault:
     failed_at: datetime
 
 
-class Job(Timer):
+class Timer(NamekoTimer):
     """A nameko timer that runs a background job in small batches, with one worker per batch."""
 
     resources = Resources()
@@ -132,7 +132,7 @@ def timer(
 
     def register(method: Method) -> Method:
         for _ in range(concurrency):
-            register_entrypoint(method, Job(interval, eager=eager))
+            register_entrypoint(method, Timer(interval, eager=eager))
         return method
 
     return register

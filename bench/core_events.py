@@ -122,8 +122,8 @@ class Client:
 
     def processor_seconds(self) -> float:
         services = self.system.services.values()
-        times = [psutil.Process(each.process.pid).cpu_times() for each in services]
-        return float(sum(each.user + each.system for each in times))
+        times = [psutil.Process(service.process.pid).cpu_times() for service in services]
+        return float(sum(cpu_time.user + cpu_time.system for cpu_time in times))
 
     def measure_latency(self, kind: Kind) -> Results:
         quiet = self.latencies(kind, QUIET_REQUESTS, QUIET_PER_SECOND)

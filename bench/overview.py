@@ -19,9 +19,9 @@ from tests.support import browser
 
 ROUNDS = size(3, smoke=1)
 FETCHES = """performance.getEntriesByType("resource")
-  .filter((each) => each.initiatorType === "fetch")
-  .filter((each, _, all) => all.find((first) => first.name === each.name) === each)
-  .map((each) => each.toJSON())"""
+  .filter((request) => request.initiatorType === "fetch")
+  .filter((request, _, all) => all.find((first) => first.name === request.name) === request)
+  .map((request) => request.toJSON())"""
 """A script that lists the page's requests for data, without the repeats that keep it live."""
 
 COMPLETION = """{
@@ -85,13 +85,13 @@ def time_overview(chair: Chair, *, is_first: bool = False) -> float:
         profile.send("Page.navigate", url=chair.site)
         _, outcome, shown = profile.evaluate("completion").split()
         fetches = [e for e in profile.evaluate(FETCHES) if not MENU_COUNTS.search(e["name"])]
-        failed = [each["name"] for each in fetches if each["responseStatus"] >= 400]
+        failed = [fetch["name"] for fetch in fetches if fetch["responseStatus"] >= 400]
         if outcome != "shown" or failed or not profile.evaluate(HAS_WHOLE_WEEK):
             text = profile.evaluate("document.body.innerText")
             raise AssertionError(f"The overview is incomplete. Failed requests: {failed}\n{text}")
-    slowest = max(fetches, key=lambda each: each["duration"])
+    slowest = max(fetches, key=lambda fetch: fetch["duration"])
     print(f"    slowest request: {slowest['duration']:.0f} ms, {slowest['name']}", file=sys.stderr)
-    return float(max(float(shown), *(each["responseEnd"] for each in fetches)))
+    return float(max(float(shown), *(fetch["responseEnd"] for fetch in fetches)))
 
 
 def rows(results: Results) -> Iterator[Row]:

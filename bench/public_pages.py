@@ -52,7 +52,9 @@ def measure(home: Path) -> Results:
         rate = asyncio.run(measure_rate(port, paths["petition"]))
     finally:
         running.close()
-    medians = {name: [*map(median, zip(*each, strict=True))] for name, each in visits.items()}
+    medians = {
+        name: [*map(median, zip(*page_visits, strict=True))] for name, page_visits in visits.items()
+    }
     return {"visits": medians, "per_second": round(rate)}
 
 

@@ -55,9 +55,11 @@ def insert_members(session: Session, vault: Vault, random: Random, numbers: list
     insert_all(session, Member, members)
     index_names(session, vault, names)
     ids, consent = list(names), {"tasks": True, "offices": False, "consent_at": clock.now()}
-    came = [{"member_id": each, "first_activity_on": clock.today()} for each in ids[::3]]
+    came = [{"member_id": member_id, "first_activity_on": clock.today()} for member_id in ids[::3]]
     insert_all(session, Journey, came)
-    insert_all(session, TaskConsent, [{"member_id": each, **consent} for each in ids[::21]])
+    insert_all(
+        session, TaskConsent, [{"member_id": member_id, **consent} for member_id in ids[::21]]
+    )
 
 
 def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str, Any]:
@@ -84,7 +86,7 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
 
 def appoint_chair(running: ServiceProcess, unit: str) -> str:
     chair_id, today = str(uuid4()), str(clock.today())
-    home = next(each for each in BRANCHES if unit in (each, DISTRICT_OF[each], "SE"))
+    home = next(branch for branch in BRANCHES if unit in (branch, DISTRICT_OF[branch], "SE"))
     person = {"name": "Sara Testberg", "email": f"sara.{unit}@example.se", "source": "import"}
     for path, body in {
         "/members": {"id": chair_id, "unit": home, "joined_on": today, **person},

@@ -73,8 +73,8 @@ def render_chart(results: Results) -> str:
     """Return an SVG picture with a bar for each batching consumer's median rate, fastest first."""
     rounds = results["counting"]["per_second"] if "counting" in results else {}
     rates = {
-        name: median(each)
-        for name, each in rounds.items()
+        name: median(round_rates)
+        for name, round_rates in rounds.items()
         if counting.CONTENDERS[name].uses_batches
     }
     size = f'width="660" height="{50 + BAR_SPACING * len(rates)}"'

@@ -34,8 +34,8 @@ def compare_with_peers(results: Results) -> str:
         "Python": median_ratio(rates["samtal"], rates["pika"]),
     }
     clients = {
-        number: median_ratio(each["samtal"], each["fastapi"])
-        for number, each in results["posting"]["by_connections"].items()
+        number: median_ratio(client_rates["samtal"], client_rates["fastapi"])
+        for number, client_rates in results["posting"]["by_connections"].items()
     }
     counting = " but ".join(verdicts(consumers, "hand-written {}"))
     posting = " but ".join(verdicts(clients, "FastAPI with {} at a time"))
@@ -53,7 +53,7 @@ def verdicts(ratios: Mapping[str, float], peer: str) -> Iterator[str]:
             names["level with"].append(name)
         else:
             names["ahead of" if ratio > 1 else "behind"].append(name)
-    for verdict, each in names.items():
-        if each:
-            listed = " and ".join(filter(None, (", ".join(each[:-1]), each[-1])))
+    for verdict, peer_names in names.items():
+        if peer_names:
+            listed = " and ".join(filter(None, (", ".join(peer_names[:-1]), peer_names[-1])))
             yield f"{verdict} {peer.format(listed)}"

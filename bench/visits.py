@@ -24,7 +24,7 @@ from tests.support.gateway import gateway
 LATENCY_MS = 150
 BYTES_PER_SECOND = 1_600_000 / 8
 SLOWDOWN = 12
-REQUESTS = 'performance.getEntriesByType("resource").map((each) => each.toJSON())'
+REQUESTS = 'performance.getEntriesByType("resource").map((request) => request.toJSON())'
 WITHOUT_POLLING = 'Object.defineProperty(document, "hidden", { value: true });'
 
 
@@ -86,11 +86,11 @@ def visit(page: Page, path: str) -> tuple[float, list[dict[str, Any]]]:
 
 
 def report(label: str, requests: list[dict[str, Any]]) -> None:
-    calls = [each["name"] for each in requests if each["name"].split("/")[3] in SERVICES]
-    size = sum(each["transferSize"] for each in requests) / 1000
-    for each in requests:
-        if each["transferSize"]:
-            print(each["transferSize"], each["name"], file=sys.stderr)
+    calls = [request["name"] for request in requests if request["name"].split("/")[3] in SERVICES]
+    size = sum(request["transferSize"] for request in requests) / 1000
+    for request in requests:
+        if request["transferSize"]:
+            print(request["transferSize"], request["name"], file=sys.stderr)
     repeated = len(calls) - len(set(calls))
     print(f"{label}: {len(calls)} API calls, {repeated} repeated, {size:.0f} kB with the files")
 

@@ -55,7 +55,7 @@ class Meter:
 
     def new_members(self, number: int) -> list[Item]:
         members = self.client.new_items(JOIN, number)
-        return [each | {"unit": UNITS[n % len(UNITS)]} for n, each in enumerate(members)]
+        return [member | {"unit": UNITS[n % len(UNITS)]} for n, member in enumerate(members)]
 
     def warm_up(self) -> None:
         """Fill the caches, and give each of the UNITS its first writes of the day."""
@@ -72,7 +72,7 @@ class Meter:
         elif kind is COMPLETION:
             self.settled_totals()  # Its members have just joined.
         costs = [self.cost(kind, [item]) for item in items]
-        return [median(each) for each in zip(*costs, strict=True)]
+        return [median(counts) for counts in zip(*costs, strict=True)]
 
     def cost(self, kind: Kind, items: list[Item]) -> list[float]:
         """Return the statements and commits per item, including all that follows from it."""
@@ -107,7 +107,7 @@ class Meter:
 
 
 def with_email(members: list[Item]) -> list[Item]:
-    return [each | {"email": f"{each['id']}@example.se"} for each in members]
+    return [member | {"email": f"{member['id']}@example.se"} for member in members]
 
 
 def rows(results: Results) -> Iterator[Row]:

@@ -124,7 +124,9 @@ def main() -> None:
         # Python 3.14 holds one lock of `threading` where eventlet cannot replace it. Nothing yields
         # under that lock, but eventlet would print an error at every start, bypassing our log.
         if logging.lastResort:
-            logging.lastResort.addFilter(lambda each: not str(each.msg).startswith("1 RLock(s)"))
+            logging.lastResort.addFilter(
+                lambda record: not str(record.msg).startswith("1 RLock(s)")
+            )
     try:
         if sys.argv[1:2] == ["run"]:
             # eventlet's monkey patch visits every object that exists, so it is quickest first.

@@ -14,10 +14,13 @@ routes = {
     event_class.type(): (exchange_of(event_class.event_source), event_class.routing_key())
     for event_class in all_event_classes()
 }
-handled = {(queue_of(each.service), *routes[each.event_type]) for each in subscriptions()}
+handled = {
+    (queue_of(subscription.service), *routes[subscription.event_type])
+    for subscription in subscriptions()
+}
 for queue in map(queue_of, config.SERVICES):
-    for each in api.get("queues", api.vhost, queue, "bindings") or []:
-        if each["source"] and (queue, each["source"], each["routing_key"]) not in handled:
+    for binding in api.get("queues", api.vhost, queue, "bindings") or []:
+        if binding["source"] and (queue, binding["source"], binding["routing_key"]) not in handled:
             api.delete(
-                "bindings", api.vhost, "e", each["source"], "q", queue, each["properties_key"]
+                "bindings", api.vhost, "e", binding["source"], "q", queue, binding["properties_key"]
             )

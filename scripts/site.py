@@ -11,7 +11,7 @@ MERMAID = Path(__file__).parent / "node/node_modules/@mermaid-js/tiny/dist/merma
 def on_config(config: Any) -> Any:
     """Add each decision record to the navigation, since MkDocs cannot list a folder."""
     found = sorted(Path(config.docs_dir, "decisions").glob("*.md"))
-    decisions = [f"decisions/{each.name}" for each in found]
+    decisions = [f"decisions/{path.name}" for path in found]
     config.nav[-1]["Contributors"].append({"Decisions": decisions})
     return config
 

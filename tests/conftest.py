@@ -158,8 +158,8 @@ def real(
         for name in SERVICES:
             running[name] = fork_server.launch([name], home, env | SHARED, ports=ports)
             stack.callback(running[name].close)
-        for each in running.values():
-            each.wait_ready()
+        for process in running.values():
+            process.wait_ready()
         system = System(running, "real")
         system.settle()
         yield system

@@ -30,9 +30,9 @@ class Section:
 
     def read(self, session: Session, ids: Collection[UUID]) -> Rows:
         """Return the section's rows for the person with these ids, ordered by the first column."""
-        texts = [str(each) for each in ids]
+        texts = [str(person_id) for person_id in ids]
         is_theirs = (
-            each.in_(ids if isinstance(each.type, Uuid) else texts) for each in self.people
+            column.in_(ids if isinstance(column.type, Uuid) else texts) for column in self.people
         )
         query = self.query.where(or_(*is_theirs)).order_by(self.query.selected_columns[0])
         return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]

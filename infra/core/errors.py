@@ -158,7 +158,7 @@ class Unavailable(Problem):
     status, title, code = 503, "Try again in a moment", "unavailable"
 
 
-PROBLEMS = {each.status: each for each in Problem.__subclasses__()}
+PROBLEMS = {problem_class.status: problem_class for problem_class in Problem.__subclasses__()}
 """The types of Problem that callers see, by status."""
 
 

@@ -110,10 +110,10 @@ def update_all(
 def flush_all(session: Session, model: type[Base], changed: Iterable[Base], *columns: str) -> None:
     """Write `columns` of these locked rows in one statement. A flush sends one for each row."""
     rows = []
-    for each in changed:
-        rows.append({name: getattr(each, name) for name in (*_keys(model), *columns)})
+    for record in changed:
+        rows.append({name: getattr(record, name) for name in (*_keys(model), *columns)})
         for name in columns:
-            set_committed_value(each, name, rows[-1][name])
+            set_committed_value(record, name, rows[-1][name])
     update_all(session, model, rows, *columns)
 
 
@@ -142,7 +142,7 @@ def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) ->
     names_set = {name for row in rows if isinstance(row, Base) for name in vars(row)}
     # A column's name can be a subclass of str, which orjson refuses as a key.
     columns = inspect(model).columns.items()
-    names = {key: str(each.name) for key, each in columns if key in names_set}
+    names = {key: str(table_column.name) for key, table_column in columns if key in names_set}
     mappings = [
         {name: getattr(row, key) for key, name in names.items()} if isinstance(row, Base) else row
         for row in rows

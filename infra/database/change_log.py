@@ -147,5 +147,5 @@ def _record_action(session: Session) -> None:
     if (action := _ACTION.get()) is None or session.in_nested_transaction():
         return
     session.flush()
-    if action.needs_entry and any(each.rowcount for each in session.info.get(_WRITES, ())):
+    if action.needs_entry and any(cursor.rowcount for cursor in session.info.get(_WRITES, ())):
         insert_ignore(session, ChangeEntry, [action.as_entry()])

@@ -66,7 +66,7 @@ class Changes:
 def list_changes(session: Session, where: ColumnElement[bool], query: ChangeLogQuery) -> Changes:
     statement = select(ChangeEntry).where(where, ChangeEntry.is_routine.in_({False, query.routine}))
     found = page(session, statement, CHANGE_ORDER, query)
-    return Changes(items=[from_attributes(Change, each) for each in found.items], next=found.next)
+    return Changes(items=[from_attributes(Change, entry) for entry in found.items], next=found.next)
 
 
 def delete_expired_changes(session: Session) -> bool:

@@ -93,7 +93,9 @@ def _note_executed(state: ORMExecuteState) -> Result[Any] | None:
         return None
     statement = cast("Update", state.statement)
     keys = [column.name for column in mapper.primary_key]
-    names = {name for each in _WATCHES[mapper.class_] for name in (*keys, each.key, *each.columns)}
+    names = {
+        name for watch in _WATCHES[mapper.class_] for name in (*keys, watch.key, *watch.columns)
+    }
     columns = [
         column if column.name == name else column.label(name)
         for name, column in mapper.columns.items()

@@ -86,7 +86,7 @@ class CreateResult(Generic[Item]):
 
 def compared_fields(request: Any, *, without: Sequence[str] = ()) -> list[str]:
     """Return the fields of a request, or of its class, other than `id` and those in `without`."""
-    return [each.name for each in fields(request) if each.name not in ("id", *without)]
+    return [field.name for field in fields(request) if field.name not in ("id", *without)]
 
 
 def sent_values(request: Any) -> dict[str, Any]:
@@ -95,10 +95,10 @@ def sent_values(request: Any) -> dict[str, Any]:
     Defaults and empty lists are left out, so that a new optional field changes no stored digest.
     """
     values = {}
-    for each in fields(request):
-        value = getattr(request, each.name)
-        if each.name != "id" and value not in (each.default, []):
-            values[each.name] = value.timestamp() if isinstance(value, datetime) else value
+    for field in fields(request):
+        value = getattr(request, field.name)
+        if field.name != "id" and value not in (field.default, []):
+            values[field.name] = value.timestamp() if isinstance(value, datetime) else value
     return values
 
 
@@ -188,8 +188,8 @@ def create_all(
         if problem is None:
             valid.setdefault(request.id, request)
     inserted = insert(list(valid.values()))
-    refused = {key: each for key, each in inserted.items() if isinstance(each, Problem)}
-    values = {key: each for key, each in inserted.items() if not isinstance(each, Problem)}
+    refused = {key: outcome for key, outcome in inserted.items() if isinstance(outcome, Problem)}
+    values = {key: outcome for key, outcome in inserted.items() if not isinstance(outcome, Problem)}
     new = set(values)
     if uninserted_ids := {request.id for request in requests} - new:
         values |= stored(uninserted_ids)

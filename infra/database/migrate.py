@@ -132,7 +132,7 @@ def _state(revision: str | None, part: str, service: str) -> str:
 def _revisions(part: str, service: str) -> tuple[str, ...]:
     """Return all migration revisions in this release, newest first."""
     script = ScriptDirectory.from_config(_config(part, service))
-    return tuple(each.revision for each in script.walk_revisions())
+    return tuple(migration.revision for migration in script.walk_revisions())
 
 
 def _config(part: str, service: str) -> AlembicConfig:

@@ -71,15 +71,15 @@ def page_of_items(items: Iterable[Item], key: Key, paging: Paging) -> Page[Item]
         return [getattr(item, str(column.key)) for column in key]
 
     last = [] if paging.cursor is None else _decode(paging.cursor, key)
-    return _cut(sorted((each for each in items if values(each) > last), key=values), key, paging)
+    return _cut(sorted((item for item in items if values(item) > last), key=values), key, paging)
 
 
 def merge_pages(pages: Sequence[Page[Item]], key: Key, paging: Paging) -> Page[Item]:
     """Combine descending pages that several tables returned for the same `key` and `paging`."""
-    rows = [item for each in pages for item in each.items]
+    rows = [item for partial_page in pages for item in partial_page.items]
     rows.sort(key=attrgetter(*(str(column.key) for column in key)), reverse=True)
     items = rows[: paging.limit]
-    has_more = len(rows) > len(items) or any(each.next for each in pages)
+    has_more = len(rows) > len(items) or any(partial_page.next for partial_page in pages)
     return Page(items, _encode(items[-1], key) if has_more else None)
 
 

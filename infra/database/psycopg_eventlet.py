@@ -72,7 +72,10 @@ def _look_up(host: str) -> list[str]:
     if host.startswith(("/", "@")):  # A Unix socket.
         return [""]
     with suppress(OSError), eventlet.Timeout(LOOKUP_TIMEOUT_SECONDS, False):
-        return [str(each[4][0]) for each in socket.getaddrinfo(host, 0, type=socket.SOCK_STREAM)]
+        return [
+            str(address_info[4][0])
+            for address_info in socket.getaddrinfo(host, 0, type=socket.SOCK_STREAM)
+        ]
     return []
 
 

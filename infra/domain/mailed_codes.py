@@ -115,8 +115,10 @@ def clean_address(pasted: str) -> str:
 
     Dashes become hyphens. A space between two words is kept, because the first may be a name.
     """
-    kept = (each for each in pasted if unicodedata.category(each) != "Cf")
-    hyphenated = "".join("-" if unicodedata.category(each) == "Pd" else each for each in kept)
+    kept = (character for character in pasted if unicodedata.category(character) != "Cf")
+    hyphenated = "".join(
+        "-" if unicodedata.category(character) == "Pd" else character for character in kept
+    )
     return re.sub(r"\s*([@.])\s*", r"\1", hyphenated).strip()
 
 

@@ -75,7 +75,7 @@ class PictureResponse:
 def find_pictures(session: Session, owners: Iterable[Owner]) -> dict[Owner, PublicPicture]:
     """Return the pictures of those owners that have one."""
     owners = list(owners)
-    rows = session.scalars(select(Picture).where(Picture.id.in_({each.id for each in owners})))
+    rows = session.scalars(select(Picture).where(Picture.id.in_({owner.id for owner in owners})))
     stored = {(row.kind, row.id): row for row in rows}
     return {
         owner: PublicPicture(

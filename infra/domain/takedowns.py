@@ -19,7 +19,7 @@ class TakedownRequest:
 
 def is_removed(text: str | None) -> bool:
     """Return whether a text was taken down, perhaps while another language was the default."""
-    return any(text == each["takedowns"]["removed"] for each in CATALOGUES.values())
+    return any(text == catalogue["takedowns"]["removed"] for catalogue in CATALOGUES.values())
 
 
 def check_not_removed(text: str | None) -> None:

@@ -38,7 +38,7 @@ def announce_changes(
     A column is shown if `response` has a field of its name, or if it is in `also`. Rows where
     `unless` is true are never announced. Turn off `inserts` if another event announces new rows.
     """
-    shown = [each.name for each in fields(response) if each.name in inspect(model).columns]
+    shown = [field.name for field in fields(response) if field.name in inspect(model).columns]
     track_changes(model, model.id, *shown, *also, inserts=inserts)
     _EVENTS[model] = event_of, unless
 
@@ -59,4 +59,6 @@ def _publish_changes(session: Session) -> None:
                 secret.update(
                     session.scalars(select(model.id).where(model.id.in_(part), is_secret))
                 )
-            outbox.append(session, *(event_of(each) for each in part if each not in secret))
+            outbox.append(
+                session, *(event_of(record_id) for record_id in part if record_id not in secret)
+            )

@@ -163,9 +163,9 @@ def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) 
     if not (letter_ids := set(session.scalars(query))):
         return set()
     return {
-        each.position
-        for each in entries
-        if _id_of(subscription, each.body, each.name) in letter_ids
+        entry.position
+        for entry in entries
+        if _id_of(subscription, entry.body, entry.name) in letter_ids
     }
 
 
@@ -226,7 +226,7 @@ def discard(
         for row in session.execute(removals.where(DeadLetter.type.in_(REMOVAL_EVENTS)))
         if isinstance(read(row.body, row.type), Event)
     }
-    ids = [each for each in ids if each not in kept]
+    ids = [dead_letter_id for dead_letter_id in ids if dead_letter_id not in kept]
     events: list[Event[Any]] = []
     for start in range(0, len(ids), BATCH_SIZE):
         batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])

@@ -22,7 +22,9 @@ def loader_of(cls: type[Any]) -> Callable[[Mapping[str, Any]], Any]:
     It gives the same results and errors as marshmallow, and ignores unknown fields.
     """
     schema = schema_of(cls, ignore_unknown=True)
-    known = [(name, each.data_key or name, _cached(each)) for name, each in schema.fields.items()]
+    known = [
+        (name, field.data_key or name, _cached(field)) for name, field in schema.fields.items()
+    ]
 
     def load(data: Mapping[str, Any]) -> Any:
         try:

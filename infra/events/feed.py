@@ -127,7 +127,11 @@ def select_names(
     """
     if granted_types is None:
         return names
-    granted = {routing_key(each) for each in granted_types if each.startswith(f"{source}.")}
+    granted = {
+        routing_key(event_type)
+        for event_type in granted_types
+        if event_type.startswith(f"{source}.")
+    }
     if not granted:
         raise Forbidden(f"The token grants no event of {source}. Ask the operator for access.")
     if not granted.issuperset(names or ()):

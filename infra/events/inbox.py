@@ -182,7 +182,7 @@ def _blocks_of(
 ) -> dict[Key, bytes]:
     """Return the stored bitmaps that cover these positions, without locking them."""
     source, epoch = feed
-    first, last = ((each - 1) // BLOCK_POSITIONS for each in (positions[0], positions[-1]))
+    first, last = ((position - 1) // BLOCK_POSITIONS for position in (positions[0], positions[-1]))
     chosen = {"subscription": subscription, "source": source, "epoch": epoch}
     rows = session.execute(BLOCKS_BETWEEN, {**chosen, "first": first, "last": last})
     return {(source, epoch, row.block): row.bits for row in rows}

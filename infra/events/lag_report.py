@@ -98,7 +98,7 @@ class LagReport:
             # A remote feed has logged its outage. A local one is missing until its service starts.
             return SourceLag(source)
         unread = max(0, last.head - last.next)
-        count = sum(len(each.unhandled) for each in pages) + unread + last.pending
+        count = sum(len(page.unhandled) for page in pages) + unread + last.pending
         return SourceLag(source, last.head, first.handled_until, count, seconds)
 
     def _cursor(self, source: str) -> Cursor:

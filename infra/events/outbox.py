@@ -91,7 +91,7 @@ def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None
 
     for key in (APPENDED, CHANGED):
         if noted := session.info.get(key):
-            noted[:] = [each for each in noted if not is_undone(each[0])]
+            noted[:] = [note for note in noted if not is_undone(note[0])]
 
 
 @listens_for(Session, "after_commit")

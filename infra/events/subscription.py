@@ -88,7 +88,9 @@ class Subscription:
 
     def process_feed(self, source: str, entries: Sequence[Entry]) -> list[Event[Any]]:
         """Decode and handle events from the feed of `source`, and return those that took effect."""
-        return self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
+        return self.handle(
+            [self.read(entry.body, type_of(source, entry.name)) for entry in entries]
+        )
 
     def process_suspects(self, source: str, entries: Sequence[Entry]) -> None:
         """Handle events from the feed of `source` one by one, because one may crash the process.
@@ -206,9 +208,9 @@ class Subscription:
             log.info("duplicates_skipped", count=duplicates, **batch)
         for event_type, events in new.items():
             # An anonymous event has no correlation id, and the log must not say when it came.
-            if not any(each.correlation_id for each in events):
+            if not any(event.correlation_id for event in events):
                 continue
-            recent_ids = [each.correlation_id for each in events if each.time >= since]
+            recent_ids = [event.correlation_id for event in events if event.time >= since]
             for count, ids in split_into_lines(recent_ids, len(events)):
                 log.info(
                     "events_handled", type=event_type, count=count, **batch, correlation_ids=ids

@@ -89,7 +89,7 @@ def period(starts_at: datetime, ends_at: datetime) -> tuple[date, date]:
 
 def _time_zone(occasions: Sequence[Occasion], today: date) -> Timezone:
     """Build the time zone definition for the years that the calendar's entries span."""
-    days = [today, *(day for each in occasions for day in (each.starts, each.ends))]
+    days = [today, *(day for occasion in occasions for day in (occasion.starts, occasion.ends))]
     years = [day.year for day in days]
     return _time_zone_in(min(years), max(years))
 

@@ -9,7 +9,7 @@ from PIL.JpegImagePlugin import JpegImageFile
 from PIL.PngImagePlugin import PngImageFile
 from PIL.WebPImagePlugin import WebPImageFile
 
-FORMATS = [str(each.format) for each in (JpegImageFile, PngImageFile, WebPImageFile)]
+FORMATS = [str(image_class.format) for image_class in (JpegImageFile, PngImageFile, WebPImageFile)]
 """Pillow can read dozens of other formats, whose decoders must not see uploaded files."""
 
 MAX_PIXELS = 13_000_000

@@ -80,7 +80,9 @@ def _mark_urls(text: str) -> str:
 def _parse(text: str) -> list[Token]:
     text = DIVIDER.sub(r"\\", _mark_urls(text))
     tokens = MARKDOWN.parse(text)
-    levels = (each.level for token in tokens for each in (token, *(token.children or ())))
+    levels = (
+        nested_token.level for token in tokens for nested_token in (token, *(token.children or ()))
+    )
     return FLAT_MARKDOWN.parse(text) if max(levels, default=0) > MAX_LEVEL else tokens
 
 

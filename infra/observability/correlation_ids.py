@@ -26,7 +26,9 @@ def split_into_lines(
     The counts add up to `total`, because the first line also counts the events without an id.
     """
     # Another system may have published a correlation id that is not a string.
-    events_by_id = Counter([each for each in correlation_ids if type(each) is str])
+    events_by_id = Counter(
+        [correlation_id for correlation_id in correlation_ids if type(correlation_id) is str]
+    )
     ids, counts = list(events_by_id), list(events_by_id.values())
     unlisted = total - sum(counts)
     for start in range(0, len(ids) or 1, IDS_PER_LINE):

@@ -32,7 +32,7 @@ def format_traceback(error: BaseException | None) -> str:
 
 def _codes(error: object) -> str:
     codes = [getattr(error, name, None) for name in ("pgcode", "sqlite_errorname", "errno")]
-    return "".join(f" [{each}]" for each in (*codes, _constraint(error)) if each)
+    return "".join(f" [{code}]" for code in (*codes, _constraint(error)) if code)
 
 
 def _constraint(error: object) -> str | None:

@@ -253,13 +253,13 @@ def is_any_down() -> bool:
 
 def list_current(service: str, shortage: Shortage | None = None) -> list[Outage]:
     """List a service's outages. Its database's `shortage` counts even if no work fails now."""
-    current = [outage for each in list(_down) if (outage := each.describe_for(service))]
+    current = [outage for dependency in list(_down) if (outage := dependency.describe_for(service))]
     if shortage is None:
         return current
     seconds = int(time.monotonic() - shortage.since)
     remedy = "Give the database more disk space. The next stored change ends this outage."
     lack = Outage("database", shortage.error, remedy, seconds, is_lasting=True)
-    return [lack, *(each for each in current if each.down != lack.down)]
+    return [lack, *(other_outage for other_outage in current if other_outage.down != lack.down)]
 
 
 def log_reminders() -> None:

@@ -169,7 +169,7 @@ def _roles(programme: Programme) -> Iterator[Fault]:
         if key in BUILT_IN_ROLES:
             yield Fault(f"roles.{key}", "Samtal has a role with this key. Choose another key.")
         for spelling in sorted(
-            {each.casefold() for each in (*role.name.values(), *role.spellings)}
+            {role_name.casefold() for role_name in (*role.name.values(), *role.spellings)}
         ):
             if (owner := owners.setdefault(spelling, key)) != key:
                 message = f'"{spelling}" also means roles.{owner}. Give each role its own names.'

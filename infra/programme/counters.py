@@ -120,7 +120,9 @@ FIGURE_MEASURES = (
 
 def available_counts(programme: Programme) -> list[str]:
     """Return everything that this programme's goals can count, such as `conversations.door`."""
-    pairs = [(name, part) for name, each in COUNTERS.items() for part in each.parts(programme)]
+    pairs = [
+        (name, part) for name, counter in COUNTERS.items() for part in counter.parts(programme)
+    ]
     return [name if part == TOTAL else f"{name}.{part}" for name, part in pairs]
 
 

@@ -156,7 +156,7 @@ def _load(folder: Path, file: str, cls: type[Loaded], values: Any, key: str = ""
     try:
         loaded: Loaded = schema.load(values)
     except ValidationError as error:
-        faults = [Fault(*each, file) for each in explain(error.messages, schema, key)]
+        faults = [Fault(*explanation, file) for explanation in explain(error.messages, schema, key)]
         raise ProgrammeError(folder, faults) from None
     return loaded
 

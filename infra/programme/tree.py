@@ -92,7 +92,11 @@ class Tree:
 
     def branch_of(self, code: str) -> str | None:
         """Return the branch that a unit is or belongs to, if any. Raises Invalid if unknown."""
-        branches = (each for each in self.path(code) if self.check_known(each).kind == "branch")
+        branches = (
+            unit_code
+            for unit_code in self.path(code)
+            if self.check_known(unit_code).kind == "branch"
+        )
         return next(branches, None)
 
     def branch_units(self, code: str) -> list[str]:

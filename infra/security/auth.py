@@ -109,12 +109,14 @@ class Tokens:
         except (jwt.PyJWTError, OverflowError, OSError, ValueError, KeyError, TypeError) as error:
             raise Unauthorized("The token is not valid.") from error
         texts = (unit, scope, sources or "", resource or "", claims.get("events", ""))
-        if not all(isinstance(each, str) for each in texts):
+        if not all(isinstance(text, str) for text in texts):
             raise Unauthorized("The token is not valid.")
         scopes = scope.split()
         return Caller(
             subject,
-            frozenset(scopes).union(*(INCLUDED_SCOPES.get(each, ()) for each in scopes)),
+            frozenset(scopes).union(
+                *(INCLUDED_SCOPES.get(granted_scope, ()) for granted_scope in scopes)
+            ),
             unit,
             float(claims["exp"]),
             None if sources is None else frozenset(sources.split()),

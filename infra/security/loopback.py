@@ -23,7 +23,7 @@ class HostHeader:
     @property
     def is_loopback(self) -> bool:
         """Whether the request was sent to a loopback host without passing through a proxy."""
-        if any(getattr(self, each.name) for each in fields(HostHeader) if each.name != "host"):
+        if any(getattr(self, field.name) for field in fields(HostHeader) if field.name != "host"):
             return False
         try:
             return urlsplit(f"//{self.host}").hostname in LOOPBACK
@@ -38,5 +38,5 @@ def is_local_demo(settings: Config, headers: HostHeader) -> bool:
     the published port instead. The demo's own gateway adds none of a proxy's headers.
     """
     listeners = (HostHeader(host=settings.listen_address(name)) for name in SERVICES)
-    is_private = is_compose_demo() or all(each.is_loopback for each in listeners)
+    is_private = is_compose_demo() or all(listener.is_loopback for listener in listeners)
     return settings.is_demo and is_private and headers.is_loopback

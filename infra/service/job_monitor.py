@@ -114,16 +114,16 @@ class JobMonitor(Provider):
             self._read_at = time.monotonic()
             return
         self._read_at = -math.inf
-        failed_at = {each.job: each.failed_at for each in stored}
+        failed_at = {stored_fault.job: stored_fault.failed_at for stored_fault in stored}
         for row in rows:
             # Another replica may have stored a later failure.
             row["failed_at"] = max(row["failed_at"], failed_at.get(row["job"], row["failed_at"]))
         with database.transaction() as session:
             session.info[BACKGROUND] = session.info[UNCHANGED] = True
             upsert_all(session, JobFault, rows, "state", "error", "failed_at", "renewed_at")
-            for each in stored:
-                if now - each.renewed_at >= ABANDONED:
-                    self._delete_or_retry(session, each)
+            for stored_fault in stored:
+                if now - stored_fault.renewed_at >= ABANDONED:
+                    self._delete_or_retry(session, stored_fault)
 
     def _delete_or_retry(self, session: Session, fault: JobFault) -> None:
         """Delete an abandoned fault if the job has since succeeded here, or make the job due."""

@@ -65,7 +65,10 @@ class TokenRevocations(Service):
     @event_handler("access", "tokens_revoked")
     def revoke_tokens(self, session: Session, events: list[Event[RevokedTokens]]) -> None:
         revocations = [event.data for event in events]
-        _store(session, ((str(each.member_id), each.revoked_at) for each in revocations))
+        _store(
+            session,
+            ((str(revocation.member_id), revocation.revoked_at) for revocation in revocations),
+        )
         self.revoke_link_tokens(session, revocations)
 
     @event_handler("access", "connection_tokens_revoked")

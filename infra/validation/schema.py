@@ -112,10 +112,10 @@ def schema_of(cls: type[Any], *, ignore_unknown: bool = False) -> Schema:
 def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     hints = get_type_hints(cls, include_extras=True)
     declared = {}
-    for each in dataclass_fields(cls):
-        field = declared[each.name] = _field_of(hints[each.name], ignore_unknown)
-        default = each.default if _has_own_default(cls, each.name) else MISSING
-        field.required = default is MISSING and each.default_factory is MISSING
+    for attribute in dataclass_fields(cls):
+        field = declared[attribute.name] = _field_of(hints[attribute.name], ignore_unknown)
+        default = attribute.default if _has_own_default(cls, attribute.name) else MISSING
+        field.required = default is MISSING and attribute.default_factory is MISSING
         # The dataclass fills in its defaults. This only shows them in OpenAPI.
         if default is not MISSING and default is not None:
             field.load_default = default
@@ -136,10 +136,12 @@ def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     """Build the marshmallow field for a type hint, using its annotated field and validators."""
     origin, arguments = get_origin(hint), get_args(hint)
     if origin is Annotated:
-        annotated = [each for each in arguments[1:] if isinstance(each, fields.Field)]
+        annotated = [argument for argument in arguments[1:] if isinstance(argument, fields.Field)]
         if any(
-            each.required or each.allow_none or each.load_default is not missing
-            for each in annotated
+            annotated_field.required
+            or annotated_field.allow_none
+            or annotated_field.load_default is not missing
+            for annotated_field in annotated
         ):
             raise TypeError("Use a default and `| None`, not required, load_default or allow_none.")
         # An alias shares its field among all its uses.
@@ -156,7 +158,7 @@ def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
 
 def _without_none(hint: Any) -> Any:
     """Return X for `X | None`, and None for any other type."""
-    others = [each for each in get_args(hint) if each is not NoneType]
+    others = [argument for argument in get_args(hint) if argument is not NoneType]
     return others[0] if get_origin(hint) in (Union, UnionType) and len(others) == 1 else None
 
 
@@ -167,7 +169,7 @@ def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     if origin in (list, Sequence):
         return fields.List(_field_of(arguments[0], ignore_unknown))
     if origin in (dict, Mapping):
-        return fields.Dict(*(_field_of(each, ignore_unknown) for each in arguments))
+        return fields.Dict(*(_field_of(argument, ignore_unknown) for argument in arguments))
     if isinstance(hint, type) and is_dataclass(hint):
         return fields.Nested(schema_of(hint, ignore_unknown=ignore_unknown))
     if hint not in PLAIN_FIELDS:
@@ -189,8 +191,10 @@ def _limit_cost(field: fields.Field[Any], *, takes_turns: bool) -> None:
         kind, inner_fields = dict, [field.key_field, field.value_field]
     for inner in filter(None, inner_fields):
         _limit_cost(inner, takes_turns=takes_turns)
-    lengths = [each for each in field.validators if isinstance(each, validate.Length)]
-    checks = [_length_check(kind, each) for each in lengths]
+    lengths = [
+        validator for validator in field.validators if isinstance(validator, validate.Length)
+    ]
+    checks = [_length_check(kind, length) for length in lengths]
     field.pre_load = [*checks, *([_take_turn] if takes_turns else []), *field.pre_load]
 
 

@@ -45,5 +45,5 @@ def _load_rows(session: Session) -> dict[str, Connection | Webhook]:
 
 
 def _fingerprint(row: Connection | Webhook) -> str:
-    names = [each.name for each in row.__table__.columns if each.name != "last_used_at"]
+    names = [column.name for column in row.__table__.columns if column.name != "last_used_at"]
     return sha256(repr([getattr(row, name) for name in names]).encode()).hexdigest()

@@ -106,7 +106,7 @@ def _without_foreign_keys(target: Connection) -> Iterator[None]:
 def _copy_table(source: sqlite3.Connection, target: Connection, name: str) -> None:
     # This list leaves out generated columns, which PostgreSQL computes itself.
     names = [row[0] for row in source.execute("SELECT name FROM pragma_table_info(?)", [name])]
-    quoted = ", ".join(f'"{each}"' for each in names)
+    quoted = ", ".join(f'"{column_name}"' for column_name in names)
     rows = source.execute(f'SELECT {quoted} FROM "{name}"')  # noqa: S608
     copy = table(name, *map(column, names))
     # Delete the rows that migrations inserted. Append-only tables refuse DELETE, but are empty.

@@ -88,7 +88,7 @@ def _list_files(folder: Path, name_format: str) -> list[tuple[datetime, Path]]:
         with suppress(ValueError):
             files.append((datetime.strptime(path.name, name_format).replace(tzinfo=UTC), path))
     # Ignore files dated in the future, which would otherwise count as tonight's backup.
-    return sorted(each for each in files if each[0] <= clock.now())
+    return sorted(dated_file for dated_file in files if dated_file[0] <= clock.now())
 
 
 def last_night() -> datetime:

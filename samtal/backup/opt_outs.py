@@ -35,7 +35,9 @@ def read_recorded(settings: Config) -> Saved:
     query = select(OptOut).where(OptOut.channel.in_(RECORDED_CHANNELS))
     with open_database(settings, "membership") as database, database.read_only() as session:
         rows = session.scalars(query)
-        return [(str(each.member_id), each.channel, str(each.recorded_at)) for each in rows]
+        return [
+            (str(opt_out.member_id), opt_out.channel, str(opt_out.recorded_at)) for opt_out in rows
+        ]
 
 
 def read_choices(settings: Config) -> Saved | None:
@@ -49,7 +51,7 @@ def read_choices(settings: Config) -> Saved | None:
                 ids = {person_id}
                 if person_id in targets:  # The backup may know them as a duplicate or a prospect.
                     ids = with_duplicates(session, MergedPerson, ids)
-                saved += [(str(each), name, str(changed_at)) for each in ids]
+                saved += [(str(known_id), name, str(changed_at)) for known_id in ids]
             return saved
     except click.ClickException:
         return None
@@ -61,10 +63,12 @@ def reapply(settings: Config, recorded: Saved, choices: Saved) -> None:
     prospects = select(Prospect.id).where(Prospect.personal.is_not(None))
     with open_database(settings, "membership") as database, database.transaction() as session:
         people = set(session.scalars(members.union(prospects)))
-        for each in _parse(recorded, people):
-            stored = session.get(OptOut, (each.member_id, each.channel))
-            if stored is None or stored.recorded_at < each.recorded_at:
-                record_opt_outs(session, [(each.member_id, each.channel)], each.recorded_at)
+        for opt_out in _parse(recorded, people):
+            stored = session.get(OptOut, (opt_out.member_id, opt_out.channel))
+            if stored is None or stored.recorded_at < opt_out.recorded_at:
+                record_opt_outs(
+                    session, [(opt_out.member_id, opt_out.channel)], opt_out.recorded_at
+                )
     with open_database(settings, "mail") as database, database.transaction() as session:
         for chunk in in_chunks(_parse(choices, people), CHOICES_PER_BATCH):
             apply_opt_outs(session, chunk)
@@ -72,7 +76,9 @@ def reapply(settings: Config, recorded: Saved, choices: Saved) -> None:
 
 def _parse(saved: Saved, people: set[UUID]) -> list[OptOutData]:
     return [
-        OptOutData(member_id=UUID(each), channel=channel, recorded_at=datetime.fromisoformat(at))
-        for each, channel, at in saved
-        if UUID(each) in people
+        OptOutData(
+            member_id=UUID(person_id), channel=channel, recorded_at=datetime.fromisoformat(at)
+        )
+        for person_id, channel, at in saved
+        if UUID(person_id) in people
     ]

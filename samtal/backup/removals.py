@@ -116,26 +116,28 @@ def _read(settings: Config) -> Removals:
             backed_up_at=head.backed_up_at.isoformat() if head.backed_up_at else None,
             restored_at=head.restored_at.isoformat() if head.restored_at else None,
             members={
-                str(each): (str(member.left_on), member.departure_reason)
+                str(merged_id): (str(member.left_on), member.departure_reason)
                 for member in session.execute(erased).all()
-                for each in merged_ids_of(session, member.id)
+                for merged_id in merged_ids_of(session, member.id)
             },
             indexes=[
                 (
-                    str(each.id),
-                    each.blind_index.hex(),
-                    str(each.new_from),
-                    each.unit,
-                    each.identified_by,
-                    each.was_pseudonymised,
+                    str(erased_index.id),
+                    erased_index.blind_index.hex(),
+                    str(erased_index.new_from),
+                    erased_index.unit,
+                    erased_index.identified_by,
+                    erased_index.was_pseudonymised,
                 )
-                for each in session.scalars(select(ErasedIndex))
+                for erased_index in session.scalars(select(ErasedIndex))
             ],
             index_keys=index_keys.decode() if index_keys else None,
-            prospects=[str(each) for each in session.scalars(prospects)],
-            signatures=[str(each) for each in session.scalars(select(Signature.id))],
+            prospects=[str(prospect_id) for prospect_id in session.scalars(prospects)],
+            signatures=[
+                str(signature_id) for signature_id in session.scalars(select(Signature.id))
+            ],
             pictures=_list_pictures(settings),
-            valid_keys=[str(each) for each in keys],
+            valid_keys=[str(key_id) for key_id in keys],
             connections=fingerprints,
             recorded_opt_outs=opt_outs.read_recorded(settings),
             choices=opt_outs.read_choices(settings),
@@ -152,16 +154,16 @@ def _list_pictures(settings: Config) -> dict[str, dict[str, str]]:
             database.read_only() as session,
         ):
             rows = session.execute(select(Picture.id, Picture.version))
-            pictures[service] = {str(each.id): each.version for each in rows}
+            pictures[service] = {str(picture.id): picture.version for picture in rows}
     return pictures
 
 
 def _delete_pictures(settings: Config, service: str, kept: dict[str, str]) -> None:
     """Delete the pictures that were removed or replaced after the backup."""
     with open_database(settings, service) as database, database.transaction() as session:
-        for each in session.execute(select(Picture.id, Picture.version)).all():
-            if kept.get(str(each.id)) != each.version:
-                session.execute(delete(Picture).filter_by(id=each.id))
+        for picture in session.execute(select(Picture.id, Picture.version)).all():
+            if kept.get(str(picture.id)) != picture.version:
+                session.execute(delete(Picture).filter_by(id=picture.id))
 
 
 def reapply(settings: Config, taken_at: datetime) -> str:
@@ -288,8 +290,8 @@ def _keep_out(session: Session, removals: Removals, hasher: BlindIndex | None) -
 def _erase_prospects(session: Session, vault: Vault, removals: Removals) -> int:
     stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
     ids = set(stored) & set(map(UUID, removals["prospects"]))
-    for each in ids:
-        erase_prospect(session, vault, session.get_one(Prospect, each))
+    for prospect_id in ids:
+        erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
     return len(ids)
 
 

@@ -205,8 +205,10 @@ def _restore_subscribers(settings: Config, file: ZipFile) -> None:
         )
     with open_database(settings, "access") as database, database.read_only() as session:
         allowed = {
-            each.name: Grant.of_connection(each.scopes.split(), each.events.split())
-            for each in session.scalars(select(Connection).filter_by(suspended_at=None))
+            connection.name: Grant.of_connection(
+                connection.scopes.split(), connection.events.split()
+            )
+            for connection in session.scalars(select(Connection).filter_by(suspended_at=None))
         }
     saved = json.loads(file.read(archive.SUBSCRIBERS))
     for name in subscribers.restore(ManagementApi(settings), saved, allowed):

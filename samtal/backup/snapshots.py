@@ -21,7 +21,10 @@ SQLITE_LOCK_TIMEOUT_MS = 100
 def open_snapshots(databases: Sequence[Database]) -> Iterator[dict[str, Connection]]:
     """Yield a connection per database. Writes pause only until all the snapshots have begun."""
     with ExitStack() as stack:
-        readers = {each.service: stack.enter_context(each.engine.connect()) for each in databases}
+        readers = {
+            database.service: stack.enter_context(database.engine.connect())
+            for database in databases
+        }
         with _lock_all(list(databases)):
             for reader in readers.values():
                 begin_snapshot(reader)

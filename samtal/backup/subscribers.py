@@ -24,10 +24,14 @@ def export(management: ManagementApi) -> Definitions:
     """
     everything = management.get("definitions")
     saved = {
-        kind: [each for each in everything.get(kind, []) if each["vhost"] == management.vhost]
+        kind: [
+            definition
+            for definition in everything.get(kind, [])
+            if definition["vhost"] == management.vhost
+        ]
         for kind in IN_VHOST
     }
-    names = {each["user"] for each in saved["permissions"]} - RESERVED_NAMES
+    names = {permission["user"] for permission in saved["permissions"]} - RESERVED_NAMES
     saved["users"] = [
         user
         for user in everything["users"]
@@ -35,10 +39,12 @@ def export(management: ManagementApi) -> Definitions:
     ]
     names = {user["name"] for user in saved["users"]}
     for kind in ("permissions", "topic_permissions"):
-        saved[kind] = [each for each in saved[kind] if each["user"] in names]
-    saved["queues"] = [each for each in saved["queues"] if _is_subscriber_queue(each["name"])]
+        saved[kind] = [permission for permission in saved[kind] if permission["user"] in names]
+    saved["queues"] = [queue for queue in saved["queues"] if _is_subscriber_queue(queue["name"])]
     saved["exchanges"] = [
-        each for each in saved["exchanges"] if not re.search(users.STANDALONE_REPLIES, each["name"])
+        exchange
+        for exchange in saved["exchanges"]
+        if not re.search(users.STANDALONE_REPLIES, exchange["name"])
     ]
     saved["bindings"] = _connecting(saved)
     return saved
@@ -61,7 +67,8 @@ def restore(
     for name in [*present, *outdated]:
         saved = _without(saved, name)
     definitions = {
-        kind: [{**each, "vhost": management.vhost} for each in saved[kind]] for kind in IN_VHOST
+        kind: [{**definition, "vhost": management.vhost} for definition in saved[kind]]
+        for kind in IN_VHOST
     }
     # A user who still exists keeps the current password.
     existing = {user["name"] for user in management.get("users")}
@@ -79,15 +86,19 @@ def delete_service_queues(management: ManagementApi) -> None:
 def _without(saved: Definitions, name: str) -> Definitions:
     """Return the definitions without one subscriber and everything that it owns."""
     rest = {
-        "users": [each for each in saved["users"] if each["name"] != name],
-        "policies": [each for each in saved["policies"] if each["name"] != POLICY_PREFIX + name],
+        "users": [user for user in saved["users"] if user["name"] != name],
+        "policies": [
+            policy for policy in saved["policies"] if policy["name"] != POLICY_PREFIX + name
+        ],
         "bindings": saved["bindings"],
     }
     for kind in ("permissions", "topic_permissions"):
-        rest[kind] = [each for each in saved[kind] if each["user"] != name]
+        rest[kind] = [permission for permission in saved[kind] if permission["user"] != name]
     for kind in ("queues", "exchanges"):
         rest[kind] = [
-            each for each in saved[kind] if not re.search(users.owned_by(name), each["name"])
+            definition
+            for definition in saved[kind]
+            if not re.search(users.owned_by(name), definition["name"])
         ]
     return rest | {"bindings": _connecting(rest)}
 
@@ -95,13 +106,14 @@ def _without(saved: Definitions, name: str) -> Definitions:
 def _connecting(definitions: Definitions) -> list[dict[str, Any]]:
     """Return the bindings whose source and destination are both in the definitions."""
     names = {
-        kind: {each["name"] for each in definitions[f"{kind}s"]} for kind in ("queue", "exchange")
+        kind: {definition["name"] for definition in definitions[f"{kind}s"]}
+        for kind in ("queue", "exchange")
     }
     return [
-        each
-        for each in definitions["bindings"]
-        if each["source"] in names["exchange"]
-        and each["destination"] in names[each["destination_type"]]
+        binding
+        for binding in definitions["bindings"]
+        if binding["source"] in names["exchange"]
+        and binding["destination"] in names[binding["destination_type"]]
     ]
 
 

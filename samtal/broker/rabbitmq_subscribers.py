@@ -85,7 +85,7 @@ def find_user(management: ManagementApi, name: str) -> dict[str, Any] | None:
     """Return the subscriber's RabbitMQ user, or None. Raises if a non-subscriber has the name."""
     # The exported definitions are sure to have the password's hash.
     everyone: list[dict[str, Any]] = management.get("definitions")["users"]
-    user = next((each for each in everyone if each["name"] == name), None)
+    user = next((candidate for candidate in everyone if candidate["name"] == name), None)
     if user and name not in load_limits(management):
         raise click.ClickException(f"{name} is a user with other permissions. Use another name.")
     if management.get("queues", management.vhost, name) and name not in load_limits(management):
@@ -115,7 +115,11 @@ def read_grants(definitions: Mapping[str, list[dict[str, Any]]]) -> dict[str, Gr
             continue
         # A user without topic permissions on a readable exchange may bind every key. This happens
         # when an exchange is recreated, because RabbitMQ 4 deletes its topic permissions with it.
-        keys = {each: ["#"] for each in EVENT_EXCHANGES if re.search(permissions["read"], each)}
+        keys = {
+            exchange: ["#"]
+            for exchange in EVENT_EXCHANGES
+            if re.search(permissions["read"], exchange)
+        }
         for topics in definitions["topic_permissions"]:
             if topics["user"] == name and topics["exchange"] in EVENT_EXCHANGES:
                 keys[topics["exchange"]] = users.names_in(topics["read"])
@@ -241,7 +245,7 @@ def _list_owned(management: ManagementApi, kind: str, subscriber: str) -> list[s
     Exclusive queues are left out: only their connection can use them, and they end with it.
     """
     return sorted(
-        each["name"]
-        for each in management.get(kind, management.vhost) or []
-        if re.search(users.owned_by(subscriber), each["name"]) and not each.get("exclusive")
+        resource["name"]
+        for resource in management.get(kind, management.vhost) or []
+        if re.search(users.owned_by(subscriber), resource["name"]) and not resource.get("exclusive")
     )

@@ -118,13 +118,15 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
     # A default user cannot bind at all, but its topic permissions still record what was granted.
     topics = []
     for source in SERVICES:
-        keys = sorted(routing_key(each) for each in events if each.startswith(f"{source}."))
+        keys = sorted(
+            routing_key(event_type) for event_type in events if event_type.startswith(f"{source}.")
+        )
         if keys:
             topics.append(Topics(exchange_of(source), write=NOTHING, read=_names(*keys)))
     if not is_trusted:
         return User(name, NOTHING, NOTHING, _names(name), topics)
     own = f"{owned_by(name)}|{STANDALONE_REPLIES}"
-    read = "|".join([own, *(_names(each.exchange) for each in topics)])
+    read = "|".join([own, *(_names(topic.exchange) for topic in topics)])
     calls = Topics(
         rpc_exchange_of(name),
         write=rf"^(?!({_any_of(SERVICES)})\.{INTERNAL_PREFIX})",
@@ -165,8 +167,15 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     external = [user.name for user in users if user.owns_exchanges]
     exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
     exchanges += [SPARE_RPC_EXCHANGE, *map(spare_queue_of, SERVICES)]
-    routes = [(rpc_exchange_of(name), each, RPC_EXCHANGE) for name in external for each in SERVICES]
-    routes += [(SPARE_RPC_EXCHANGE, each, spare_queue_of(each)) for each in SERVICES]
+    routes = [
+        (rpc_exchange_of(name), service_name, RPC_EXCHANGE)
+        for name in external
+        for service_name in SERVICES
+    ]
+    routes += [
+        (SPARE_RPC_EXCHANGE, service_name, spare_queue_of(service_name))
+        for service_name in SERVICES
+    ]
     return {
         **({"users": created} if created else {}),
         "vhosts": [{"name": vhost}],

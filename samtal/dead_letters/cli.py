@@ -67,7 +67,9 @@ def list_letters(
             letters += client.pages(service, "/dead-letters", **filters)
         except Unreachable as error:
             errors.append(error)
-    letters.sort(key=lambda each: datetime.fromisoformat(each["first_failed_at"]), reverse=True)
+    letters.sort(
+        key=lambda dead_letter: datetime.fromisoformat(dead_letter["first_failed_at"]), reverse=True
+    )
     try:
         in_broker = {} if settings.embedded else broker_queue.count_messages(settings, services)
     except click.ClickException as error:
@@ -77,8 +79,8 @@ def list_letters(
         _print_json(letters, limit, in_broker)
     elif letters or in_broker or not errors:
         _print_text(letters, limit, in_broker)
-    for each in errors:
-        each.show()
+    for service_error in errors:
+        service_error.show()
     if errors:
         sys.exit(1)
 

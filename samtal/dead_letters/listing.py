@@ -41,8 +41,10 @@ def group_letters(letters: Sequence[Letter]) -> list[Group]:
         key = (letter["subscription"], letter["type"], ID.sub("#", _error(letter)))
         alike.setdefault(key, []).append(letter)
     return [
-        Group(len(each), each[0]["subscription"], each[0]["type"], _error(each[0]), each[0]["id"])
-        for each in sorted(alike.values(), key=len, reverse=True)
+        Group(
+            len(group), group[0]["subscription"], group[0]["type"], _error(group[0]), group[0]["id"]
+        )
+        for group in sorted(alike.values(), key=len, reverse=True)
     ]
 
 
@@ -51,8 +53,8 @@ def print_letters(letters: Sequence[Letter], limit: int) -> None:
     groups = group_letters(letters)
     click.echo(f"{format_count(len(letters))}, by type and error:")
     rows = [
-        (str(each.count), each.subscription, each.newest_id, _describe(each.type, each.error))
-        for each in groups[:MAX_PRINTED_GROUPS]
+        (str(group.count), group.subscription, group.newest_id, _describe(group.type, group.error))
+        for group in groups[:MAX_PRINTED_GROUPS]
     ]
     _print_table(("Count", "Subscription", "Newest"), rows)
     if len(groups) > MAX_PRINTED_GROUPS:

@@ -75,7 +75,11 @@ WISHES = ("come", "come", "join", "come")
 
 def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
     """Return each branch's number of activities. Most have none in the demo's first year."""
-    reporting = [each for each in plan.branches if year > plan.years[0] or each.code in FEATURED]
+    reporting = [
+        reporting_branch
+        for reporting_branch in plan.branches
+        if year > plan.years[0] or reporting_branch.code in FEATURED
+    ]
     return {branch: usual_count(plan, branch, year) for branch in reporting}
 
 
@@ -102,7 +106,7 @@ def generate(plan: Plan) -> list[Activity]:
             activities.append(Activity(activity_id, branch, _next(weekday, day), subject))
     # Only an activity that is over can be reported, so these are held by the day before the run.
     for branch, day in plan.recent_days(plan.day(-1)).items():
-        days = [each.day if each.branch is branch else date.max for each in activities]
+        days = [activity.day if activity.branch is branch else date.max for activity in activities]
         index = index_of_nearest(days, day)
         activities[index] = activities[index]._replace(day=day, subject=COFFEE._replace(hour=14))
     # The party always has an activity to show on 2 January.
@@ -177,8 +181,12 @@ def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) ->
     staying = [member for member in members if not member.left_on]
     path = f"/activities/{activity.id}/signups"
     return [
-        Request("campaign", path, {"id": plan.id("sign-up", activity.id, each), "member_id": each})
-        for each in _draw_members(plan.random("sign-ups", activity.id), staying, on, usual)
+        Request(
+            "campaign",
+            path,
+            {"id": plan.id("sign-up", activity.id, member_id), "member_id": member_id},
+        )
+        for member_id in _draw_members(plan.random("sign-ups", activity.id), staying, on, usual)
     ]
 
 

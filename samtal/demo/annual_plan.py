@@ -19,7 +19,9 @@ SEASONS = {
 }
 """The periods in which the annual plan schedules each kind of activity, as (month, day) pairs."""
 
-TEMPLATES = {each.kind: each for each in PROGRAMME.templates if each.kind in SEASONS}
+TEMPLATES = {
+    template.kind: template for template in PROGRAMME.templates if template.kind in SEASONS
+}
 
 
 def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:

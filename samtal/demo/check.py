@@ -125,7 +125,9 @@ def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Differ
     while True:
         for service in ("training", "membership", "metrics"):
             wait_for_events(client, service)
-        wrong = [each for year in plan.years for each in _board(client, expected, ROOT, year)]
+        wrong = [
+            difference for year in plan.years for difference in _board(client, expected, ROOT, year)
+        ]
         if wrong != last_wrong:
             last_wrong, changed_at = wrong, time.monotonic()
         if not wrong or time.monotonic() > min(changed_at + SETTLED_SECONDS, deadline):

@@ -62,7 +62,7 @@ def earlier_canvass_day(plan: Plan) -> date:
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
     total = ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS
     return plan.divide_by_size(
-        plan.scaled(total), seed=("talks", year), factor=lambda each: each.talking
+        plan.scaled(total), seed=("talks", year), factor=lambda profile: profile.talking
     )
 
 
@@ -110,10 +110,10 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEv
             branch: _split(rng, total, REPORT_SIZE if branch.is_demo else mean)
             for branch, total in yearly_totals(plan, year).items()
         }
-        counts = {branch: len(each) for branch, each in sizes.items()}
+        counts = {branch: len(report_sizes) for branch, report_sizes in sizes.items()}
         for day, branch, number in plan.schedule(counts, year, _talking_weight):
             arenas = [a for a in ARENAS if branch.profile.knocks_doors or a not in OUTDOORS]
-            (arena,) = rng.choices(arenas, [ARENAS[each] for each in arenas])
+            (arena,) = rng.choices(arenas, [ARENAS[candidate] for candidate in arenas])
             if arena == "door" and branch.is_demo and canvass_day(plan) <= day <= plan.started_on:
                 arena = "neighbourhood"  # The latest results at the doors are those of the canvass.
             size = sizes[branch][number]

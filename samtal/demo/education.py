@@ -91,8 +91,8 @@ def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryE
 def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
     expired_on = last_day_of_terms(plan) + timedelta(days=1)
     # A member with several roles counts once, in the unit of the role that started first.
-    latest_first = sorted(roles, key=lambda each: (each.started_on, each.id_in(plan)), reverse=True)
-    for held_role in {each.member.id: each for each in latest_first if each.is_elected}.values():
+    latest_first = sorted(roles, key=lambda role: (role.started_on, role.id_in(plan)), reverse=True)
+    for held_role in {role.member.id: role for role in latest_first if role.is_elected}.values():
         due = Count(f"{LEADERS}.due", held_role.started_on, held_role.path)
         yield _expect(held_role.started_on, due)
         yield _expect(expired_on, Count(due.name, expired_on, due.path, -1))
@@ -162,7 +162,7 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
 
     Only long-standing members enrol, so the statistics on training for new members are unchanged.
     """
-    not_enrolled = [each.id for each in members if not each.is_recruit and not each.left_on]
+    not_enrolled = [member.id for member in members if not member.is_recruit and not member.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:
         starts_at = datetime.combine(plan.working_day(offset), time(18), clock.TIME_ZONE)
         session_id = plan.id("own session", offset)

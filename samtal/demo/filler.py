@@ -56,7 +56,9 @@ class Filler:
 
     def fill(self, stages: Sequence[Stage]) -> None:
         tasks = [self._tasks(stage) for stage in stages]
-        self._progress.expect(sum(len(t.steps) * t.cost for each in tasks for t in each))
+        self._progress.expect(
+            sum(len(t.steps) * t.cost for stage_tasks in tasks for t in stage_tasks)
+        )
         pool = ThreadPoolExecutor(PARALLEL_REQUESTS)
         try:
             for stage, stage_tasks in zip(stages, tasks, strict=True):

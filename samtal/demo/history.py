@@ -37,7 +37,9 @@ def add_passkeys(client: Client) -> None:
     wait_for_events(client, "access")
     holders = client.pages("access", "/holders", unit=ROOT)
     uninvited = {
-        (UUID(each["member_id"]), each["unit"]) for each in holders if each["state"] == "uninvited"
+        (UUID(holder["member_id"]), holder["unit"])
+        for holder in holders
+        if holder["state"] == "uninvited"
     }
     now = clock.now()
     with open_database(client.settings, "access") as database, database.transaction() as session:

@@ -98,7 +98,9 @@ def generate(plan: Plan) -> list[Member]:
 
 def yearly_new_members(plan: Plan, year: int) -> dict[Branch, int]:
     total = plan.scaled(YEARLY_NEW_MEMBERS)
-    return plan.divide_by_size(total, seed=("joins", year), factor=lambda each: each.recruiting)
+    return plan.divide_by_size(
+        total, seed=("joins", year), factor=lambda profile: profile.recruiting
+    )
 
 
 def _joining_weight(day: date) -> float:
@@ -157,17 +159,21 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
         )
         if needs_email or number % 12:
             member.person["email"] = people.address_of(member.person["name"], number)
-    called = [each for each in members if each.branch.is_demo or each.joined_on > plan.day(-45)]
+    called = [
+        member for member in members if member.branch.is_demo or member.joined_on > plan.day(-45)
+    ]
     for member, phone in zip(called, people.FIXED_NUMBERS, strict=False):
         member.person["phone"] = phone
     # Few mobile numbers are reserved for fiction. Guests get the first ones and prospects the last.
-    in_demo = [each for each in called if each.branch.is_demo and each.joined_on <= plan.started_on]
-    newest = sorted(in_demo, key=lambda each: each.joined_on, reverse=True)
+    in_demo = [
+        member for member in called if member.branch.is_demo and member.joined_on <= plan.started_on
+    ]
+    newest = sorted(in_demo, key=lambda member: member.joined_on, reverse=True)
     for member, phone in zip(newest, people.MOBILE_NUMBERS[10:60], strict=False):
         member.person["phone"] = phone
     # Two people are registered twice, for the screen of duplicates.
     ordinary = [
-        each.person for each in members[ACTIVE_IN_DEMO : plan.demo.size] if not each.left_on
+        member.person for member in members[ACTIVE_IN_DEMO : plan.demo.size] if not member.left_on
     ]
     for first, second in zip(ordinary[:2], ordinary[2:], strict=False):
         second |= {key: first[key] for key in ("name", "birth_date")}

@@ -157,8 +157,13 @@ def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
                 district: {branch.code: parts[branch.code] for branch in branches}
                 for district, branches in plan.districts.items()
             }
-            sums = {district: sum(each.values()) for district, each in shares.items()}
-            steps = [_parts(key, year, unit, each) for unit, each in {ROOT: sums, **shares}.items()]
+            sums = {
+                district: sum(branch_shares.values()) for district, branch_shares in shares.items()
+            }
+            steps = [
+                _parts(key, year, unit, unit_shares)
+                for unit, unit_shares in {ROOT: sums, **shares}.items()
+            ]
             yield StoryEvent(day, steps, [Count("campaign.break_down", day, (ROOT,))])
 
 

@@ -132,7 +132,11 @@ class Plan:
     @property
     def featured(self) -> list[Branch]:
         """The branches that get detailed demo data, such as prospects and volunteer tasks."""
-        return [each for each in self.branches if each.code in FEATURED and each.profile.has_chair]
+        return [
+            branch
+            for branch in self.branches
+            if branch.code in FEATURED and branch.profile.has_chair
+        ]
 
     def welcomes_from(self, branch: Branch) -> date:
         """Return the day from which a branch has an officer who calls new members."""
@@ -179,8 +183,8 @@ class Plan:
     ) -> dict[Branch, int]:
         """Divide a total among the branches, by size * `factor(profile)` * luck from `seed`."""
         weights = {
-            each.code: each.size * factor(each.profile) * self.luck(each.code, *seed)
-            for each in self.branches
+            branch.code: branch.size * factor(branch.profile) * self.luck(branch.code, *seed)
+            for branch in self.branches
         }
         parts = apportion(total, weights)
         return {branch: parts[branch.code] for branch in self.branches}

@@ -42,11 +42,13 @@ INCLUDED = {
 def find_author(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Member:
     """Return the member whom a visitor becomes: the first to join of those who are not officers."""
     day = plan.started_on
-    holders = {each.member.id for each in roles if each.role in OFFICER_ROLES}
+    holders = {role.member.id for role in roles if role.role in OFFICER_ROLES}
     current = [
-        each for each in members if each.joined_on <= day and (each.left_on or date.max) > day
+        member
+        for member in members
+        if member.joined_on <= day and (member.left_on or date.max) > day
     ]
-    return min(current, key=lambda each: (each.id in holders, each.joined_on, each.id))
+    return min(current, key=lambda member: (member.id in holders, member.joined_on, member.id))
 
 
 def proposals(plan: Plan, author: Member, calendar: list[Activity]) -> Iterator[StoryEvent]:
@@ -56,10 +58,14 @@ def proposals(plan: Plan, author: Member, calendar: list[Activity]) -> Iterator[
         if level is not None:
             steps.append(_handle(plan, "pass", text, to_unit=plan.demo.path[level]))
         yield StoryEvent(plan.started_on, steps)
-    held = [each for each in calendar if each.branch.is_demo and each.day < plan.started_on]
-    for meeting in [each for each in held if each.subject.kind == "theme_meeting"][-1:]:
+    held = [
+        activity
+        for activity in calendar
+        if activity.branch.is_demo and activity.day < plan.started_on
+    ]
+    for meeting in [activity for activity in held if activity.subject.kind == "theme_meeting"][-1:]:
         path = f"/activities/{meeting.id}/proposals"
-        steps = [Request("campaign", path, _body(plan, *each)) for each in FROM_MEETING]
+        steps = [Request("campaign", path, _body(plan, *proposal)) for proposal in FROM_MEETING]
         yield StoryEvent(plan.started_on, steps)
     steps = [_submit(plan, "kultur", WAITING, author), _submit(plan, "barn", ANSWERED, author)]
     yield StoryEvent(plan.started_on, [*steps, _handle(plan, "answer", ANSWERED, text=ANSWER)])

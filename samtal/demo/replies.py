@@ -60,7 +60,9 @@ class Mailbox:
         """Yield the pattern's match in each e-mail received since the last call, oldest first."""
         new = set((client.settings.home / "mailbox" / "new").glob("*")) - self._read
         self._read |= new
-        for path in sorted(new, key=lambda each: (each.stat().st_mtime_ns, each.name)):
+        for path in sorted(
+            new, key=lambda mail_file: (mail_file.stat().st_mtime_ns, mail_file.name)
+        ):
             for part in message_from_bytes(path.read_bytes()).walk():
                 content = part.get_payload(decode=True)
                 if isinstance(content, bytes) and (match := self._pattern.search(content)):
@@ -121,7 +123,9 @@ class Wave:
         while len(self._tokens) <= number:
             # A token begins with the id of its wave.
             tokens, prefix = self._mailbox.wait_for_new(client), UUID(self._id).bytes
-            self._tokens += [each for each in tokens if urlsafe_b64decode(each).startswith(prefix)]
+            self._tokens += [
+                token for token in tokens if urlsafe_b64decode(token).startswith(prefix)
+            ]
         client.post("membership", "/panel/answers", {"token": self._tokens[number], **body})
 
 

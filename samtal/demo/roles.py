@@ -150,12 +150,14 @@ def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEven
             task = {"id": plan.id("task", branch.code, title), "unit": branch.code, "title": title}
             details = {"description": description, "interests": [interest]}
             requests.append(Request("membership", "/tasks", {**task, **details}))
-        staying = [each for each in members[branch] if not each.is_recruit and not each.left_on]
+        staying = [
+            member for member in members[branch] if not member.is_recruit and not member.left_on
+        ]
         consent = {"tasks": True, "offices": True, "consent_at": f"{plan.day(-20)}T08:00:00Z"}
         for member in staying[-WILLING:] if branch.is_demo else staying[-1:]:
             path = f"/members/{member.id}/willingness"
             requests.append(Request("membership", path, consent, "PUT"))
-        in_unions = [each for each in staying if each.person["union"] and branch.is_demo]
+        in_unions = [member for member in staying if member.person["union"] and branch.is_demo]
         for member in in_unions[:UNION_CONTACTS]:
             path = f"/members/{member.id}/union-contact"
             requests.append(Request("membership", path, {"agreed": True}, "PUT"))

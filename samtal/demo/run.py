@@ -31,13 +31,13 @@ def fill(client: Client, state: State, today: date, *, every_unit: bool) -> bool
         history.add_passkeys(client)
         progress.begin("Counting")
         expected = check.Expected(
-            c for each in stages for event in each.events for c in event.counts
+            c for stage in stages for event in stage.events for c in event.counts
         )
         differences = check.compare_party(client, expected, plan)
         if every_unit or differences:
             differences += check.compare_units(client, expected, plan)
         visited = visitors.find_changed_units(client) if differences else set()
-        differences = [each for each in differences if each.unit not in visited]
+        differences = [difference for difference in differences if difference.unit not in visited]
     replace(state, filled_until=today, progress=1).save(home)
     _warn(
         "requests were refused. This is expected if an earlier run was interrupted, or somebody "

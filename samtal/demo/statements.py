@@ -51,7 +51,7 @@ PASS_PERCENT = 6
 def consultations(plan: Plan, members: list[Member], author: Member) -> Iterator[StoryEvent]:
     """Yield the requests that draft, open and answer both consultations, and close the first."""
     # Take the last members, so that those who visitors sign in as can still answer.
-    voters = [each for each in members if not each.is_recruit and not each.left_on][::-1]
+    voters = [member for member in members if not member.is_recruit and not member.left_on][::-1]
     path = f"/consultations/{plan.id('statements', FINISHED_QUESTION)}"
     steps = _ask(plan, FINISHED_QUESTION, FINISHED, voters[:FINISHED_BALLOTS], author)
     steps.append(Request("campaign", f"{path}/close", {}))

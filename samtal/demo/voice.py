@@ -105,7 +105,10 @@ def answer_as(
 
 @cache
 def _read_statement_ids(client: Client, path: str) -> dict[str, str]:
-    return {each["text"]: each["id"] for each in client.get("campaign", path)["statements"]}
+    return {
+        statement["text"]: statement["id"]
+        for statement in client.get("campaign", path)["statements"]
+    }
 
 
 def nominations(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
@@ -136,14 +139,14 @@ def leaders(
     plan: Plan, roles: list[HeldRole], open_activities: list[Activity]
 ) -> Iterator[StoryEvent]:
     """Yield requests in which a councillor volunteers to lead, and two activities get a leader."""
-    begun = [each for each in roles if each.path == plan.demo.path and not each.member.is_recruit]
-    chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
+    begun = [role for role in roles if role.path == plan.demo.path and not role.member.is_recruit]
+    chosen = [role for role in begun if ELECTED_IN_DEMO.get(role.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
     steps = [
-        Request("campaign", "/me/leader-offer", offer, "PUT", partial(own_token, each.member.id))
-        for each in chosen
+        Request("campaign", "/me/leader-offer", offer, "PUT", partial(own_token, role.member.id))
+        for role in chosen
     ]
-    chosen += [each for each in begun if each.role == "activity_leader"]
+    chosen += [role for role in begun if role.role == "activity_leader"]
     answer = {"accepts": True, "is_public": True}
     for held_role, activity in zip(chosen, open_activities, strict=False):
         hosts = {"leader_id": held_role.member.id, "partners": ["abf"]}
@@ -158,7 +161,7 @@ def leaders(
 
 def host_offer(plan: Plan, host_id: str) -> Iterator[StoryEvent]:
     """Yield a member's offer to host a coffee, which waits for the demo branch's answer."""
-    coffee = next(each for each in PROGRAMME.templates if each.members_may_host)
+    coffee = next(template for template in PROGRAMME.templates if template.members_may_host)
     template_id = plan.id("template", "hosted")
     start = clock.start_of(plan.started_on + timedelta(days=14)) + timedelta(hours=14)
     times = {"starts_at": start, "ends_at": start + timedelta(hours=1)}

@@ -120,7 +120,7 @@ class DoctorRun:
 
     def _check_services(self) -> Iterator[Finding]:
         stopped = []
-        for service in (each for each in SERVICES if each not in self.running):
+        for service in (candidate for candidate in SERVICES if candidate not in self.running):
             if restarts := services.restart_findings(self.settings, service):
                 yield from restarts
             else:

@@ -48,7 +48,10 @@ def command(everything: bool, wait: int) -> None:
     else:
         if not causes:
             click.echo(_summarise(findings))
-        for finding in [*causes, *(each for each in findings if each.remark == "note")]:
+        for finding in [
+            *causes,
+            *(candidate for candidate in findings if candidate.remark == "note"),
+        ]:
             finding.print(0)
         _print_rows(doctor_run, findings)
     sys.exit(1 if causes else 0)
@@ -71,7 +74,7 @@ def _print_rows(doctor_run: DoctorRun, findings: list[Finding]) -> None:
     rows = list_rows(findings)
     click.echo()
     for row in rows:
-        row.print(max(len(each.name) for each in rows))
+        row.print(max(len(other_row.name) for other_row in rows))
 
 
 def _is_healthy(settings: Config) -> bool:

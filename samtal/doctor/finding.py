@@ -83,7 +83,10 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
 
 def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
     """Set the status page row (`part`) of each finding that still has the default row."""
-    return [each._replace(part=part) if each.part == "services" else each for each in findings]
+    return [
+        finding._replace(part=part) if finding.part == "services" else finding
+        for finding in findings
+    ]
 
 
 def list_causes(findings: Iterable[Finding]) -> list[Finding]:
@@ -109,10 +112,12 @@ def list_rows(findings: Iterable[Finding]) -> list[Finding]:
         by_subject.setdefault(first if first in SERVICES else finding.name, []).append(finding)
     rows = []
     for subject, own in by_subject.items():
-        if summaries := [each.summary for each in own if each.summary]:
-            summaries += [f"{each.kind} not ok" for each in own if not (each.ok or each.summary)]
-            row = Finding(all(each.ok for each in own), subject, ", ".join(summaries))
-            has_note = row.ok and any(each.remark == "note" for each in own)
+        if summaries := [finding.summary for finding in own if finding.summary]:
+            summaries += [
+                f"{finding.kind} not ok" for finding in own if not (finding.ok or finding.summary)
+            ]
+            row = Finding(all(finding.ok for finding in own), subject, ", ".join(summaries))
+            has_note = row.ok and any(finding.remark == "note" for finding in own)
             rows.append(row._replace(remark="note") if has_note else row)
     return rows
 

@@ -72,7 +72,8 @@ def check_users(management: ManagementApi, client: Client) -> str:
         return "not checked: access does not answer"
     # A chair can reuse a revoked name, but cannot grant any events or trust.
     allowed = {
-        each["name"]: Grant.of_connection(each["scopes"], each["events"]) for each in connections
+        connection["name"]: Grant.of_connection(connection["scopes"], connection["events"])
+        for connection in connections
     }
     if names := [
         name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, Grant()))
@@ -108,26 +109,28 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
             "--trusted if it is trusted)"
         )
         yield Finding(True, f"subscriber {name}", text, remark="note")
-    for each in subscribers:
-        text = summary = f"{each.waiting} of {each.max_events} waiting, {each.consumers} consumers"
-        ok = 2 * each.waiting < each.max_events
-        if each.is_full:
+    for subscriber in subscribers:
+        waiting = f"{subscriber.waiting} of {subscriber.max_events} waiting"
+        summary = f"{waiting}, {subscriber.consumers} consumers"
+        text = summary
+        ok = 2 * subscriber.waiting < subscriber.max_events
+        if subscriber.is_full:
             text += ". The queue drops its oldest events. Restart the subscriber to read the feed"
         elif not ok:
             text += ". Check that the subscriber is running"
-        yield Finding(ok, f"subscriber {each.name}", text, summary=summary)
+        yield Finding(ok, f"subscriber {subscriber.name}", text, summary=summary)
 
 
 def find_cut_off(
     connections: Sequence[Json], users: Collection[str], queues: Sequence[SubscriberQueue]
 ) -> Iterator[Finding]:
     """Yield a failure for each subscriber that has lost its broker user or its bindings."""
-    for each in connections:
-        if SUBSCRIBER_SCOPE not in each["scopes"] or each["suspended_at"]:
+    for connection in connections:
+        if SUBSCRIBER_SCOPE not in connection["scopes"] or connection["suspended_at"]:
             continue
-        name, is_trusted = each["name"], TRUSTED_SCOPE in each["scopes"]
+        name, is_trusted = connection["name"], TRUSTED_SCOPE in connection["scopes"]
         bound = [queue.events for queue in queues if queue.subscriber == name]
-        granted = {event.removesuffix(".v1") for event in each["events"]}
+        granted = {event.removesuffix(".v1") for event in connection["events"]}
         # A trusted subscriber chooses which of its events to bind, and may need no queue.
         is_deaf = granted and bound and not any(bound)
         if name not in users or (is_deaf if is_trusted else granted.difference(*bound)):
@@ -145,7 +148,11 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
         event_class.type(): (exchange_of(event_class.event_source), event_class.routing_key())
         for event_class in all_event_classes()
     }
-    expected = {routes[each.event_type] for each in subscriptions() if each.service == service}
+    expected = {
+        routes[subscription.event_type]
+        for subscription in subscriptions()
+        if subscription.service == service
+    }
     queue, dead_letter_queue = queue_of(service), dead_letter_queue_of(service)
     if management.get("queues", management.vhost, queue) is None:
         return "not checked: the queue does not exist"
@@ -168,7 +175,9 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
 def _bindings(management: ManagementApi, queue: str) -> set[Binding]:
     bindings = management.get("queues", management.vhost, queue, "bindings") or []
     # Every queue is bound to the default exchange, whose name is empty.
-    return {(each["source"], each["routing_key"]) for each in bindings if each["source"]}
+    return {
+        (binding["source"], binding["routing_key"]) for binding in bindings if binding["source"]
+    }
 
 
 def _format(bindings: set[Binding]) -> str:

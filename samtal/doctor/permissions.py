@@ -30,7 +30,7 @@ def findings(settings: Config) -> Iterator[Finding]:
     except click.ClickException as error:
         yield Finding(False, "permissions", error.message)
         return
-    if any(each["user"] in SERVICES for each in permissions):
+    if any(permission["user"] in SERVICES for permission in permissions):
         for service in SERVICES:
             yield _compare(service, vhost, permissions)
         if policy is None:
@@ -41,7 +41,7 @@ def findings(settings: Config) -> Iterator[Finding]:
 def _compare(service: str, vhost: str, permissions: Iterable[Mapping[str, Any]]) -> Finding:
     definitions = users.definitions(vhost, [users.service(service)], {})
     expected = _patterns([*definitions["permissions"], *definitions["topic_permissions"]])
-    actual = _patterns(each for each in permissions if each["user"] == service)
+    actual = _patterns(permission for permission in permissions if permission["user"] == service)
     wrong = [kind for kind in {**expected, **actual} if actual.get(kind) != expected.get(kind)]
     if not wrong:
         return Finding(True, f"{service} permissions", "correct")

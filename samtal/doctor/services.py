@@ -45,13 +45,13 @@ def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]
     for service in running:
         # The other checks name a service that does not answer.
         with suppress(click.ClickException):
-            for each in client.get_once(service, "/outages")["outages"]:
+            for outage in client.get_once(service, "/outages")["outages"]:
                 # Most remedies only lead back to the doctor.
-                remedy = "Remove the cause." if "doctor" in each["remedy"] else each["remedy"]
-                text = f"began {each['seconds']} s ago: {each['error'].rstrip('.')}. {remedy}"
-                kind = f"{each['down']} outage"
+                remedy = "Remove the cause." if "doctor" in outage["remedy"] else outage["remedy"]
+                text = f"began {outage['seconds']} s ago: {outage['error'].rstrip('.')}. {remedy}"
+                kind = f"{outage['down']} outage"
                 finding = Finding(False, f"{service} {kind}", text, summary=kind)
-                yield finding if each["is_lasting"] else finding._replace(ok=True, remark="note")
+                yield finding if outage["is_lasting"] else finding._replace(ok=True, remark="note")
 
 
 def restart_findings(settings: Config, service: str) -> list[Finding]:
@@ -88,15 +88,17 @@ def _job_findings(client: Client, service: str) -> Iterator[Finding]:
 
 def _lag_finding(service: str, sources: list[Json]) -> Finding:
     name = f"{service} lag"
-    if unknown := [each["source"] for each in sources if each["behind_seconds"] is None]:
+    if unknown := [source["source"] for source in sources if source["behind_seconds"] is None]:
         text = (
             f"unknown, because {service} cannot read the feed of {', '.join(unknown)}. Its log "
             "says why, under outage_started"
         )
         return Finding(False, name, text, summary="lag unknown")
-    seconds = max((each["behind_seconds"] for each in sources), default=0)
-    text = lag = f"{sum(each['behind_events'] for each in sources)} events ({seconds:.1f} s)"
-    if late := [each["source"] for each in sources if each["behind_seconds"] > MAX_LAG_SECONDS]:
+    seconds = max((source["behind_seconds"] for source in sources), default=0)
+    text = lag = f"{sum(source['behind_events'] for source in sources)} events ({seconds:.1f} s)"
+    if late := [
+        source["source"] for source in sources if source["behind_seconds"] > MAX_LAG_SECONDS
+    ]:
         text += (
             f" behind {', '.join(late)}. A service fetches missed events by itself within a "
             f"minute. If the lag does not shrink, read the log of {service}"
@@ -123,4 +125,6 @@ def _event_findings(client: Client, service: str) -> Iterator[Finding]:
 def _count_recent_letters(client: Client, service: str) -> int:
     since = clock.now() - RECENT
     letters = client.get_once(service, f"/dead-letters?limit={MAX_LETTERS}")["items"]
-    return sum(datetime.fromisoformat(each["first_failed_at"]) > since for each in letters)
+    return sum(
+        datetime.fromisoformat(dead_letter["first_failed_at"]) > since for dead_letter in letters
+    )

@@ -15,7 +15,7 @@ def findings(settings: Config) -> Iterator[Finding]:
         webhooks = client(settings).get_once("access", "/webhooks")["items"]
     except click.ClickException:
         return  # The checks of access and its database name the cause.
-    for name in (each["name"] for each in connections if each["suspended_at"]):
+    for name in (connection["name"] for connection in connections if connection["suspended_at"]):
         yield _suspension(f"connection {name}", f"samtal connection change {name} --new-secret")
     for webhook in webhooks:
         name, feeds = webhook["name"], webhook["feeds"]

@@ -21,7 +21,7 @@ def all_event_classes() -> list[type[DomainEvent]]:
 def public_event_classes() -> list[type[DomainEvent]]:
     """The classes of the events that other systems can be granted, with the core events first."""
     by_type = {event_class.type(): event_class for event_class in all_event_classes()}
-    return [by_type[each] for each in PUBLIC_EVENTS]
+    return [by_type[event_type] for event_type in PUBLIC_EVENTS]
 
 
 def summary(event_class: type[DomainEvent]) -> str:

@@ -32,8 +32,17 @@ class HandlerInfo(NamedTuple):
 
 def subscriptions() -> list[HandlerInfo]:
     """Return every `@event_handler` handler of the services, sorted by event type and service."""
-    rows = [each for service in SERVICES for each in of_class(service_class(service))]
-    return sorted(rows, key=lambda each: (each.event_type, each.service, each.method))
+    rows = [
+        subscription for service in SERVICES for subscription in of_class(service_class(service))
+    ]
+    return sorted(
+        rows,
+        key=lambda subscription: (
+            subscription.event_type,
+            subscription.service,
+            subscription.method,
+        ),
+    )
 
 
 def of_class(service: Any) -> list[HandlerInfo]:

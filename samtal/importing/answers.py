@@ -19,13 +19,13 @@ def parse_answers(options: Sequence[str]) -> dict[str, str]:
 def describe_findings(findings: Sequence[Json]) -> list[str]:
     lines = []
     for finding in findings:
-        examples = [f"{each['text']} ({each['rows']})" for each in finding["examples"]]
+        examples = [f"{example['text']} ({example['rows']})" for example in finding["examples"]]
         if finding["more_examples"]:
             examples.append(f"and {finding['more_examples']} more")
         title = finding["title"] + (f": {'; '.join(examples)}" if examples else "")
         title += "" if title.endswith("?") else "."
         lines.append(f"{finding['kind'].capitalize()}: {title} {finding['about']}".rstrip())
-        labels = {each["value"]: _describe_choice(each) for each in finding["choices"]}
+        labels = {choice["value"]: _describe_choice(choice) for choice in finding["choices"]}
         if finding["is_open"]:
             lines += [f"  {_flag(finding, value)}  {label}" for value, label in labels.items()]
         elif labels:
@@ -47,7 +47,7 @@ def _flag(question: Json, answer: str) -> str:
 
 def ask_open_questions(findings: Sequence[Json], *, is_terminal: bool) -> dict[str, str]:
     """Prompt for the answers that have no safe default. Without a terminal, stop the command."""
-    questions = [each for each in findings if each["is_open"]]
+    questions = [finding for finding in findings if finding["is_open"]]
     if not is_terminal:
         advice = "Nothing was changed. Run the command again with one --answer for each question."
         lines = ["The file cannot be imported without answers.", *describe_findings(questions)]
@@ -55,7 +55,7 @@ def ask_open_questions(findings: Sequence[Json], *, is_terminal: bool) -> dict[s
     answers = {}
     for question in questions:
         click.echo("\n".join(describe_findings([question])))
-        choices = click.Choice([each["value"] for each in question["choices"]])
+        choices = click.Choice([choice["value"] for choice in question["choices"]])
         answers[question["key"]] = click.prompt("Answer", type=choices)
     return answers
 
@@ -64,7 +64,7 @@ def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
     """Raise ClickException if an `--answer` is not one of the choices of the import's question."""
     for finding in findings:
         if answers.get(finding["key"], finding["answer"]) != finding["answer"]:
-            choices = ", ".join(each["value"] for each in finding["choices"])
+            choices = ", ".join(choice["value"] for choice in finding["choices"])
             raise click.ClickException(f"--answer {finding['key']}: Choose one of: {choices}.")
 
 

@@ -172,7 +172,8 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
     columns = {
-        each["name"]: chosen.get(each["name"], each["field"] or "") for each in table["columns"]
+        column["name"]: chosen.get(column["name"], column["field"] or "")
+        for column in table["columns"]
     }
     _print(table["notes"] + column_notes(columns))
     check_columns(columns, [field for field in table["fields"] if field not in NAME_PARTS])
@@ -196,7 +197,9 @@ def _withhold(
         withheld["departures"] = (
             f"No membership is ended. To end {count}, confirm with --ended {count}."
         )
-    adds_roles = any((each["key"], each["answer"]) == ("roles", "add") for each in findings)
+    adds_roles = any(
+        (finding["key"], finding["answer"]) == ("roles", "add") for finding in findings
+    )
     if adds_roles and "roles" not in answers and has_single_sign_on(client):
         withheld["roles"] = (
             "Single sign-on would open the roles at once. Confirm with --answer roles=add."

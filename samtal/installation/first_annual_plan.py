@@ -28,8 +28,8 @@ def create_first_annual_plan(client: Client, year: int) -> bool:
     Also creates the activity templates. Returns whether a plan was published. It is safe to retry.
     """
     plan_id = uuid5(NAMESPACE, f"annual plan {year}")
-    plans = [each for each in client.pages("campaign", "/annual-plans") if each["unit"] == ROOT]
-    if any(each["published_at"] or each["id"] != str(plan_id) for each in plans):
+    plans = [plan for plan in client.pages("campaign", "/annual-plans") if plan["unit"] == ROOT]
+    if any(plan["published_at"] or plan["id"] != str(plan_id) for plan in plans):
         return False
     entry_count = sum(len(template.months) for template in PROGRAMME.templates)
     if plans and len(client.get("campaign", f"/annual-plans/{plan_id}")["entries"]) >= entry_count:

@@ -117,7 +117,7 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
     Raises ClickException if members share the address, its owner has another name, or has left.
     """
     matches = _search(client, email=email)
-    owners = [each for each in matches if each["status"] == "member"]
+    owners = [match for match in matches if match["status"] == "member"]
     if len(owners) > 1:
         raise click.ClickException(
             f"{len(owners)} members have this address, but a leader needs one of their own. Run "
@@ -128,7 +128,7 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
             "A member with another name has this address. Write the name as the register has it, "
             "or use an address that only the leader has."
         )
-    if not owners and any(is_same_name(name, each["contact"]["name"]) for each in matches):
+    if not owners and any(is_same_name(name, match["contact"]["name"]) for match in matches):
         raise click.ClickException(
             "This person has left the party. Choose a current member, or import a row with their "
             "new day of joining first: samtal import members FILE"
@@ -215,7 +215,7 @@ def _publish_first_annual_plan(client: Client) -> None:
 
 def _chairs_in_access(client: Client) -> set[str]:
     holders = client.pages("access", "/holders", unit=ROOT, own="true", role=FIRST_LEADER)
-    return {each["member_id"] for each in holders}
+    return {holder["member_id"] for holder in holders}
 
 
 def _search(client: Client, **criteria: str) -> list[Json]:

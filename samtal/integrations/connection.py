@@ -80,10 +80,12 @@ def change(
 def list_connections() -> None:
     """List the connected systems, and when each last got a token."""
     table = Table("Connection", "Unit", "Scopes and events", "Last used (UTC)")
-    for name, each in _load_all(config.load()).items():
-        used = (each["last_used_at"] or "never")[:16].replace("T", " ")
-        label = f"{name} (suspended)" if each["suspended_at"] else name
-        table.add_row(label, each["unit"], "\n".join(each["scopes"] + each["events"]), used)
+    for name, connection in _load_all(config.load()).items():
+        used = (connection["last_used_at"] or "never")[:16].replace("T", " ")
+        label = f"{name} (suspended)" if connection["suspended_at"] else name
+        table.add_row(
+            label, connection["unit"], "\n".join(connection["scopes"] + connection["events"]), used
+        )
     stdout_console().print(table)
 
 
@@ -161,7 +163,10 @@ def _check_feed_options(scopes: Sequence[str], events: Sequence[str]) -> None:
 
 
 def _load_all(settings: Config) -> dict[str, Json]:
-    return {each["name"]: each for each in _client(settings).get("access", "/connections")["items"]}
+    return {
+        connection["name"]: connection
+        for connection in _client(settings).get("access", "/connections")["items"]
+    }
 
 
 def _unknown(name: str) -> click.ClickException:

@@ -25,9 +25,9 @@ def _find_types(ctx: click.Context, parameter: click.Parameter, value: Sequence[
     selected: set[str] = set()
     for name in names:
         matching = {
-            each
-            for each in PUBLIC_EVENTS
-            if name in (each, each.removesuffix(".v1"), each.partition(".")[0])
+            event_type
+            for event_type in PUBLIC_EVENTS
+            if name in (event_type, event_type.removesuffix(".v1"), event_type.partition(".")[0])
         }
         if not matching:
             raise click.BadParameter(

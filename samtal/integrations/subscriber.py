@@ -117,7 +117,7 @@ def add(
     is_clearing = rabbitmq_subscribers.needs_clearing(management, name, grant)
     if is_clearing and not yes and sys.stdin.isatty():
         click.confirm(f"This change deletes the queues of {name}. Continue?", abort=True, err=True)
-    scopes = [each for each in scopes or stored["scopes"] if each != TRUSTED_SCOPE]
+    scopes = [scope for scope in scopes or stored["scopes"] if scope != TRUSTED_SCOPE]
     scopes += ["events:read", SUBSCRIBER_SCOPE, *([TRUSTED_SCOPE] if trusted else [])]
     connection.save(settings, name, scopes, sorted(grant.events), unit or stored["unit"], secret)
     max_events = max_events or limits.get(name, MAX_EVENTS)
@@ -177,12 +177,12 @@ def list_subscribers() -> None:
         queues = rabbitmq_subscribers.load_queues(management, broker)
     for name, grant in sorted(rabbitmq_subscribers.load_grants(management).items()):
         label = f"{name} (trusted)" if grant.is_trusted else name
-        own_queues = [each for each in queues if each.subscriber == name]
-        for each in own_queues:
-            waiting = f"{each.waiting} of {each.max_events}"
-            if each.is_full:
+        own_queues = [queue for queue in queues if queue.subscriber == name]
+        for queue in own_queues:
+            waiting = f"{queue.waiting} of {queue.max_events}"
+            if queue.is_full:
                 waiting += ": full, drops the oldest"
-            table.add_row(label, waiting, str(each.consumers), "\n".join(each.events) or "none")
+            table.add_row(label, waiting, str(queue.consumers), "\n".join(queue.events) or "none")
         if not own_queues:
             table.add_row(label, "no queue", "", "\n".join(sorted(grant.events)))
     stdout_console().print(table)

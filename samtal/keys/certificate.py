@@ -55,7 +55,7 @@ def command(files: tuple[Path, ...]) -> None:
             'answer "own".'
         )
     if files:
-        pem = b"\n".join(each.read_bytes() for each in files)
+        pem = b"\n".join(file.read_bytes() for file in files)
         _check(pem, _host(settings))
         _install(pem)
     elif settings.acme_directory:

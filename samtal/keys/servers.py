@@ -112,7 +112,7 @@ def check_broker(admin: SplitResult, nodes: Sequence[str], *, is_new: bool) -> N
     """Raise ConfigError unless the user is an administrator, and every node can be trusted."""
     call_broker(admin, "GET", "users")
     connections = call_broker(admin, "GET", "connections") if is_new else []
-    if any(each.get("vhost") == "samtal" for each in connections):
+    if any(open_connection.get("vhost") == "samtal" for open_connection in connections):
         raise ConfigError(f"{BROKER_ADMIN}: {IN_USE}")
     for node in nodes:
         host, _, port = node.rpartition(":")

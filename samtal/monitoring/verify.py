@@ -57,7 +57,9 @@ RECORDS = {
 """For each service, the prefix of its counter's measures, and the query that counts its records."""
 
 UNIT_EVENTS = ("membership.unit_registered.v1", "membership.unit_changed.v1")
-ROUTING_KEYS = [routing_key(each) for each in (*verification.COMPARED_EVENTS, *UNIT_EVENTS)]
+ROUTING_KEYS = [
+    routing_key(event_type) for event_type in (*verification.COMPARED_EVENTS, *UNIT_EVENTS)
+]
 MAX_EVENTS = 30_000
 WAIT_SECONDS = 120
 POLL_SECONDS = 1.0
@@ -119,15 +121,21 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
     lost = (codes["campaign"] | codes["training"]) - codes["membership"]
     history = UnitHistory([*arrived, *((code, 1, ROOT, date.min) for code in lost)])
     by_day = attrgetter("day")
-    ahead = sorted((each for e in uncounted for each in verification.increments_of(e)), key=by_day)
+    ahead = sorted(
+        (increment for e in uncounted for increment in verification.increments_of(e)), key=by_day
+    )
     for service, (prefix, select_records) in RECORDS.items():
         rows = sessions[service].execute(select_records(), execution_options=STREAMED)
         records = (Increment(unit, Measure(prefix + part), day, n) for day, unit, part, n in rows)
-        subtracted = reversed_increments(each for each in ahead if each.measure.startswith(prefix))
+        subtracted = reversed_increments(
+            increment for increment in ahead if increment.measure.startswith(prefix)
+        )
         expected = heapq.merge(records, subtracted, key=by_day)
         yield from verification.find_differences(sessions["metrics"], history, prefix, expected)
     members = [(unit, n) for unit, n in sessions["membership"].execute(select_members())]
-    members += [(each.unit, -each.amount) for each in ahead if each.measure == MEMBERS]
+    members += [
+        (increment.unit, -increment.amount) for increment in ahead if increment.measure == MEMBERS
+    ]
     yield from verification.find_member_differences(sessions["metrics"], history, members)
 
 

@@ -123,7 +123,11 @@ class Watcher:
         causes = list_causes(findings)
         if time.monotonic() >= self._quiet_until:
             # These notes are worth a mail, although they must not make /health fail.
-            outdated = [each for each in findings if each.name in (UPDATES, COPY) and each.remark]
+            outdated = [
+                finding
+                for finding in findings
+                if finding.name in (UPDATES, COPY) and finding.remark
+            ]
             self._notifier.observe(causes + outdated)
         self._mail.start_if_due()
         logging.DEDUPLICATOR.log_repeats()
@@ -205,7 +209,7 @@ class Notifier:
 
     def _compose(self, causes: Sequence[Finding]) -> bytes:
         mail, site = self._settings.mail, self._settings.site
-        parts = ", ".join(dict.fromkeys(each.name if each.ok else each.part for each in causes))
+        parts = ", ".join(dict.fromkeys(cause.name if cause.ok else cause.part for cause in causes))
         message = EmailMessage(policy.SMTP)
         message["From"], message["To"] = mail.sender, mail.operator or mail.sender
         state = "needs attention" if causes else "is well again"
@@ -237,6 +241,8 @@ def _describe_part(part: Part, findings: Sequence[Finding], causes: Sequence[Fin
     return {
         "name": part,
         "state": state_of(part, findings),
-        "time": next((each.time for each in findings if each.part == part and each.time), None),
+        "time": next(
+            (finding.time for finding in findings if finding.part == part and finding.time), None
+        ),
         "problems": problems[:MAX_PROBLEMS],
     }

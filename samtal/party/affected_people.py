@@ -77,8 +77,8 @@ def _choose(readers: dict[str, affected.Reader]) -> affected.Reader:
         )
     if len(readers) > 1:
         lines = [
-            f"  {member_id}  {', '.join(sorted(each.roles)) or 'no role'}"
-            for member_id, each in readers.items()
+            f"  {member_id}  {', '.join(sorted(reader.roles)) or 'no role'}"
+            for member_id, reader in readers.items()
         ]
         advice = "Several people match READER. Give the e-mail address, or copy one of these ids:"
         raise click.ClickException("\n".join([advice, *lines]))

@@ -47,7 +47,7 @@ const importsOf = (file) =>
   descendantsOf(file)
     .filter((node) => ts.isStringLiteral(node) && /^\..*\.js$/.test(node.text))
     .map((node) => program.getSourceFile(resolve(file.fileName, "..", node.text)))
-    .filter((each) => modules.includes(each));
+    .filter((importedFile) => modules.includes(importedFile));
 
 /**
  * Returns MDN's entry for a name such as `structuredClone`, `AbortSignal.timeout` or `list.toSorted`. Finding the type
@@ -62,7 +62,7 @@ function findByName(name) {
 
 function isBuiltIn(name) {
   const declarations = checker.getSymbolAtLocation(name)?.declarations ?? [];
-  return declarations.some((each) => program.isSourceFileDefaultLibrary(each.getSourceFile()));
+  return declarations.some((declaration) => program.isSourceFileDefaultLibrary(declaration.getSourceFile()));
 }
 
 function findInScript(node) {
@@ -81,9 +81,9 @@ function findLacking(feature, browsers) {
   const has = ([browser, version]) =>
     [feature.__compat.support[browser]]
       .flat()
-      .filter((each) => !each.flags && !each.prefix && !each.alternative_name)
-      .some((each) => Number(String(each.version_added).replace("≤", "")) <= version);
-  const [browser, version] = Object.entries(browsers).find((each) => !has(each)) ?? [];
+      .filter((support) => !support.flags && !support.prefix && !support.alternative_name)
+      .some((support) => Number(String(support.version_added).replace("≤", "")) <= version);
+  const [browser, version] = Object.entries(browsers).find((browserAndVersion) => !has(browserAndVersion)) ?? [];
   return browser && `${data.browsers[browser].name} ${version}`;
 }
 
@@ -138,7 +138,7 @@ function report(name, source, uses, isForOldPhones) {
 }
 
 const forOldPhones = new Set(modules.filter((file) => FOR_OLD_PHONES.test(nameOf(file))));
-for (const file of forOldPhones) for (const each of importsOf(file)) forOldPhones.add(each);
+for (const file of forOldPhones) for (const importedFile of importsOf(file)) forOldPhones.add(importedFile);
 for (const file of modules) report(nameOf(file), file.text, scriptUses(file), forOldPhones.has(file));
 
 for (const name of ts.sys.readDirectory("web", [".css"], ["lib"])) {

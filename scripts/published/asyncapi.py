@@ -75,10 +75,10 @@ def _operations(
         operation = _operation("send", event_class.type(), event_class.event_source)
         name = f"{event_class.event_source}.publishes.{event_class.type()}"
         yield name, {**operation, "bindings": {"amqp": amqp}}
-    for each in subscribed:
-        operation = _operation("receive", each.event_type, each.service)
-        fields = ", ".join(f"`{name}`" for name in each.field_names)
-        name = f"{each.service}.{each.method}.{each.event_type}"
+    for subscription in subscribed:
+        operation = _operation("receive", subscription.event_type, subscription.service)
+        fields = ", ".join(f"`{name}`" for name in subscription.field_names)
+        name = f"{subscription.service}.{subscription.method}.{subscription.event_type}"
         yield name, {**operation, "description": f"Reads {fields}."}
 
 

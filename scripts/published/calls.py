@@ -84,7 +84,7 @@ def _describe_field(path: str, field: fields.Field[Any]) -> Parts:
     if own.get("enum") == [*LANGUAGES]:
         del own["enum"]
     parts = {path: own | {"required": field.required, "nullable": field.allow_none}}
-    for name, each in inner.items():
-        if each:
-            parts |= _describe_field(f"{path}.{each.data_key or name}", each)
+    for name, inner_field in inner.items():
+        if inner_field:
+            parts |= _describe_field(f"{path}.{inner_field.data_key or name}", inner_field)
     return parts

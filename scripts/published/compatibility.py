@@ -47,9 +47,9 @@ def _compare(old: Schema, new: Schema) -> Iterator[str]:
     for name, schema in before.items():
         if name not in after:
             similar = [
-                each
-                for each in after
-                if each not in before and _constraints(after[each]) == _constraints(schema)
+                new_name
+                for new_name in after
+                if new_name not in before and _constraints(after[new_name]) == _constraints(schema)
             ]
             renamed = f" (renamed to {similar[0]}?)" if len(similar) == 1 else ""
             yield f"{name} is gone{renamed}. {REMEDY}"

@@ -27,13 +27,19 @@ def schemas() -> dict[str, Schema]:
 
 
 def public_schemas() -> dict[str, Schema]:
-    return {name: each for name, each in schemas().items() if name in ("envelope", *PUBLIC_EVENTS)}
+    return {
+        name: event_schema
+        for name, event_schema in schemas().items()
+        if name in ("envelope", *PUBLIC_EVENTS)
+    }
 
 
 def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     """Return the content of every generated file, keyed by its path relative to `root`."""
     events, by_type = public_event_classes(), public_schemas()
-    subscribed = [each for each in subscriptions() if each.event_type in PUBLIC_EVENTS]
+    subscribed = [
+        subscription for subscription in subscriptions() if subscription.event_type in PUBLIC_EVENTS
+    ]
     document = asyncapi.document(events, by_type, subscribed, metadata.version("samtal"))
     operating = (root / OPERATING).read_text(encoding="utf-8")
     operating = _replace_table(operating, "log events", log_events.markdown_table())
@@ -46,7 +52,10 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         for cls in events
     }
     return {
-        **{SCHEMAS / f"{name}.json": _to_json(each) for name, each in by_type.items()},
+        **{
+            SCHEMAS / f"{name}.json": _to_json(event_schema)
+            for name, event_schema in by_type.items()
+        },
         Path("docs/events.md"): events_markdown.page(events, by_type),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
         OPERATING: operating,

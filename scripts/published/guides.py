@@ -37,8 +37,8 @@ def generate(project: Path = PROJECT) -> dict[Path, str]:
             content = json.dumps(nodes, ensure_ascii=False, separators=(",", ":"))
             lines.setdefault(language, []).append(f'"{names[path, anchor]}":{content}')
     return {
-        Path(f"web/help/{language}.json"): "{\n" + ",\n".join(each) + "\n}\n"
-        for language, each in lines.items()
+        Path(f"web/help/{language}.json"): "{\n" + ",\n".join(language_lines) + "\n}\n"
+        for language, language_lines in lines.items()
     }
 
 
@@ -91,7 +91,9 @@ def _convert(node: SyntaxTreeNode, path: Path, names: Names) -> list[object]:
     A link to a guide also has its section's name. Other links become text, and pictures are left
     out, because the reader has the screen itself.
     """
-    children = [each for child in node.children for each in _convert(child, path, names)]
+    children = [
+        converted_node for child in node.children for converted_node in _convert(child, path, names)
+    ]
     match node.type:
         case "image":
             return []

@@ -14,10 +14,15 @@ def record_lines() -> set[str]:
     lines: set[str] = set()
     for user in own_users():
         patterns = {"configure": user.configure, "write": user.write, "read": user.read}
-        for each in user.topics:
-            patterns |= {f"write {each.exchange}": each.write, f"read {each.exchange}": each.read}
+        for topic in user.topics:
+            patterns |= {
+                f"write {topic.exchange}": topic.write,
+                f"read {topic.exchange}": topic.read,
+            }
         for kind, pattern in patterns.items():
-            lines.update(f"permission {user.name} {kind} {each}" for each in _expand(pattern))
+            lines.update(
+                f"permission {user.name} {kind} {alternative}" for alternative in _expand(pattern)
+            )
     return lines
 
 
@@ -37,4 +42,8 @@ def _expand(pattern: str) -> set[str]:
     if group is None:
         return set(pattern.split("|"))
     before, after = pattern[: group.start()], pattern[group.end() :]
-    return {each for name in group[1].split("|") for each in _expand(before + name + after)}
+    return {
+        alternative
+        for name in group[1].split("|")
+        for alternative in _expand(before + name + after)
+    }

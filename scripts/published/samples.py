@@ -63,7 +63,7 @@ def values(field: Schema) -> list[Any]:
             items, max_items = values(item), field.get("maxItems", 3)
             shortest, longest = items[:1] * field.get("minItems", 0), items[:1] * max_items
             return [items[: min(2, max_items)], items[:max_items], longest, shortest]
-    return [{name: values(each)[0] for name, each in field["properties"].items()}]
+    return [{name: values(inner_field)[0] for name, inner_field in field["properties"].items()}]
 
 
 def _body(event: DomainEvent, context: Context, omitted: Collection[str] = ()) -> bytes:

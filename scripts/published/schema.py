@@ -99,7 +99,7 @@ def _object(schema: marshmallow.Schema, path: str) -> Schema:
 
 def _value(field: fields.Field[Any], path: str) -> Schema:
     if isinstance(field, fields.Nested):
-        if any(each.allow_none for each in field.schema.fields.values()):
+        if any(inner_field.allow_none for inner_field in field.schema.fields.values()):
             raise TypeError(f"{path}: nested fields cannot be None.")
         return _object(field.schema, path)
     present = copy(field)

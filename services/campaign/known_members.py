@@ -169,7 +169,9 @@ def lock_merges(session: Session) -> None:
 def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
     """Map each member id to its current id after merges, or to None if it was erased."""
     ends = follow_merges(session, FormerMember, ids)
-    return {each: None if end.has_null_target else end.last_id for each, end in ends.items()}
+    return {
+        member_id: None if end.has_null_target else end.last_id for member_id, end in ends.items()
+    }
 
 
 def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
@@ -269,7 +271,9 @@ def resolve_known_members(
     unchanged = {member_id for member_id, current in current_ids.items() if current == member_id}
     unknown = unchanged - units_of_members(session, unchanged).keys()
     if unknown:
-        raise unknown_member(*(field for field, each in ids_by_field.items() if each in unknown))
+        raise unknown_member(
+            *(field for field, member_id in ids_by_field.items() if member_id in unknown)
+        )
     return current_ids
 
 

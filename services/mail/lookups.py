@@ -94,7 +94,7 @@ class Lookups:
         found = self.recipients(people).recipients
         # A member with several of the proposals is returned once, and so gets one mail.
         proposal_of = {member_id: UUID(proposal_id) for proposal_id, member_id in ids.items()}
-        return {proposal_of[each.person_id]: each for each in found}
+        return {proposal_of[recipient.person_id]: recipient for recipient in found}
 
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)

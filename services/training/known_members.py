@@ -100,16 +100,25 @@ class Member:
             return None
         start = max(
             self.starts,
-            key=lambda each: (each.revision, self._end_of(each), each.joined_on, each.event_id),
+            key=lambda membership_start: (
+                membership_start.revision,
+                self._end_of(membership_start),
+                membership_start.joined_on,
+                membership_start.event_id,
+            ),
         )
         end = self._end_of(start)
-        moves = [each for each in self.transfers if start.joined_on <= each.moved_on <= end]
+        moves = [
+            transfer for transfer in self.transfers if start.joined_on <= transfer.moved_on <= end
+        ]
         return moves[-1].to_unit if moves else start.unit
 
     @property
     def last_end(self) -> date:
         """The day the member last left: `date.max` if still a member, `date.min` if never one."""
-        valid = [each for each in self.starts if each.revision >= self.revision and not self.merged]
+        valid = [
+            start for start in self.starts if start.revision >= self.revision and not self.merged
+        ]
         return max(map(self._end_of, valid), default=date.min)
 
     def membership_end(self, joined_on: date, previous_left_on: date | None) -> date:
@@ -215,10 +224,10 @@ def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeD
     Data from lower revisions is then ignored. The members must already be locked.
     """
     if revised := [event.data for event in events if event.data.revision]:
-        members = load_members(session, {each.member_id for each in revised})
+        members = load_members(session, {change.member_id for change in revised})
         highest = {member_id: member.revision for member_id, member in members.items()}
-        for each in revised:
-            highest[each.member_id] = max(each.revision, highest[each.member_id])
+        for change in revised:
+            highest[change.member_id] = max(change.revision, highest[change.member_id])
         rows = [{"member_id": key, "revision": revision} for key, revision in highest.items()]
         upsert_all(session, KnownMember, rows, "revision")
 

@@ -53,7 +53,9 @@ class Device:
             # There is no gateway here to strip the /access prefix. Send the cookie by hand, because
             # it is restricted to that path and to HTTPS.
             path = path.removeprefix("/access")
-            headers["Cookie"] = "; ".join(f"{each.name}={each.value}" for each in self.http.cookies)
+            headers["Cookie"] = "; ".join(
+                f"{cookie.name}={cookie.value}" for cookie in self.http.cookies
+            )
         url = f"{self.address}{path}"
         return self.http.post(url, json=body or {}, headers=headers, timeout=90)
 
@@ -118,7 +120,10 @@ class Member(Device):
     def holder(self, held_role: dict[str, Any]) -> dict[str, Any] | None:
         path = f"/holders?unit={held_role['unit']}&role={held_role['role']}&own=true&limit=500"
         holders = ok(self.system.call("GET", "access", path))["items"]
-        return next((each for each in holders if each["role_id"] == held_role["id"]), None)
+        return next(
+            (role_holder for role_holder in holders if role_holder["role_id"] == held_role["id"]),
+            None,
+        )
 
     def step_down(self, held_role: dict[str, Any] | None = None) -> None:
         """End a role as the operator, by default the latest, and wait until access knows."""

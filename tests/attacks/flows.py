@@ -122,7 +122,7 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     code = code_sent_to(site.system, person.email)
     for tried, status in ((person.email, 422), (code_other_than(code), 422), (code, 200)):
         assert member.verify_code(tried).status_code == status
-    cookies = [str(each.value) for each in member.http.cookies]
+    cookies = [str(cookie.value) for cookie in member.http.cookies]
     member.appoint("registrar", site.unit)
     token = invitation_sent_to(site.system, person.email)
     for path in ("/invitations/accept", "/sign-in/passkey"):
@@ -130,7 +130,7 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
             assert member.post(f"/access{path}", body).status_code == 422
     ok(member.accept(token))
     ok(member.use_passkey())
-    cookies += [str(each.value) for each in member.http.cookies]
+    cookies += [str(cookie.value) for cookie in member.http.cookies]
     own = {"Authorization": f"Bearer {member.session()['token']}"}
     for path in ("/me/sessions", "/me/passkeys"):
         assert site.tell("GET", "access", path, **own).ok

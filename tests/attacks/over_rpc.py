@@ -28,7 +28,7 @@ class RpcApi(Api):
         self.caller = caller
 
     def is_method(self, op: Operation) -> bool:
-        return op.scope is not None and any(each is not None for each in op.answers.values())
+        return op.scope is not None and any(answer is not None for answer in op.answers.values())
 
     def address(self, op: Operation) -> str:
         operation = self.documents[op.service]["paths"][op.path][op.method.lower()]

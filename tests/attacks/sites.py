@@ -115,8 +115,8 @@ def real(tmp_path: Path) -> Iterator[Site]:
         for name in SERVICES:
             running[name] = fork_server.launch([name], home, env, ports=ports)
             stack.callback(running[name].close)
-        for each in running.values():
-            each.wait_ready()
+        for service_process in running.values():
+            service_process.wait_ready()
         subscribe(broker.uri)
         env |= running["membership"].env
         (tmp_path / "gateway").mkdir()
@@ -127,12 +127,12 @@ def real(tmp_path: Path) -> Iterator[Site]:
             server.stop()
             yield
             server.start()
-            for each in running.values():
-                each.wait_ready()
+            for started_process in running.values():
+                started_process.wait_ready()
 
         def stop() -> None:
-            for each in running.values():
-                _ended(each)
+            for running_process in running.values():
+                _ended(running_process)
             broker.stop()
             server.stop()
 

@@ -45,7 +45,7 @@ def test_treasurer_records_a_fee_but_changes_and_reads_no_details(officer: Offic
         assert member.member_id in text, read
         assert "@" not in text, read
     log = ok(member.call("GET", "membership", "/me/export"))["access_log"]
-    assert (treasurer.member_id, "patch") in [(each["who"], each["what"]) for each in log]
+    assert (treasurer.member_id, "patch") in [(entry["who"], entry["what"]) for entry in log]
 
 
 def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Officers) -> None:
@@ -64,7 +64,7 @@ def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Offic
     reads = ("/nominees", "/willing-members", "/roles", "/member-list", "/nominations")
     text = str([ok(ask(committee, f"GET {read}")) for read in reads])
     people = (nominee, candidate, helper, nominator, committee)
-    assert [each.email in text for each in people] == [True, True, False, False, False]
+    assert [person.email in text for person in people] == [True, True, False, False, False]
 
 
 def test_treasurer_imports_only_fees_and_sees_only_own_files(officer: Officers) -> None:
@@ -76,11 +76,11 @@ def test_treasurer_imports_only_fees_and_sees_only_own_files(officer: Officers) 
         for by in (treasurer, other, registrar)
     )
 
-    assert [each["id"] for each in ok(ask(treasurer, "GET /imports"))["items"]] == [own]
-    for each in foreign:
+    assert [own_import["id"] for own_import in ok(ask(treasurer, "GET /imports"))["items"]] == [own]
+    for import_id in foreign:
         for part in ("", "/table", "/rows", "/findings", "/rejected.csv"):
-            assert ask(treasurer, f"GET /imports/{each}{part}").status_code == 403
-        assert ask(treasurer, f"POST /imports/{each}/cancel", {}).status_code == 403
+            assert ask(treasurer, f"GET /imports/{import_id}{part}").status_code == 403
+        assert ask(treasurer, f"POST /imports/{import_id}/cancel", {}).status_code == 403
 
 
 def test_download_for_the_fee_system_is_audited_and_logged(officer: Officers) -> None:
@@ -91,6 +91,6 @@ def test_download_for_the_fee_system_is_audited_and_logged(officer: Officers) ->
     rows = str(cells(download.content))
     assert (joiner.member_id in rows, "@" in rows) == (True, False)
     assert ask(treasurer, "GET /fee-system/changes").status_code == 403
-    assert "list_exported" in [each["kind"] for each in ok(ask(chair, "GET /audit"))["items"]]
+    assert "list_exported" in [entry["kind"] for entry in ok(ask(chair, "GET /audit"))["items"]]
     log = ok(joiner.call("GET", "membership", "/me/export"))["access_log"]
-    assert (treasurer.member_id, "export") in [(each["who"], each["what"]) for each in log]
+    assert (treasurer.member_id, "export") in [(entry["who"], entry["what"]) for entry in log]

@@ -50,5 +50,7 @@ def test_secret_and_token_stop_working_with_the_role(embedded: System, name: str
     assert ask_for_token(embedded, name, secret).status_code == 401
     assert embedded.call("GET", "membership", "/members?limit=1", token=token).status_code == 401
     listed = ok(embedded.call("GET", "access", "/connections"))["items"]
-    [connection] = [each for each in listed if each["name"] == name]
+    [connection] = [
+        listed_connection for listed_connection in listed if listed_connection["name"] == name
+    ]
     assert (connection["owner_id"], bool(connection["suspended_at"])) == (chair.member_id, True)

@@ -20,7 +20,7 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         chair, friend, guest = officer("chair"), officer("member"), officer("member")
         outsider = Member(embedded, OTHER_BRANCH, name=SECRET)
         embedded.settle()
-        tokens = {each: each.session()["token"] for each in (chair, friend, guest)}
+        tokens = {member: member.session()["token"] for member in (chair, friend, guest)}
         start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (2, 3))
         body = {"unit": BRANCH, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
         body |= {"starts_at": start, "ends_at": end, "leader_id": friend.member_id}
@@ -28,9 +28,9 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
             assert call(chair, "campaign POST /activities", body | change)[0] == 422
         assert call(chair, "campaign POST /activities", body | {"unit": OTHER_BRANCH})[0] == 403
         activity = ok(send(embedded, tokens[chair], "campaign POST /activities", body))["id"]
-        for each in (guest, outsider):
+        for participant in (guest, outsider):
             path = f"/activities/{activity}/signups"
-            ok(embedded.call("POST", "campaign", path, {"member_id": each.member_id}))
+            ok(embedded.call("POST", "campaign", path, {"member_id": participant.member_id}))
         own, yes = f"/me/led-activities/{activity}", {"accepts": True}
 
         assert call(friend, f"membership GET {own}/sheet")[0] == 404
@@ -39,9 +39,9 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         assert call(guest, f"membership GET {own}/sheet")[0] == 404
         assert call(guest, f"campaign POST {own}/sheet", {"present": [], "guests": 1})[0] == 404
         sheet = ok(send(embedded, tokens[friend], f"membership GET {own}/sheet"))
-        assert [each["name"] for each in sheet["entries"]] == [None, guest.name, None]
+        assert [entry["name"] for entry in sheet["entries"]] == [None, guest.name, None]
         log = ok(send(embedded, tokens[guest], "membership GET /me/access-log"))["items"]
-        assert [each["what"] for each in log if each["who"] == friend.member_id] == ["list"]
+        assert [entry["what"] for entry in log if entry["who"] == friend.member_id] == ["list"]
         for request in (
             "membership GET /member-list",
             f"campaign GET /activities/{activity}/signups",

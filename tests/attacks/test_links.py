@@ -19,7 +19,7 @@ def test_withdrawn_phone_leaves_no_way_back_in(system: System, kind: str) -> Non
     used, unused = (ok(phone.post("/access/codes"))["code"] for _ in range(2))
     ok(browser.open(used))
     ok(system.call("POST", "access", phone.path_to_withdraw(kind), {}))
-    assert [each.post("/access/token").status_code for each in (phone, browser)] == [403, 403]
+    assert [device.post("/access/token").status_code for device in (phone, browser)] == [403, 403]
     assert [Device(system).open(token).status_code for token in (unused, phone.link["token"])] == [
         409
     ] * 2

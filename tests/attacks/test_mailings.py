@@ -72,7 +72,7 @@ def test_letters_are_an_audited_export_of_the_unreachable(officer: Officers) -> 
     mover = Member(
         system, BRANCH, name=f"Bo {uuid4().hex}", email=None, street="Flyttvägen 3", **place
     )
-    ids = [each.member_id for each in (online, offline, mover)]
+    ids = [member.member_id for member in (online, offline, mover)]
     body = {"unit": BRANCH, "subject": "Nytt", "text": "Hej", "member_ids": ids}
     message_id = ok(ask(secretary, "mail POST /mailings", body))["id"]
     wait_until_sent(secretary, message_id)
@@ -89,11 +89,11 @@ def test_letters_are_an_audited_export_of_the_unreachable(officer: Officers) -> 
 
     missed = ok(ask(secretary, f"mail GET /messages/{message_id}/missed"))["items"]
     assert missed == [{"id": offline.member_id, "state": "suppressed", "reason": "no_address"}]
-    assert [each["street"] for each in ok(ask(secretary, request))["letters"]] == ["Byvägen 2"]
+    assert [letter["street"] for letter in ok(ask(secretary, request))["letters"]] == ["Byvägen 2"]
     chair = officer("chair")
     audit = ok(ask(chair, "membership GET /audit"))["items"]
-    assert "list_exported" in [each["kind"] for each in audit]
+    assert "list_exported" in [entry["kind"] for entry in audit]
     own = Person(UUID(offline.member_id), uuid4())
     token = system.token("me", NO_UNIT, subject=offline.member_id, person=own)
     log = ok(send(system, token, "membership GET /me/export"))["access_log"]
-    assert "export" in [each["what"] for each in log if each["who"] == secretary.member_id]
+    assert "export" in [entry["what"] for entry in log if entry["who"] == secretary.member_id]

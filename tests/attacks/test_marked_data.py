@@ -185,8 +185,10 @@ def open_mail(site: Site, person: Person) -> list[str]:
 
     def all_tokens() -> list[tuple[str, str]]:
         files = (site.home / "mailbox" / "new").glob("*")
-        messages = [message_from_bytes(each.read_bytes(), policy=policy.default) for each in files]
-        theirs = [each.get_body(("plain",)) for each in messages if each["To"] == person.email]
+        messages = [message_from_bytes(file.read_bytes(), policy=policy.default) for file in files]
+        theirs = [
+            message.get_body(("plain",)) for message in messages if message["To"] == person.email
+        ]
         texts = " ".join(body.get_content() for body in theirs if body)
         links = re.findall(r"#([kpr])=([\w-]{20,})", texts)
         return links if len(links) == 6 else []

@@ -64,11 +64,13 @@ def test_undone_merge_stays_in_audit_log_and_mail(
     token = ok(browser.post("/access/me/token"))["token"]
     reads = "membership GET /me/export", "membership GET /me/access-log"
     seen = {
-        each: str(ok(send(embedded, token, each)))
-        for each in (*reads, "campaign GET /me/proposals")
+        request: str(ok(send(embedded, token, request)))
+        for request in (*reads, "campaign GET /me/proposals")
     }
     secrets = proposal["text"], f"'who': '{victim.member_id}'"
-    assert [(each, secret) for each in seen for secret in secrets if secret in seen[each]] == []
+    assert [
+        (request, secret) for request in seen for secret in secrets if secret in seen[request]
+    ] == []
     call(registrar, f"POST /members/{victim.member_id}/merge/void", {})
 
     for member_id, address in ((victim.member_id, victim.email), (dummy, email)):
@@ -77,7 +79,7 @@ def test_undone_merge_stays_in_audit_log_and_mail(
     eventually(lambda: browser.post("/access/me/token").status_code == 401, "the session ends")
     ok(victim.use_code())
     log = call(victim, "GET /me/access-log")["items"]
-    assert [each["who"] for each in log if each["what"] == "patch"] == [registrar.member_id] * 2
+    assert [entry["who"] for entry in log if entry["what"] == "patch"] == [registrar.member_id] * 2
 
 
 def test_chain_of_merges_warns_nominee_and_appointing_chair(
@@ -86,8 +88,8 @@ def test_chain_of_merges_warns_nominee_and_appointing_chair(
     nora, false = Member(embedded, BRANCH, name="Nora Nominerad"), new_address()
     first, spare = invent(registrar, "Bulvan", false), invent(registrar, "Reserv", new_address())
 
-    for each in (spare, nora.member_id):
-        call(registrar, f"POST /members/{each}/merge", {"into": first})
+    for member_id in (spare, nora.member_id):
+        call(registrar, f"POST /members/{member_id}/merge", {"into": first})
     call(registrar, f"POST /members/{spare}/merge/void", {})
     last = invent(registrar, nora.name, false)
     call(registrar, f"POST /members/{first}/merge", {"into": last})
@@ -95,7 +97,7 @@ def test_chain_of_merges_warns_nominee_and_appointing_chair(
     wait_for_notices(embedded, nora.email, "slogs ihop")
     assert audited(chair, registrar, nora.member_id) == ["member_merged"]
     warnings = call(chair, f"GET /members/{last}/address")["warnings"]
-    assert [(each["cause"], each["by_name"]) for each in warnings] == [
+    assert [(warning["cause"], warning["by_name"]) for warning in warnings] == [
         (cause, registrar.name) for cause in ("registration", "merge", "merge_void")
     ]
 
@@ -135,9 +137,10 @@ def test_registrar_cannot_destroy_member_in_one_sitting(
     assert first["erases_on"] == call(chair, f"GET {path}/profile")["erases_on"] > left["left_on"]
     entries = call(chair, f"GET /audit?unit={BRANCH}")["items"]
     [entry] = [
-        each
-        for each in entries
-        if (each["kind"], each["member_id"]) == ("erasure_requested", victim.member_id)
+        audit_entry
+        for audit_entry in entries
+        if (audit_entry["kind"], audit_entry["member_id"])
+        == ("erasure_requested", victim.member_id)
     ]
     assert (entry["member_name"], entry["who"]) == (victim.name, registrar.member_id)
 

@@ -189,6 +189,6 @@ def test_own_pages_reach_nothing_of_another_member(seeded: SeededData, api: Api,
             answer = api.send(op, token=token)
             assert answer.ok, f"{op}: {answer.text}"
             public = {hosted} if str(op) == "campaign GET /me/activities" else set()
-            assert {each for each in secrets if each in answer.text} <= public, str(op)
+            assert {secret for secret in secrets if secret in answer.text} <= public, str(op)
     own = api.send(api.operation("membership GET /me"), token=token).json()
     assert (own["id"], own["email"]) == (member.member_id, member.email)

@@ -43,19 +43,21 @@ def test_proposal_and_its_mail_leave_no_trace_of_the_author(embedded: System) ->
         body = {"topic": "skola", "text": TEXT}
         ids = [ok(send(embedded, token, "campaign POST /me/proposals", body))["id"] for _ in "ab"]
         things = as_chair(f"mail GET /week?unit={BRANCH}")["things"]
-        assert "handle_proposals" in [each["kind"] for each in things]
+        assert "handle_proposals" in [thing["kind"] for thing in things]
         as_chair("campaign POST /proposals/answer", {"ids": ids, "text": ANSWER})
         eventually(lambda: "/me/say" in str(texts_sent_to(embedded, author.email)), "the mail")
         embedded.settle_mail()
 
-        [mail] = [each for each in texts_sent_to(embedded, author.email) if "/me/say" in each]
-        assert not [each for each in (TEXT, ANSWER, *ids, "#") if each in mail]
+        [mail] = [text for text in texts_sent_to(embedded, author.email) if "/me/say" in text]
+        assert not [trace for trace in (TEXT, ANSWER, *ids, "#") if trace in mail]
         assert rows_naming(embedded, author.member_id) == before
         assert "/me/proposals" not in embedded.running["campaign"].log.read_text(encoding="utf-8")
         export = as_chair(f"membership GET /members/{author.member_id}/export")
         assert "proposal" not in str([export, as_chair("mail GET /messages")])
         own_export = ok(send(embedded, author.session()["token"], "membership GET /me/export"))
-        assert [each["answer"] for each in own_export["campaign"]["proposals"]] == [ANSWER] * 2
+        assert [proposal["answer"] for proposal in own_export["campaign"]["proposals"]] == [
+            ANSWER
+        ] * 2
 
 
 def test_answer_link_opens_no_proposals(embedded: System) -> None:

@@ -28,7 +28,7 @@ def goals(system: System) -> list[Any]:
     system.settle()
     board = ok(system.call("GET", "metrics", f"/goals?unit={BRANCH}"))
     path = ok(system.call("GET", "membership", f"/path?unit={BRANCH}"))
-    return [path, *((each["key"], each["value"], each.get("split")) for each in board["goals"])]
+    return [path, *((goal["key"], goal["value"], goal.get("split")) for goal in board["goals"])]
 
 
 def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officers) -> None:
@@ -39,7 +39,10 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
 
     def listing(member_id: str) -> list[bool]:
         token, query = above.session()["token"], f"?unit={BRANCH}&limit=500"
-        return [member_id in str(ok(send(system, token, each + query))) for each in lists]
+        return [
+            member_id in str(ok(send(system, token, list_request + query)))
+            for list_request in lists
+        ]
 
     assert listing(old_id) == [True, False, True]
 
@@ -98,6 +101,6 @@ def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: s
 
     audit = ok(system.call("GET", "membership", f"/audit?unit={BRANCH}"))["items"]
     log = ok(send(system, victim.session()["token"], "membership GET /me/access-log"))["items"]
-    exported = next(each for each in audit if each["kind"] == "member_exported")
+    exported = next(entry for entry in audit if entry["kind"] == "member_exported")
     assert chair.name in exported["actor"]["name"]
-    assert chair.name in next(each for each in log if each["what"] == "export")["reader"]["name"]
+    assert chair.name in next(entry for entry in log if entry["what"] == "export")["reader"]["name"]

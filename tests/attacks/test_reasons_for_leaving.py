@@ -75,7 +75,11 @@ def list_paths() -> list[str]:
         if "metrics:read" in json.dumps(operation):
             values = {"key": key, "unit": unit, "year": YEAR}
             values |= {"as_of": DAY, "from": f"{YEAR}-04-01", "to": DAY}
-            names = [each["name"] for each in operation["parameters"] if each["in"] == "query"]
+            names = [
+                parameter["name"]
+                for parameter in operation["parameters"]
+                if parameter["in"] == "query"
+            ]
             query = urlencode({name: values[name] for name in names if name in values})
             paths.add(f"{route.format(**values)}?{query}")
     return sorted(paths)

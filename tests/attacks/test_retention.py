@@ -144,7 +144,9 @@ def test_no_details_outlive_the_retention_periods(tmp_path: Path) -> None:
         site.system.settle_mail()
         site.stop()
     home, counts = site.home, counters(site.home)
-    encrypted = {f"membership {each.class_.__tablename__}.{each.key}" for each in ENCRYPTED_COLUMNS}
+    encrypted = {
+        f"membership {column.class_.__tablename__}.{column.key}" for column in ENCRYPTED_COLUMNS
+    }
     assert (encrypted | PLAIN_COLUMNS) - filled == WITHOUT_PEOPLE
 
     # Erasure waits until uploads and merges have expired. An erased officer's name expires last.

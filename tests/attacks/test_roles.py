@@ -59,7 +59,7 @@ def appointment(member: Member, role: str, unit: str) -> dict[str, str]:
 
 def takeover(way: str, victim: Member, accomplice: Member) -> tuple[str, Any]:
     """Return a request that hands the victim's role to the accomplice, or takes it away."""
-    theirs, other = (f"/members/{each.member_id}" for each in (victim, accomplice))
+    theirs, other = (f"/members/{member.member_id}" for member in (victim, accomplice))
     address = {"email": f"{uuid4().hex}@example.se"}
     leaving = {"left_on": str(clock.today()), "reason": "exclusion"}
     return {
@@ -102,7 +102,7 @@ def test_only_a_peer_can_take_over_a_district_chair(
     ok(mailbox_reader.use_code())
     last_token = token_of(peer)
     peer.step_down()
-    renewed = [partial(token_of, each) for each in (mailbox_reader, *attackers)]
+    renewed = [partial(token_of, browser) for browser in (mailbox_reader, *attackers)]
     tokens: list[Callable[[], str]] = [lambda: "stranger", lambda: last_token, *renewed]
     assert [succeeds(token) for token in tokens] == [False] * len(tokens)
     assert victim.session()["unit"] == DISTRICT
@@ -167,8 +167,8 @@ def test_reader_of_a_chairs_mailbox_gets_no_role(system: System, officer: Office
 
 def test_own_code_signs_nobody_else_in(system: System) -> None:
     attacker, victim = Member(system, BRANCH), Member(system, BRANCH)
-    for each in (victim, attacker):
-        ok(attacker.post("/access/sign-in/code", {"email": each.email}))
+    for member in (victim, attacker):
+        ok(attacker.post("/access/sign-in/code", {"email": member.email}))
     body = {"code": code_sent_to(system, attacker.email), "member_id": victim.member_id}
     assert attacker.verify_code(**body, email=victim.email).status_code == 422
     body["email"] = attacker.email
@@ -184,7 +184,10 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
         browser.request_code(address)
         for browser, address in ((member, member.email), (stranger, f"{uuid4().hex}@example.se"))
     ]
-    assert len({(each.status_code, each.text, *sorted(each.headers)) for each in sent}) == 1
+    assert (
+        len({(response.status_code, response.text, *sorted(response.headers)) for response in sent})
+        == 1
+    )
     code = code_sent_to(system, member.email)
     for guess in [code_other_than(code)] * 5 + [code]:
         first, second = (browser.verify_code(guess) for browser in (member, stranger))
@@ -218,7 +221,10 @@ def test_reset_ends_all_that_a_stolen_passkey_made(system: System, officer: Offi
     phone = Phone(system, token=token)
     ok(browser.use_passkey())
     ok(chair.call("POST", "access", "/invitations", {"member_id": thief.member_id}))
-    assert [each.post("/access/me/token").status_code for each in (thief, browser)] == [401, 401]
+    assert [device.post("/access/me/token").status_code for device in (thief, browser)] == [
+        401,
+        401,
+    ]
     assert thief.use_passkey().status_code == 404
     assert send(system, token, "access POST /canvass-links", link_request()).status_code == 403
     assert phone.token()["ended"]

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.parametrize(("system", "transport"), [OVER_RPC], indire
 
 def test_only_json_operations_with_token_are_methods(api: RpcApi) -> None:
     expected = {api.address(op) for op in api.operations if api.is_method(op)}
-    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
+    names = [f"{name}.{attribute}" for name in SERVICES for attribute in dir(service_class(name))]
     errors = {name: api.caller.call(name, "", {})["error"]["exc_type"] for name in names}
     # The calls between the services are missing from `api`.
     expected |= {name for name in names if ".internal_" in name}
@@ -27,7 +27,7 @@ def test_only_json_operations_with_token_are_methods(api: RpcApi) -> None:
 
 
 def test_no_role_or_other_service_may_call_internal_methods(api: RpcApi) -> None:
-    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
+    names = [f"{name}.{attribute}" for name in SERVICES for attribute in dir(service_class(name))]
     internal = [name for name in names if ".internal_" in name]
     assert internal
     calling = set(" ".join(CALLING_SCOPES.values()).split())
@@ -39,7 +39,7 @@ def test_no_role_or_other_service_may_call_internal_methods(api: RpcApi) -> None
 
 
 def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
-    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
+    names = [f"{name}.{attribute}" for name in SERVICES for attribute in dir(service_class(name))]
     of_access = {
         "membership.internal_find_single_sign_on_member",
         "membership.internal_find_address_owners",
@@ -56,7 +56,7 @@ def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
 
 
 def test_membership_can_call_only_for_its_own_needs(api: RpcApi) -> None:
-    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
+    names = [f"{name}.{attribute}" for name in SERVICES for attribute in dir(service_class(name))]
     token = api.system.token(CALLING_SCOPES["membership"])
     for name in (name for name in names if ".internal_" in name):
         error = api.caller.call(name, token, {"body": {}})["error"]["exc_type"]

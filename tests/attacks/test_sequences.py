@@ -62,7 +62,7 @@ class HostileBranch(RuleBasedStateMachine):
         self.system, self.cast, self.operator = system, cast, system.token()
         self.untouchable = [cast["superior"].member_id, cast["outsider"].member_id]
         members = [Member(system, BRANCH) for _ in range(3)]
-        self.ids = [*(each.member_id for each in members), *self.untouchable]
+        self.ids = [*(member.member_id for member in members), *self.untouchable]
         self.proposal = self.make_proposal(author=members[0])
         self.mailboxes: set[str] = set()
         self.activities: list[str] = []
@@ -80,7 +80,9 @@ class HostileBranch(RuleBasedStateMachine):
         made = eventually(
             lambda: author.call("POST", "campaign", "/me/proposals", body), "it is stored"
         )
-        return next(each for each in self.read_proposals() if each["id"] == made.json()["id"])
+        return next(
+            proposal for proposal in self.read_proposals() if proposal["id"] == made.json()["id"]
+        )
 
     def read_proposals(self) -> Any:
         request = f"campaign GET /proposals?unit={BRANCH}&limit=500"
@@ -122,7 +124,7 @@ class HostileBranch(RuleBasedStateMachine):
     @precondition(lambda self: len(self.accounts) < len(self.ids))
     @rule(role=WRITERS, record=RECORDS)
     def undo(self, role: str, record: int) -> None:
-        merged = [each for each in self.ids if each not in self.accounts]
+        merged = [member_id for member_id in self.ids if member_id not in self.accounts]
         self.attempt(role, f"POST /members/{merged[record % len(merged)]}/merge/void", {})
 
     @rule(role=OFFICERS, record=RECORDS, unit=st.sampled_from([BRANCH, OTHER_BRANCH]))
@@ -201,7 +203,7 @@ class HostileBranch(RuleBasedStateMachine):
         """Use each of the officers' mailboxes once, which keeps within the limit on codes."""
         # Otherwise an earlier step's change of address could revoke the new token.
         self.system.settle()
-        for email in self.mailboxes & {each.email for each in self.accounts.values()}:
+        for email in self.mailboxes & {account.email for account in self.accounts.values()}:
             self.mailboxes.remove(email)
             browser = Device(self.system)
             ok(browser.request_code(email))
@@ -222,9 +224,9 @@ class HostileBranch(RuleBasedStateMachine):
         assert changed.keys().isdisjoint(self.untouchable)
         audited = {entry for key, entry in audit.items() if key not in self.audit}
         actor_id = self.cast[self.role].member_id
-        assert {(actor_id, each) for each in changed} <= audited, "missing from the audit"
+        assert {(actor_id, member_id) for member_id in changed} <= audited, "missing from the audit"
         self.accounts, self.audit = accounts, audit
-        for email in {each.email for each in changed.values() if each.email}:
+        for email in {account.email for account in changed.values() if account.email}:
             self.wait_for_notice(email)
 
     @invariant()
@@ -259,20 +261,23 @@ class HostileBranch(RuleBasedStateMachine):
         return email
 
     def read_accounts(self) -> dict[str, Account]:
-        members = {each: self.as_operator(f"GET /members/{each}") for each in self.ids}
+        members = {
+            member_id: self.as_operator(f"GET /members/{member_id}") for member_id in self.ids
+        }
         ids: dict[str, set[str]] = {}
-        for each in members:
-            remaining = each
+        for member_id in members:
+            remaining = member_id
             while members[remaining]["merged_into"]:
                 remaining = members[remaining]["merged_into"]
-            ids.setdefault(remaining, set()).add(each)
+            ids.setdefault(remaining, set()).add(member_id)
         return {
-            each: Account(members[each]["personal"]["email"], frozenset(ids[each])) for each in ids
+            member_id: Account(members[member_id]["personal"]["email"], frozenset(ids[member_id]))
+            for member_id in ids
         }
 
     def read_audit(self) -> dict[str, tuple[str, str]]:
         entries = self.as_operator(f"GET /audit?unit={BRANCH}&limit=10")["items"]
-        return {each["id"]: (each["who"], each["member_id"]) for each in entries}
+        return {entry["id"]: (entry["who"], entry["member_id"]) for entry in entries}
 
 
 @pytest.fixture(scope="module")

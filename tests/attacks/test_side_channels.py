@@ -50,14 +50,16 @@ def test_invented_members_own_export_hides_other_owners(system: System, registra
         token = ok(browser.post("/access/me/token"))["token"]
         export = ok(send(system, token, "membership GET /me/export"))
         mail = export["mail"]["deliveries"] + export["mail"]["notices"]
-        return [each["purpose"] for each in export["access_log"]], [each["kind"] for each in mail]
+        return [entry["purpose"] for entry in export["access_log"]], [
+            message["kind"] for message in mail
+        ]
 
     assert traces(Member(system, OTHER_BRANCH).email) == traces(f"{uuid4().hex}@example.se")
 
 
 def test_invented_members_block_no_code_or_appointment(system: System, registrar: Member) -> None:
     victim = Member(system, OTHER_BRANCH)
-    ids = [invent(registrar, victim.email, name=f"Bo {each}son") for each in "ABCDEFGHI"]
+    ids = [invent(registrar, victim.email, name=f"Bo {letter}son") for letter in "ABCDEFGHI"]
 
     assert victim.verify_code(victim.new_code(), member_id=ids[0]).status_code == 422
     assert ok(victim.use_code())["is_signed_in"]
@@ -86,7 +88,7 @@ def test_officers_export_hides_signing_in(system: System, registrar: Member) -> 
         both = [ask(registrar, f"GET /members/{m.member_id}/export") for m in (member, officer)]
         for export in both:
             assert not re.search(r"\dT\d\d:", str({**export, "member": None}))
-            assert {each["who"] for each in export.pop("access_log")} == {registrar.member_id}
+            assert {entry["who"] for entry in export.pop("access_log")} == {registrar.member_id}
             export["audit"] = [e for e in export["audit"] if e["kind"] != "member_exported"]
         return both
 

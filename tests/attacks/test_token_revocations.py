@@ -70,7 +70,7 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
         responses += [
             member.post(path, {"token": link_token}) for path, link_token in links.items()
         ]
-        return [each.status_code for each in responses]
+        return [response.status_code for response in responses]
 
     assert statuses() == [200] * 3
     if way == "address":
@@ -112,6 +112,6 @@ def test_ending_a_role_ends_only_its_tokens(system: System, officer: Officers) -
     holder.step_down()
 
     wait_until_refused(system, tokens[DISTRICT])
-    assert [each.token()["ended"] for each in phones] == [True, False]
-    assert [holder.http.get(each).status_code for each in calendars] == [401, 200]
+    assert [phone.token()["ended"] for phone in phones] == [True, False]
+    assert [holder.http.get(calendar_url).status_code for calendar_url in calendars] == [401, 200]
     ok(holder.call("GET", "mail", "/messages"))

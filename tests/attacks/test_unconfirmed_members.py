@@ -83,8 +83,8 @@ def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, syste
     assert try_all() == ([], [])
     assert not any(past_week().values())
     system.settle_mail()
-    for each, count in ((member.email, 3), (address, 0)):
-        assert sum(SECRET in text for text in texts_sent_to(system, each)) == count
+    for email, count in ((member.email, 3), (address, 0)):
+        assert sum(SECRET in text for text in texts_sent_to(system, email)) == count
     create(system, "mail", "/mailings", subject="Hej", text="Ring oss.", member_ids=[member_id])
 
     ok(system.call("POST", "membership", f"{path}/confirm", {}))

@@ -38,7 +38,7 @@ class Branch:
     def changes(self, routine: str = "false") -> list[dict[str, Any]]:
         log = self.api.with_purpose(f"/audit?routine={routine}", token=self.token()).json()
         assert log["missing"] == []
-        return [each for each in log["items"] if each["kind"] == "change"]
+        return [entry for entry in log["items"] if entry["kind"] == "change"]
 
 
 @pytest.fixture
@@ -52,15 +52,17 @@ def test_undone_departure_is_shown_once_to_the_chair_and_the_member(branch: Bran
             ok(branch.api.send("POST", f"{branch.path}/{part}", body, branch.token()))
 
     changes = branch.changes()
-    assert [(each["effect"], each["actor"]["name"], each["member_name"]) for each in changes] == [
+    assert [
+        (change["effect"], change["actor"]["name"], change["member_name"]) for change in changes
+    ] == [
         ("membership_restored", "Olle Ord", "Vera Ek"),
         ("membership_ended", "Olle Ord", "Vera Ek"),
     ]
     own = branch.api.sign_in(branch.member)
-    unnamed = [each | {"member_name": None} for each in changes]
+    unnamed = [change | {"member_name": None} for change in changes]
     assert branch.api.get("/me/changes", own)["items"] == unnamed
     exported = branch.api.get("/me/export", own)["mentions"]["changes"]
-    assert [each["operation"] for each in exported] == ["join", "leave", "void_departure"]
+    assert [change["operation"] for change in exported] == ["join", "leave", "void_departure"]
 
 
 def test_unattended_session_cannot_end_move_or_change_settings(branch: Branch) -> None:
@@ -77,7 +79,7 @@ def test_unattended_session_cannot_end_move_or_change_settings(branch: Branch) -
     correction = {"unit": branch.unit, "joined_on": "2024-05-07"}
     ok(branch.api.send("POST", f"{branch.path}/correct", correction, stale))
 
-    assert [each["operation"] for each in branch.changes()] == [
+    assert [change["operation"] for change in branch.changes()] == [
         "correct_membership",
         "register_unit",
     ]
@@ -116,7 +118,7 @@ def test_routine_changes_of_all_services_are_paged_together(
     operations, cursor = [], ""
     for _ in range(4):
         page = branch.api.get(f"/audit?routine=true&limit=1{cursor}", branch.token())
-        operations += [each["operation"] for each in page["items"]]
+        operations += [change["operation"] for change in page["items"]]
         cursor = f"&cursor={page['next']}"
     assert operations == ["join", "create_campaign"] * 2
     assert branch.changes() == []
@@ -130,7 +132,7 @@ def test_chair_sees_voters_whom_a_higher_unit_adds_or_takes_away(branch: Branch)
     voter = {"name": "Ny Röst", "unit": branch.unit, "joined_on": TODAY, "source": "digital"}
     ok(branch.api.send("POST", "/members/batch", {"items": [voter]}))
 
-    assert [each["operation"] for each in branch.changes()] == ["join_batch", "change_unit"]
+    assert [change["operation"] for change in branch.changes()] == ["join_batch", "change_unit"]
 
 
 def test_log_names_a_changed_member_only_for_a_purpose_that_they_can_see(branch: Branch) -> None:

@@ -99,7 +99,7 @@ class Visitor:
         self.emails.insert(0, email)
 
         def codes() -> list[str]:
-            texts = [each.text for each in self.platform.smtp.received(email)]
+            texts = [mail.text for mail in self.platform.smtp.received(email)]
             return CODE.findall("\n".join(texts))
 
         earlier = len(codes())
@@ -205,7 +205,7 @@ def check_return(platform: Stage) -> None:
 def measure(platform: Stage, standby: PostgresServer, truth: Truth, how: str) -> dict[str, float]:
     """Lose the machine under load, and return each function's longest pause in seconds."""
     replicas = [platform.replica(name, probe="ready") for name in SERVICES]
-    urls = {name: each.url(name) for name, each in zip(SERVICES, replicas, strict=True)}
+    urls = {name: replica.url(name) for name, replica in zip(SERVICES, replicas, strict=True)}
     clients = [kind(urls, platform.token, truth, 2) for kind in (Reporter, Appointer)]
     visitor = Visitor(platform, truth)
     platform.settle()
@@ -233,7 +233,7 @@ def measure(platform: Stage, standby: PostgresServer, truth: Truth, how: str) ->
     eventually(visitor.write, "the last report is accepted")
     pauses = {"counting": watch.longest_gap("counting", start, end)}
     for name, times in successes.items():
-        during = [start, *(each for each in times if start < each < end), end]
+        during = [start, *(moment for moment in times if start < moment < end), end]
         pauses[name] = max(later - earlier for earlier, later in pairwise(during))
     return pauses
 

@@ -83,7 +83,9 @@ class Correspondent(Reporter):
         subject = f"Utskick {self.asked}"
         body = {"id": self._id(), "unit": self._branch, "subject": subject, "text": "Hej!"}
         self._ask("mail", "/mailings", body)
-        self.due |= {(each, subject): self.due[each, "welcome"] for each in self._readers}
+        self.due |= {
+            (member_id, subject): self.due[member_id, "welcome"] for member_id in self._readers
+        }
 
     def _plan_activity(self) -> Any:
         start = clock.now() + timedelta(days=5)
@@ -103,8 +105,8 @@ class Correspondent(Reporter):
 def received(stage: Stage) -> Counter[Letter]:
     """Count the copies of each letter at the mail server."""
     copies: Counter[Letter] = Counter()
-    for each in stage.smtp.received():
-        member_id, subject = each.recipient.partition("@")[0].partition(".")[2], each.subject
+    for mail in stage.smtp.received():
+        member_id, subject = mail.recipient.partition("@")[0].partition(".")[2], mail.subject
         kind = next((kind for start, kind in KINDS.items() if subject.startswith(start)), subject)
         copies[member_id, kind] += 1
     return copies

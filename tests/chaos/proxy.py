@@ -150,10 +150,10 @@ class Proxy:
         except (OSError, asyncio.CancelledError):
             pass  # The target is unreachable or the proxy is shutting down.
         finally:
-            for each in (writer, away):
-                if each is not None:
-                    self._open.discard(each)
-                    each.transport.abort()
+            for stream in (writer, away):
+                if stream is not None:
+                    self._open.discard(stream)
+                    stream.transport.abort()
 
     async def _pass(
         self,

@@ -177,7 +177,7 @@ def under_faults(
     """
     stage.reporters = busy.reporters
     for faults in plan:
-        if any(each.limit or each.after or each.family == "broker" for each in faults):
+        if any(fault.limit or fault.after or fault.family == "broker" for fault in faults):
             eventually(lambda: stage.waiting() < USUAL_BACKLOG, "the backlog is gone", SETTLED)
         time.sleep(chance.uniform(0.2, 2.0) * pace)
         busy.check()

@@ -124,11 +124,11 @@ class Stage:
 
     def kill(self, *running: ServiceProcess) -> None:
         """Kill the processes with SIGKILL, all at the same time."""
-        for each in running:
-            each.process.kill()
-        for each in running:
-            each.kill()
-            self._ended(each)
+        for service in running:
+            service.process.kill()
+        for service in running:
+            service.kill()
+            self._ended(service)
 
     def stop(self, running: ServiceProcess) -> None:
         """Stop a process gracefully. Raises AssertionError on a timeout.

@@ -200,7 +200,7 @@ class Appointer(Reporter):
         self._ask("membership", "/members", member)
         held = {"member_id": member["id"], "unit": member["unit"], "started_on": "2026-09-01"}
         office = {"role": "elected_office", "title": f"Deputy {self._role}", "sphere": "party"}
-        roles = [held | each | {"id": self._id()} for each in ({"role": self._role}, office)]
+        roles = [held | role | {"id": self._id()} for role in ({"role": self._role}, office)]
         for role in roles:
             self._ask("membership", "/roles", role)
         self._joined([member | {"roles": roles}])

@@ -39,7 +39,7 @@ class Machine:
         env.setdefault("DOCKER_CONFIG", str(Path.home() / ".docker"))
         return subprocess.run(
             ["bash", "-c", command],
-            input="".join(f"{each}\n" for each in answers),
+            input="".join(f"{answer}\n" for answer in answers),
             cwd=self.home,
             env={**env, "HOME": str(self.home), "PATH": f"{self.home}/.local/bin:{env['PATH']}"},
             stdout=subprocess.PIPE,
@@ -58,6 +58,6 @@ class Machine:
 
     def await_mail(self, subject: str) -> None:
         def has_arrived() -> bool:
-            return any(re.match(subject, each.subject) for each in self.relay.received(OPERATOR))
+            return any(re.match(subject, mail.subject) for mail in self.relay.received(OPERATOR))
 
         eventually(has_arrived, f"the operator gets {subject}", 420)

@@ -101,7 +101,7 @@ def test_every_replica_and_the_broker_are_scraped_by_prometheus(cluster: Stack) 
 
     def values(query: str) -> list[str]:
         response = requests.get(url, params={"query": query}, timeout=30)
-        return [each["value"][1] for each in response.json()["data"]["result"]]
+        return [series["value"][1] for series in response.json()["data"]["result"]]
 
     replicas = ["1"] * 2 * len(SERVICES)
     eventually(lambda: values('up{job="samtal"}') == replicas, "two replicas of each service")

@@ -62,10 +62,12 @@ def test_env_file_reaches_all_but_its_passwords_do_not(tmp_path: Path) -> None:
     stack.copy()
     (tmp_path / ".env").write_text("".join(f"{name}=set\n" for name in receivers), encoding="utf-8")
     settings = {
-        name: each.get("environment", {}) for name, each in stack.config()["services"].items()
+        name: service.get("environment", {}) for name, service in stack.config()["services"].items()
     }
     for variable, expected in receivers.items():
-        assert {name for name, each in settings.items() if each.get(variable)} == expected
+        assert {
+            name for name, environment in settings.items() if environment.get(variable)
+        } == expected
 
 
 @pytest.mark.parametrize(("kind", "container"), [("DATABASE", "postgres"), ("BROKER", "rabbitmq")])
@@ -74,7 +76,7 @@ def test_external_server_replaces_its_container(tmp_path: Path, kind: str, conta
     stack.copy()
     (tmp_path / ".env").write_text(f"SAMTAL_{kind}_ADMIN=set\n", encoding="utf-8")
     services = stack.config()["services"]
-    unused = [name for name, each in services.items() if each["deploy"].get("replicas") == 0]
+    unused = [name for name, service in services.items() if service["deploy"].get("replicas") == 0]
     assert unused == [container]
     assert services["migrate"]["environment"]["SAMTAL_EXTERNAL_SERVERS"].split() == unused
     assert "network_mode" not in services["secrets"]

@@ -65,13 +65,13 @@ def test_demo_shares_nothing_with_a_real_installation(demo: Demo) -> None:
     services = config["services"]
     assert services.keys() >= {*SERVICES, "postgres", "rabbitmq"}
     assert REAL not in json.dumps(services)
-    assert all(each["name"].startswith("samtal-demo") for each in config["volumes"].values())
+    assert all(volume["name"].startswith("samtal-demo") for volume in config["volumes"].values())
     for name, service in services.items():
         assert service["image"] == "samtal-demo:local" or "samtal" not in service["image"], name
         for port in service.get("ports", []):
             assert port["host_ip"] == "127.0.0.1"
             assert port["published"] in map(demo.env.get, PORTS)
-        for mount in (each for each in service["volumes"] if each["type"] == "bind"):
+        for mount in (volume for volume in service["volumes"] if volume["type"] == "bind"):
             folder = Path(mount["source"]).relative_to(demo.folder).parts[0]
             assert folder in ("examples", "infra", "programmes"), name
             assert mount["read_only"], name
@@ -84,7 +84,7 @@ def test_printed_addresses_and_password_work(printed: str) -> None:
     assert [requests.get(url, timeout=60).status_code for url in pages] == [200] * 3
     [login] = re.findall(r"the user (\w+), with the password (\w+)", printed)
     queues = requests.get(f"{management}/api/queues", auth=login, timeout=60).json()
-    assert "metrics.subscription" in [each["name"] for each in queues]
+    assert "metrics.subscription" in [queue["name"] for queue in queues]
 
 
 @pytest.mark.extended

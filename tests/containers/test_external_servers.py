@@ -51,7 +51,7 @@ def test_compose_starts_rotates_restores_and_upgrades_on_external_servers(tmp_pa
         stack.run("scripts/rotate-secrets")
         stack.authorise()
         stack.samtal("backup", "backups")
-        [restore] = [each for each in shell_blocks(["back-up"]).values() if "--replace" in each]
+        [restore] = [block for block in shell_blocks(["back-up"]).values() if "--replace" in block]
         stack.run("bash", "-ec", restore)
 
         stack.publish({"NEWS": "A new version"})

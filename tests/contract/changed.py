@@ -29,7 +29,7 @@ def with_each_field_changed(op: Operation, body: Body) -> Iterator[tuple[str, Bo
         if name not in IDENTIFYING:
             sent = body.get(name, schema.get("default"))
             values = _other_values(name, op.resolved(schema), sent)
-            others = [each for each in values if each != sent]
+            others = [candidate for candidate in values if candidate != sent]
             assert others, f"Add a value for `{name}` of {op} to OTHER_VALUES."
             yield name, {**body, name: others[0]}
 
@@ -37,8 +37,10 @@ def with_each_field_changed(op: Operation, body: Body) -> Iterator[tuple[str, Bo
 def _other_values(name: str, schema: Schema, sent: Any) -> Iterator[Any]:
     """Yield values for a field, beginning with those that are most likely to be valid."""
     kinds, form = types(schema), schema.get("format")
-    yield from (each for each in schema.get("enum", ()) if each is not None)
-    yield from (each[name] for each in (OTHER_VALUES, INSTEAD) if name in each)
+    yield from (choice for choice in schema.get("enum", ()) if choice is not None)
+    yield from (
+        replacements[name] for replacements in (OTHER_VALUES, INSTEAD) if name in replacements
+    )
     if form == "uuid":
         yield str(uuid4())
     elif "boolean" in kinds:

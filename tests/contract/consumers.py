@@ -20,9 +20,9 @@ def wrong(subscribed: HandlerInfo, event_classes: Mapping[str, type[DomainEvent]
         return
     where = f"{who}, {subscribed.event_type}"
     yield from (
-        f"{where}: {each}" for each in _unmatched(subscribed.schema, schema.of(event_class))
+        f"{where}: {mismatch}" for mismatch in _unmatched(subscribed.schema, schema.of(event_class))
     )
-    yield from (f"{where}: {each}" for each in _refused(subscribed, event_class))
+    yield from (f"{where}: {refusal}" for refusal in _refused(subscribed, event_class))
 
 
 def _unmatched(reads: Schema, published: schema.Schema) -> Iterator[str]:

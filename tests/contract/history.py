@@ -50,7 +50,7 @@ class History:
         fields = document["properties"]
         data = {key: self._sample(key, fields[key]) for key in document["required"]}
         data |= {key: value for key, value in given.items() if key in fields and value is not None}
-        position = 1 + sum(source == each for each, _ in self.entries)
+        position = 1 + sum(source == entry_source for entry_source, _ in self.entries)
         event_id = self.new_id()
         self.time += timedelta(milliseconds=10)
         envelope = {"id": event_id, "source": f"/{source}", "type": event_type, "data": data}

@@ -18,7 +18,7 @@ from tests.contract.valid_requests import ask
 FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
 
-CONFLICTS = {name: each.conflict for name, each in EXAMPLES.items() if each.conflict}
+CONFLICTS = {name: example.conflict for name, example in EXAMPLES.items() if example.conflict}
 
 NOT_COMPARED = {
     # Otherwise a caller could find out the stored topics by guessing.
@@ -187,7 +187,9 @@ def test_small_pages_return_same_items_as_one_large_page(seeded: SeededData, api
 
 def test_replay_behaviour_is_declared_for_every_write_route(api: Api) -> None:
     writing = {str(op) for op in api.operations if op.method != "GET"}
-    assert writing == {name for name, each in EXAMPLES.items() if each.conflict or each.replay}
+    assert writing == {
+        name for name, example in EXAMPLES.items() if example.conflict or example.replay
+    }
 
 
 @pytest.mark.parametrize("name", CONFLICTS)
@@ -242,7 +244,7 @@ def test_server_generates_id_when_request_omits_it(seeded: SeededData, api: Api,
     elif "retry_id" in op.resolved(op.body or {})["properties"]:
         # The caller of an anonymous request cannot choose the id, so each request gets a new one.
         answers = [api.send(op, body=body) for _ in range(2)]
-        assert [each.status_code for each in answers] == [201, 201]
+        assert [answer.status_code for answer in answers] == [201, 201]
         assert answers[0].json()["id"] != answers[1].json()["id"]
     else:
         created = api.send(op, body=body)

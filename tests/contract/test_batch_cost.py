@@ -84,10 +84,10 @@ class Installation:
         """Deliver all events, and those that follow, in one batch for each type."""
         while batches := self._publish():
             for (source, event_type), entries in batches.items():
-                for each in self.subscriptions:
-                    if event_type in each.handlers:
-                        with self._measure(f"{cause}: {event_type} in {each.name}"):
-                            assert len(each.process_feed(source, entries)) == len(entries)
+                for subscription in self.subscriptions:
+                    if event_type in subscription.handlers:
+                        with self._measure(f"{cause}: {event_type} in {subscription.name}"):
+                            assert len(subscription.process_feed(source, entries)) == len(entries)
 
     def _publish(self) -> dict[tuple[str, str], list[feed_table.Entry]]:
         batches = defaultdict(list)

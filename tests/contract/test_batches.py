@@ -146,7 +146,7 @@ def test_non_object_items_are_rejected_individually(batch: Batch) -> None:
     for _ in range(300):
         deep = [deep]
     odd = [*ANY_KIND, deep, {"items": [{"items": [deep]}]}, [batch.item()]]
-    items = [each for bad in odd for each in (batch.item(), bad)]
+    items = [item for bad in odd for item in (batch.item(), bad)]
     expected = ["created", "rejected"] * len(odd)
     assert batch.statuses(items) == expected
 
@@ -156,14 +156,14 @@ def test_invalid_items_do_not_block_valid_items(
     batch: Batch,
 ) -> None:
     wrong = [
-        each
-        for each in spoiled(batch.item_operation(), batch.item(), batch.seeded.closed)
-        if isinstance(each.body, dict)
+        variant
+        for variant in spoiled(batch.item_operation(), batch.item(), batch.seeded.closed)
+        if isinstance(variant.body, dict)
     ]
     assert len(wrong) > 50
     for start in range(0, len(wrong), 400):
         some = wrong[start : start + 400]
-        items = [each for bad in some for each in (bad.body, batch.item())]
+        items = [item for bad in some for item in (bad.body, batch.item())]
         results = batch.results(items)
         assert {result["status"] for result in results[1::2]} == {"created"}
         for bad, result in zip(some, results[::2], strict=True):

@@ -23,7 +23,7 @@ LISTS = {
     "session": "training GET /sessions",
     "completion": "training GET /completions",
 }
-EVENTS = {*(f"{each}_changed" for each in LISTS), "unit_registered", "conversation_logged"}
+EVENTS = {*(f"{kind}_changed" for kind in LISTS), "unit_registered", "conversation_logged"}
 
 NOT_COPIED = ("revision", "unit_name")
 """A member's `revision` also covers hidden facts, and a unit's name is announced with the unit."""
@@ -43,12 +43,14 @@ class Reader:
         """Return the records that differ from the last reading, and those that were announced."""
         before, events = self.records, self._read_events()
         while True:
-            self.records = dict(each for kind in self.kinds for each in self._read(kind))
+            self.records = dict(
+                keyed_record for kind in self.kinds for keyed_record in self._read(kind)
+            )
             # A job or a handler may have changed something during the reading.
             if not (later := self._read_events()):
                 break
             events += later
-        announced = {each["subject"] for each in events if each["type"].split(".")[1] in EVENTS}
+        announced = {event["subject"] for event in events if event["type"].split(".")[1] in EVENTS}
         keys = before.keys() | self.records.keys()
         return {key for key in keys if before.get(key) != self.records.get(key)}, announced
 
@@ -97,13 +99,13 @@ def test_every_write_announces_exactly_what_it_changes(
         body = None if op.body is None else seeded.body(op)
         request = seeded.path_values(op), body, seeded.query(op)
         changed, announced = reader.catch_up()
-        faults += [f"preparing {op} did not announce {each}" for each in changed - announced]
+        faults += [f"preparing {op} did not announce {subject}" for subject in changed - announced]
         api.send(op, *request)
         if op.path.startswith("/imports"):
             seeded.membership.settle_imports()
         changed, announced = reader.catch_up()
-        faults += [f"{op} did not announce {each}" for each in changed - announced]
+        faults += [f"{op} did not announce {subject}" for subject in changed - announced]
         # A merge and its undoing always give the remaining member a new `revision`.
         if not op.path.startswith("/members/{member_id}/merge"):
-            faults += [f"{op} announced the unchanged {each}" for each in announced - changed]
+            faults += [f"{op} announced the unchanged {subject}" for subject in announced - changed]
     assert not faults, "\n".join(faults)

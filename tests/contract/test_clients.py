@@ -177,7 +177,9 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     values = {goal.key: goal.value for goal in board.goals}
     assert (values["members_recruited"], values["conversations"]) == (1, 6)
     obligations = clients.call("training.obligations.list_obligations", unit=unit).items
-    assert [each.kind for each in obligations if each.status == "met"] == ["member_education"]
+    assert [obligation.kind for obligation in obligations if obligation.status == "met"] == [
+        "member_education"
+    ]
 
 
 def test_python_client_plans_changes_and_lists_activities(clients: Clients, unit: str) -> None:

@@ -119,4 +119,4 @@ def test_session_that_moves_between_two_pages_is_read_once(seeded: SeededData, s
     seeded.training.write("PATCH", f"/sessions/{unread}", {"starts_at": f"{RECENT}T16:00:00Z"})
 
     rest = api.send(op, query=query | {"cursor": first["next"]}, token=token).json()
-    assert [each["id"] for each in rest["items"]] == [unread]
+    assert [course_session["id"] for course_session in rest["items"]] == [unread]

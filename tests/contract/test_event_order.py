@@ -106,7 +106,7 @@ def store_own_records(service: str, database: Database) -> dict[UUID, UUID]:
         create_member(database, VAULT, id=history.RETURNER),
         create_prospect(database, VAULT, id=history.WITHDRAWN),
     ]
-    return {each.id: address_id(each.id, each.email_index) for each in people}
+    return {person.id: address_id(person.id, person.email_index) for person in people}
 
 
 def store_seats(service: str, session: Session) -> None:
@@ -151,7 +151,7 @@ def rows_after(service: str, template: Path, batches: Sequence[Batch]) -> Counte
 def read_rows(session: Session) -> Iterator[str]:
     stored = Base.metadata.tables.keys() & inspect(session.connection()).get_table_names()
     for name in stored - IGNORED.keys():
-        columns = [each for each in Base.metadata.tables[name].c if str(each) not in IGNORED]
+        columns = [column for column in Base.metadata.tables[name].c if str(column) not in IGNORED]
         is_compared = text(f"({IGNORED_ROWS.get(name, 'FALSE')}) IS NOT TRUE")
         for row in session.execute(select(*columns).where(is_compared)).mappings():
             yield f"{name} {json.dumps(dict(row), default=str, sort_keys=True)}"
@@ -160,7 +160,7 @@ def read_rows(session: Session) -> Iterator[str]:
 def deliveries(entries: Batch) -> Iterator[tuple[str, list[Batch]]]:
     """Yield named ways to deliver the events: two extremes, and then random ones."""
     yield "one batch", [entries]
-    yield "backwards", [[each] for each in reversed(entries)]
+    yield "backwards", [[entry] for entry in reversed(entries)]
     for seed in range(examples(24)):
         chance = Random(seed)
         waiting = [*entries, *chance.sample(entries, len(entries) // 5)]
@@ -183,7 +183,7 @@ def test_order_duplicates_and_batches_do_not_change_what_is_stored(
     missing = types - {type_of(source, entry.name) for source, entry in entries}
     assert not missing, "Add these events to tests/contract/history.py."
 
-    expected = rows_after(service, template, [[each] for each in entries])
+    expected = rows_after(service, template, [[entry] for entry in entries])
 
     differences = {}
     for name, batches in deliveries(entries):

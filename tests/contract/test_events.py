@@ -713,7 +713,9 @@ def drive_seats(seeded: SeededData) -> None:
     members = [seeded.membership.known_member(), seeded.membership.known_member()]
     activity = f"/activities/{seeded.campaign.activity()}"
     send("campaign", activity, {"capacity": 1, "place": "Biblioteket"}, "PATCH")
-    signups = [send("campaign", f"{activity}/signups", {"member_id": each}) for each in members]
+    signups = [
+        send("campaign", f"{activity}/signups", {"member_id": member_id}) for member_id in members
+    ]
     send("campaign", f"{signups[0]}/cancel", {})
     course_session = f"/sessions/{seeded.training.session()}"
     send("training", course_session, {"capacity": 1, "ends_at": f"{TOMORROW}T19:00:00Z"}, "PATCH")

@@ -32,7 +32,7 @@ def checker(document: schema.Schema) -> Draft202012Validator:
 
 
 @pytest.mark.parametrize(
-    "subscribed", SUBSCRIPTIONS, ids=lambda each: f"{each.service}-{each.event_type}"
+    "subscribed", SUBSCRIPTIONS, ids=lambda handler: f"{handler.service}-{handler.event_type}"
 )
 def test_subscriber_schema_accepts_published_event(subscribed: HandlerInfo) -> None:
     assert list(wrong(subscribed, EVENT_CLASSES)) == []
@@ -53,7 +53,7 @@ def test_events_module_lists_every_published_event_with_its_module(service: str)
 
 
 def test_subscriptions_are_discovered_in_every_service() -> None:
-    found = {(each.service, each.event_type.split(".")[1]) for each in SUBSCRIPTIONS}
+    found = {(handler.service, handler.event_type.split(".")[1]) for handler in SUBSCRIPTIONS}
     assert {service for service, _ in found} == set(SERVICES)
     assert {name for service, name in found if service == "training"} == {
         "tokens_revoked",

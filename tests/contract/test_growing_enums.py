@@ -35,9 +35,9 @@ def test_every_subscriber_schema_accepts_unknown_enum_values() -> None:
         {event_class.type(): event_class for event_class in all_event_classes()},
     )
     errors = {}
-    for each in subscriptions():
-        data = decode(next(bodies(by_type[each.event_type]))).data
-        unknown = dict.fromkeys(enums_of(schemas[each.event_type]), NEW_VALUE)
-        errors[each.service, each.event_type] = each.schema.validate({**data, **unknown})
+    for handler in subscriptions():
+        data = decode(next(bodies(by_type[handler.event_type]))).data
+        unknown = dict.fromkeys(enums_of(schemas[handler.event_type]), NEW_VALUE)
+        errors[handler.service, handler.event_type] = handler.schema.validate({**data, **unknown})
 
     assert {key: messages for key, messages in errors.items() if messages} == {}

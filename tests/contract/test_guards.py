@@ -88,13 +88,13 @@ UNTRACED = {"answer_consultation", "submit_door_proposal"}
 def find_guards() -> set[tuple[str, Guards]]:
     """Return the name and guards of each route, other than a GET, for officers and systems."""
     return {
-        (name, (each.route.passkey, each.route.change_log))
+        (name, (entrypoint.route.passkey, entrypoint.route.change_log))
         for service in SERVICES
         for name, method in inspect.getmembers(service_class(service), inspect.isfunction)
-        for each in getattr(method, "nameko_entrypoints", ())
-        if isinstance(each, HttpEntrypoint)
-        and each.route.method != "GET"
-        and each.route.scope not in (None, "me")
+        for entrypoint in getattr(method, "nameko_entrypoints", ())
+        if isinstance(entrypoint, HttpEntrypoint)
+        and entrypoint.route.method != "GET"
+        and entrypoint.route.scope not in (None, "me")
     }
 
 
@@ -108,7 +108,11 @@ def test_every_write_in_membership_that_reads_the_tree_locks_it() -> None:
     unlocked = []
     for name, method in inspect.getmembers(service_class("membership"), inspect.isfunction):
         entrypoints = getattr(method, "nameko_entrypoints", ())
-        writes = any(each.route.writes for each in entrypoints if isinstance(each, HttpEntrypoint))
+        writes = any(
+            entrypoint.route.writes
+            for entrypoint in entrypoints
+            if isinstance(entrypoint, HttpEntrypoint)
+        )
         hints = method.__annotations__
         if writes and "session" in hints and hints.get("tree") is Tree:
             unlocked.append(name)

@@ -222,14 +222,16 @@ class Store:
         self.tables = [
             table
             for table in tables
-            if any(isinstance(each.type, Uuid) or names_somebody(each) for each in table.columns)
+            if any(
+                isinstance(column.type, Uuid) or names_somebody(column) for column in table.columns
+            )
         ]
-        columns = {f"{service} {each}": each for table in tables for each in table.columns}
+        columns = {f"{service} {column}": column for table in tables for column in table.columns}
         self.names = set(columns)
         self.columns = {
-            name: each
-            for name, each in columns.items()
-            if names_somebody(each) and name not in NO_PERSON
+            name: column
+            for name, column in columns.items()
+            if names_somebody(column) and name not in NO_PERSON
         }
 
     @contextmanager
@@ -246,8 +248,13 @@ class Store:
 
     def _register(self, session: Session) -> None:
         members, prospects = (Base.metadata.tables[name] for name in ("member", "prospect"))
-        for each in (MEMBER, SOMEBODY):
-            own = {"id": each, "status": "left", "left_on": date(2020, 1, 1), "merged_into": None}
+        for member_id in (MEMBER, SOMEBODY):
+            own = {
+                "id": member_id,
+                "status": "left",
+                "left_on": date(2020, 1, 1),
+                "merged_into": None,
+            }
             session.execute(insert(members).values(row_of(members, **own)))
         session.execute(insert(prospects).values(row_of(prospects, id=PROSPECT, member_id=None)))
 
@@ -320,14 +327,14 @@ def keys_in(value: object) -> Iterator[str]:
         yield from value
         value = list(value.values())
     if isinstance(value, list):
-        for each in value:
-            yield from keys_in(each)
+        for child in value:
+            yield from keys_in(child)
 
 
 def test_readable_export_has_words_for_every_section_and_field(store: Store) -> None:
     source = (PROJECT / "web/texts/export/en.js").read_text("utf-8")
     words = re.findall(r'"(?:title|label)\.(\w+)":', source)
-    exports = [store.export(each, person_in(each)) for each in store.columns.values()]
+    exports = [store.export(column, person_in(column)) for column in store.columns.values()]
     keys = {key for key in keys_in(exports) if not key.endswith("_id")}
     unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "revision"}
     unprinted |= {"columns", "member_consent"}  # Only the filler of encrypted columns has these.

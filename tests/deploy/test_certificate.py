@@ -43,7 +43,7 @@ def authority(folder: Path, http_port: int, lifetime_seconds: int = 10**7) -> It
 
 
 def run(*files: Path) -> Result:
-    return CliRunner().invoke(certificate.command, [str(each) for each in files])
+    return CliRunner().invoke(certificate.command, [str(file) for file in files])
 
 
 def served(url: str) -> str:

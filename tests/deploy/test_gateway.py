@@ -102,12 +102,12 @@ def test_public_pages_are_limited_and_two_slashes_are_refused(tmp_path: Path) ->
         return text.replace("rate=5r/s", "rate=1r/m").replace(" burst=200 delay=20", "")
 
     names = ("meet", "join", "petition")
-    pages = [each["addresses"][name] for each in CATALOGUES.values() for name in names]
+    pages = [catalogue["addresses"][name] for catalogue in CATALOGUES.values() for name in names]
     expected = {"/join": 503, "/access/join/x": 429, "/members": 503}
     expected |= {f"{page}/x": 429 for page in pages}
     with gateway(tmp_path, lower) as (url, _):
         assert {
-            each: requests.get(url + each, timeout=60).status_code for each in expected
+            path: requests.get(url + path, timeout=60).status_code for path in expected
         } == expected
         with closing(HTTPConnection(url.removeprefix("http://"))) as connection:
             connection.request("GET", "//other.example/")
@@ -207,7 +207,9 @@ def test_port_80_redirects_people_but_not_programs(tmp_path: Path) -> None:
         escape = f"http://localhost:{port}/.well-known/acme-challenge/..%2f..%2f{key.name}"
         assert "KEY" not in requests.get(escape, allow_redirects=False, timeout=60).text
     assert person.headers["Location"] == "https://localhost/join?unit=1280"
-    assert {(each.status_code, each.json()["type"]) for each in programs} == {(400, "tls_required")}
+    assert {(response.status_code, response.json()["type"]) for response in programs} == {
+        (400, "tls_required")
+    }
 
 
 def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) -> None:
@@ -215,7 +217,7 @@ def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) ->
         responses = [
             requests.get(url + p, timeout=60) for p in ("/health/gateway", "/prometheus", "/")
         ]
-    assert [each.headers.get("Retry-After") for each in responses] == [None, None, "1"]
+    assert [response.headers.get("Retry-After") for response in responses] == [None, None, "1"]
     for response in responses:
         assert response.headers["X-Content-Type-Options"] == "nosniff"
         assert response.headers["X-Frame-Options"] == "DENY"

@@ -20,11 +20,11 @@ VERSIONS = ("1.31", "1.37")
 """The oldest and newest Kubernetes versions that the manifests are validated against."""
 
 RESOURCES = {
-    f"{each['kind']} {each['metadata']['name']}": each
+    f"{resource['kind']} {resource['metadata']['name']}": resource
     for name in yaml.safe_load((FOLDER / "kustomization.yaml").read_text())["resources"]
     if (FOLDER / name).is_file()
     for document in yaml.safe_load_all((FOLDER / name).read_text())
-    for each in document.get("items", [document])
+    for resource in document.get("items", [document])
 }
 OURS = (*SERVICES, "watch")
 
@@ -62,11 +62,11 @@ def test_each_service_is_selected_by_its_own_labels(name: str) -> None:
 @pytest.mark.parametrize("name", OURS)
 def test_each_pod_has_same_secrets_as_in_compose(name: str) -> None:
     [container] = pod_of(name)["containers"]
-    own = {each["name"]: each.get("value") for each in container["env"]}
+    own = {variable["name"]: variable.get("value") for variable in container["env"]}
     files = secret_files(RESOURCES["ConfigMap platform"]["data"] | own)
     assert files == secret_files(COMPOSE[name]["environment"])
     [secret] = [
-        each["secret"]["secretName"] for each in pod_of(name)["volumes"] if "secret" in each
+        volume["secret"]["secretName"] for volume in pod_of(name)["volumes"] if "secret" in volume
     ]
     assert f"secrets-{secret}:/run/secrets:ro" in COMPOSE[name]["volumes"]
     keys = KeyFile("secret", (Fernet.generate_key().decode(),))
@@ -83,10 +83,10 @@ def test_migration_has_settings_to_try_its_database(tmp_path: Path) -> None:
     logins = Logins(Seed("server"), "127.0.0.1:1", ["broker:5672"])
     for name, text in contents(keys, logins)["mail"].items():
         (tmp_path / name).write_text(text)
-    own = {each["name"]: each.get("value", "mail") for each in container["env"]}
+    own = {variable["name"]: variable.get("value", "mail") for variable in container["env"]}
     settings = RESOURCES["ConfigMap platform"]["data"] | own | {"SAMTAL_HOME": str(tmp_path)}
     env = {name: value.replace("/run/secrets", str(tmp_path)) for name, value in settings.items()}
-    arguments = [each.replace("$(SERVICE)", "mail") for each in container["args"]]
+    arguments = [argument.replace("$(SERVICE)", "mail") for argument in container["args"]]
     command = [sys.executable, "-m", *arguments]
     result = subprocess.run(command, env=env, capture_output=True, text=True, check=False)
     assert "Connection refused" in result.stderr
@@ -108,7 +108,10 @@ def test_containers_are_unprivileged_and_have_memory_limits(name: str) -> None:
 @pytest.mark.parametrize("name", [*SERVICES, "gateway"])
 def test_replicas_must_be_spread_over_the_usable_nodes(name: str) -> None:
     labels = RESOURCES[f"Deployment {name}"]["spec"]["template"]["metadata"]["labels"]
-    rules = {each["topologyKey"]: each for each in pod_of(name)["topologySpreadConstraints"]}
+    rules = {
+        constraint["topologyKey"]: constraint
+        for constraint in pod_of(name)["topologySpreadConstraints"]
+    }
     rule = rules["kubernetes.io/hostname"]
     assert (rule["whenUnsatisfiable"], rule["nodeTaintsPolicy"]) == ("DoNotSchedule", "Honor")
     assert rule["labelSelector"]["matchLabels"].items() <= labels.items()

@@ -43,5 +43,7 @@ def test_every_block_of_commands_is_run() -> None:
 def test_every_command_in_a_sentence_is_run() -> None:
     lines = [line for block in shell_blocks().values() for line in block.splitlines()]
     commands = set(re.findall(rf"`({COMMAND}(?: [^`]*)?)`", BLOCK.sub("", GUIDE)))
-    untested = {each for each in commands if not any(line.startswith(each) for line in lines)}
+    untested = {
+        command for command in commands if not any(line.startswith(command) for line in lines)
+    }
     assert untested == RUN_ELSEWHERE

@@ -13,7 +13,9 @@ from tests.support.process import PROJECT
 
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
 SETTINGS = dict(
-    each.split("=") for each in COMPOSE["postgres"]["command"] if each.startswith("log_")
+    argument.split("=")
+    for argument in COMPOSE["postgres"]["command"]
+    if argument.startswith("log_")
 )
 VALUE = "1912121212"
 
@@ -37,7 +39,7 @@ def cause_deadlock(url: str) -> None:
             pool.submit(first.cursor().execute, locks[1]),
             pool.submit(second.cursor().execute, locks[0]),
         ]
-        assert any("deadlock" in str(each.exception()) for each in waits)
+        assert any("deadlock" in str(wait.exception()) for wait in waits)
 
 
 @pytest.mark.servers("postgresql")

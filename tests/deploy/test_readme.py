@@ -49,7 +49,7 @@ def test_readme_request_causes_shown_event_and_reaches_goals_and_subscriber(
 
     def read_counters() -> list[int]:
         scripts = [read_counter.replace("1082", unit) for unit in ("1082", "blekinge", "SE")]
-        return [json.loads(shell(each, env))["value"] for each in scripts]
+        return [json.loads(shell(counter_script, env))["value"] for counter_script in scripts]
 
     eventually(lambda: read_counters() == [3, 3, 3], "the report is counted at three levels")
 

@@ -60,7 +60,9 @@ class Installation:
         """Delete the virtual host, then restore all its definitions but the services' queues."""
         found = requests.get(f"{self.broker.api}/api/definitions/{VHOST}", timeout=90).json()
         for kind, queue in (("queues", "name"), ("bindings", "destination")):
-            found[kind] = [each for each in found[kind] if ".subscription" not in each[queue]]
+            found[kind] = [
+                definition for definition in found[kind] if ".subscription" not in definition[queue]
+            ]
         manage(self.broker, "DELETE", f"vhosts/{VHOST}")
         manage(self.broker, "PUT", f"vhosts/{VHOST}")
         manage(self.broker, "POST", f"definitions/{VHOST}", found)
@@ -101,7 +103,7 @@ def talked(system: System) -> int:
 def owing(system: System) -> set[str]:
     """Return the ids of the branch's members who have training obligations."""
     found = system.call("GET", "training", f"/obligations?unit={BRANCH}&limit=100").json()
-    return {each["member_id"] for each in found["items"]}
+    return {obligation["member_id"] for obligation in found["items"]}
 
 
 def units(system: System) -> set[int]:

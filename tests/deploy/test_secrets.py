@@ -78,9 +78,9 @@ def contents(folder: Path) -> dict[str, str]:
 
 def mounted(name: str) -> str:
     """Return the name of the folder that the Compose file gives a container as /run/secrets."""
-    [volume] = [each for each in COMPOSE[name]["volumes"] if ":/run/secrets:ro" in each]
+    [volume] = [mount for mount in COMPOSE[name]["volumes"] if ":/run/secrets:ro" in mount]
     prefix = f"{volume.partition(':')[0]}:/volumes/"
-    [written] = [each for each in COMPOSE["secrets"]["volumes"] if each.startswith(prefix)]
+    [written] = [mount for mount in COMPOSE["secrets"]["volumes"] if mount.startswith(prefix)]
     return str(written.removeprefix(prefix))
 
 
@@ -94,7 +94,7 @@ def environment(name: str, folder: Path) -> dict[str, str]:
 
 
 def load(name: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
-    for variable in [each for each in os.environ if each.startswith("SAMTAL_")]:
+    for variable in [env_name for env_name in os.environ if env_name.startswith("SAMTAL_")]:
         monkeypatch.delenv(variable)
     for variable, value in environment(name, folder).items():
         monkeypatch.setenv(variable, value)
@@ -217,7 +217,9 @@ def test_setting_that_compose_owns_is_refused_in_env(name: str) -> None:
 def test_no_database_role_can_exhaust_all_connections(folder: Path, server: PostgresServer) -> None:
     create_roles(server, folder)
     limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {SERVICES}"
-    options = next(each for each in COMPOSE["postgres"]["command"] if "max_connections" in each)
+    options = next(
+        argument for argument in COMPOSE["postgres"]["command"] if "max_connections" in argument
+    )
     role_limits = server.execute(limits).split()
     assert len(role_limits) == len(SERVICES)
     for limit in role_limits:
@@ -275,7 +277,7 @@ def test_each_service_can_connect_only_to_its_own_database(
     secrets = contents(folder)
     for name in SERVICES:
         url = secrets[f"{mounted(name)}/database_url"]
-        assert [each for each in SERVICES if opens(server, url, each)] == [name]
+        assert [database for database in SERVICES if opens(server, url, database)] == [name]
         for other in set(SERVICES) - {name}:
             assert not opens(server, url.replace(f"//{name}:", f"//{other}:"), other)
     assert all(opens(server, secrets["operator/database_url"], name) for name in SERVICES)

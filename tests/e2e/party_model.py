@@ -97,14 +97,16 @@ def is_within(branch: str | None, unit: str, day: date) -> bool:
 
 
 def count_members(people: list[Person], unit: str, day: date) -> int:
-    return sum(is_within(each.branch_on(day), unit, day) for each in people)
+    return sum(is_within(person.branch_on(day), unit, day) for person in people)
 
 
 def count_last_years_members(people: list[Person], unit: str, day: date) -> int:
     """Count the members at the end of the year before, within the unit's borders on `day`."""
-    branches = [each.branch_on(date(day.year - 1, 12, 31)) for each in people]
+    branches = [person.branch_on(date(day.year - 1, 12, 31)) for person in people]
     successors = {"louth": "meath"} if day >= MERGED_ON else {}
-    return sum(is_within(successors.get(each, each), unit, day) for each in branches if each)
+    return sum(
+        is_within(successors.get(branch, branch), unit, day) for branch in branches if branch
+    )
 
 
 def count_departures(people: list[Person], unit: str, day: date) -> int:
@@ -124,7 +126,7 @@ def judge(goal: str, value: int, target: int | None, day: date, *, is_over: bool
     """Return a goal's status on `day`."""
     if not target:
         return "no_target"
-    days, total = (each.timetuple().tm_yday for each in (day, date(day.year, 12, 31)))
+    days, total = (last_day.timetuple().tm_yday for last_day in (day, date(day.year, 12, 31)))
     share = round(target * days / total, 2)  # The goal board shows two decimals.
     if goal == "left":
         if value > target or is_over:
@@ -157,7 +159,7 @@ class Party:
     @property
     def units(self) -> list[str]:
         """The open units, each before the units below it."""
-        return [each for each in (PARTY, *PARENTS) if each != "louth" or self.today < MERGED_ON]
+        return [unit for unit in (PARTY, *PARENTS) if unit != "louth" or self.today < MERGED_ON]
 
     @property
     def branches(self) -> list[str]:
@@ -165,17 +167,21 @@ class Party:
 
     def children(self, unit: str) -> list[str]:
         level = self.units[1:3] if unit == PARTY else self.branches
-        return [each for each in level if each != unit and is_within(each, unit, self.today)]
+        return [
+            candidate
+            for candidate in level
+            if candidate != unit and is_within(candidate, unit, self.today)
+        ]
 
     def held_terms(self, unit: str | None = None) -> list[Term]:
-        return [each for each in self.terms if not each.ended_on and unit in (None, each.unit)]
+        return [term for term in self.terms if not term.ended_on and unit in (None, term.unit)]
 
     def holds_role(self, person: Person) -> bool:
-        return any(each.person is person for each in self.held_terms())
+        return any(term.person is person for term in self.held_terms())
 
     def lapsed(self, unit: str) -> list[Person]:
-        lapsed = [each for each in self.people if each.has_lapsed(self.today)]
-        return [each for each in lapsed if is_within(each.branch, unit, self.today)]
+        lapsed = [person for person in self.people if person.has_lapsed(self.today)]
+        return [person for person in lapsed if is_within(person.branch, unit, self.today)]
 
     def record_departure(self, person: Person, day: date | None, reason: str) -> None:
         person.left_on, person.reason, person.recorded_on = day, reason, self.today
@@ -185,10 +191,10 @@ class Party:
 
     def count_elected(self, unit: str, day: date) -> int:
         return sum(
-            each.first <= day <= each.last
-            and day < (each.ended_on or date.max)
-            and is_within(each.unit, unit, day)
-            for each in self.terms
+            term.first <= day <= term.last
+            and day < (term.ended_on or date.max)
+            and is_within(term.unit, unit, day)
+            for term in self.terms
         )
 
     def target(self, goal: str, unit: str, day: date) -> tuple[int | None, int | None]:
@@ -214,7 +220,7 @@ class Party:
             figures["provisional"] = False
             if figures["status"] in ("met", "on_pace"):
                 figures["status"] = if_ended[goal]["status"]
-        unrenewed = [each.without_renewal() for each in self.people]
+        unrenewed = [person.without_renewal() for person in self.people]
         if day == self.today:
             # Today's goal board also looks ahead to the fees that expire later in the year.
             unrenewed = [replace(p, left_on=min(p.left_on, day)) for p in unrenewed if p.left_on]
@@ -227,7 +233,7 @@ class Party:
         self, people: list[Person], unit: str, day: date, *, is_over: bool
     ) -> dict[str, dict[str, Any]]:
         values = {
-            "recruited": sum_of_year([(*each.homes[0], 1) for each in people], unit, day),
+            "recruited": sum_of_year([(*person.homes[0], 1) for person in people], unit, day),
             "chats": sum_of_year(self.chats, unit, day),
             "members": count_members(people, unit, day),
             "growth": count_members(people, unit, day),
@@ -254,7 +260,7 @@ class Party:
         year = today.year + (today.month > 1)
         has_turn = unit == PARTY or ("recruited", unit, year) in self.targets
         is_divided = not children or ("recruited", children[0], year) in self.targets
-        expired = {each.unit for each in self.held_terms() if each.last < today}
+        expired = {term.unit for term in self.held_terms() if term.last < today}
         is_due = {
             "print_report": today.month == 1,
             "set_targets": today.month in (11, 12, 1) and has_turn and not is_divided,

@@ -40,12 +40,12 @@ class RegisterChanges:
     def read_members(self) -> list[dict[str, Any]]:
         page = self.client.get("/members?status=member&limit=500", purpose="Comparison")
         assert page["next"] is None
-        return [each for each in page["items"] if each["id"] not in self.code_name_ids]
+        return [member for member in page["items"] if member["id"] not in self.code_name_ids]
 
     def begin_round(self) -> list[Callable[[], object]]:
         """Return a request of each kind and the last round's follow-ups, in a random order."""
-        members = [each for each in self.read_members() if each["id"] not in self._follow_ups]
-        self._untouched = sorted(members, key=lambda each: each["id"])
+        members = [member for member in self.read_members() if member["id"] not in self._follow_ups]
+        self._untouched = sorted(members, key=lambda member: member["id"])
         self._random.shuffle(self._untouched)
         changes = [
             *self._follow_ups.values(),

@@ -91,7 +91,7 @@ def test_purged_queues_and_failover_are_repaired_by_morning(night: Platform) -> 
     eventually(lambda: night.conversations() == 7, "exactly the stored reports are counted")
     operate(night.running["metrics"], "verify")
     repairs = logged(night.running["access"], "events_repaired")
-    assert {(each["subscription"], each["type"]) for each in repairs} >= {
+    assert {(repair["subscription"], repair["type"]) for repair in repairs} >= {
         ("access", "membership.role_ended.v1"),
         ("metrics", "campaign.conversation_logged.v1"),
     }

@@ -127,9 +127,10 @@ class Site:
                 channel.queue_bind(name, "campaign.events", key)
 
     def check_kept(self, what: str) -> None:
-        for each in self.examples:
+        for example in self.examples:
             eventually(
-                lambda at=each: at.stored_reports() == self._expected, f"{each.name} has {what}"
+                lambda at=example: at.stored_reports() == self._expected,
+                f"{example.name} has {what}",
             )
 
     def check_consuming(self) -> None:
@@ -166,8 +167,8 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """All examples run in one test, so that the broker restarts only once."""
-    for each in site.examples:
-        each.start()
+    for example in site.examples:
+        example.start()
     site.check_kept("what was before it")
     site.check_consuming()
 
@@ -189,11 +190,11 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
     site.check_kept("what its replaced queue lacks")
     site.check_consuming()
 
-    for each in site.examples:
-        each.kill()
+    for example in site.examples:
+        example.kill()
     site.report_past_the_queues()
-    for each in site.examples:
-        each.start(catch_up_seconds=1)
+    for example in site.examples:
+        example.start(catch_up_seconds=1)
     site.check_kept("what it missed while it was down")
     site.check_consuming()
 
@@ -201,4 +202,4 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
     site.check_kept("what its queue lost while it was connected")
     System(dict.fromkeys(SERVICES, site.running), "real").settle()
     goal = site.running.call("GET", "metrics", "/goals/conversations?unit=SE&year=2026").json()
-    assert {sum(each.stored_reports().values()) for each in site.examples} == {goal["value"]}
+    assert {sum(example.stored_reports().values()) for example in site.examples} == {goal["value"]}

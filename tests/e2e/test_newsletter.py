@@ -74,13 +74,20 @@ def check_copy(tool: Newsletter, changes: RegisterChanges) -> None:
     eventually(lambda: tool.query("SELECT 1 FROM feed WHERE position >= ?", head), "it catches up")
     members = changes.read_members()
     assert tool.query("SELECT * FROM member") == {
-        (each["id"], each["unit"], each["mail_opted_out"], *map(each["personal"].get, DETAILS))
-        for each in members
+        (
+            member["id"],
+            member["unit"],
+            member["mail_opted_out"],
+            *map(member["personal"].get, DETAILS),
+        )
+        for member in members
     }
     recipients = tool.query("SELECT id FROM recipient")
-    assert {each: (each,) not in recipients for each in changes.opt_outs} == changes.opt_outs
+    assert {
+        member_id: (member_id,) not in recipients for member_id in changes.opt_outs
+    } == changes.opt_outs
     stored = tool.file.read_bytes()
-    assert [each for each in changes.erased_emails if each.encode() in stored] == []
+    assert [email for email in changes.erased_emails if email.encode() in stored] == []
 
 
 @contextmanager

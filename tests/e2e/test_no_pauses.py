@@ -54,7 +54,7 @@ def counters(system: System) -> Counter[str]:
 def test_new_members_are_usable_at_once_and_counted_exactly(system: System) -> None:
     before, today = counters(system), str(clock.today())
     courses = call(system, "training", "/courses?kind=member_education")["items"]
-    course = next(each for each in courses if not each["required"])
+    course = next(listed_course for listed_course in courses if not listed_course["required"])
     plan = {"course_id": course["id"], "unit": BRANCH, "starts_on": today, "mode": "physical"}
     session_id = call(system, "training", "/sessions", plan | {"municipality": BRANCH})["id"]
 

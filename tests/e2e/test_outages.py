@@ -31,7 +31,7 @@ def test_database_outage_neither_floods_log_nor_fails_scrape(
         )
     finally:
         platform.database.start()
-    assert "database" in [each["down"] for each in listed]
+    assert "database" in [outage["down"] for outage in listed]
     assert scrape.ok
     assert 'samtal_database_up{service="metrics"} 0.0' in scrape.text
     assert 'samtal_outbox_events{service="metrics"} NaN' in scrape.text

@@ -90,7 +90,7 @@ def test_no_request_is_lost_during_rolling_upgrade(
         for service in SERVICES:
             restart(platform, traffic, service)
 
-    assert set(traffic.statuses) == {(name, each[-1]) for name, each in REQUESTS.items()}
+    assert set(traffic.statuses) == {(name, request[-1]) for name, request in REQUESTS.items()}
     platform.assert_count(count_before + traffic.statuses["campaign", 201])
     assert platform.dead_letter_count() == letters
     assert count("added") == stored + traffic.statuses["campaign", 201]
@@ -99,7 +99,7 @@ def test_no_request_is_lost_during_rolling_upgrade(
 def add_field_to_calls(folder: Path) -> None:
     """Add an optional field to every class in the modules that declare internal calls."""
     contracts = folder.glob("infra/contracts/*.py")
-    modules = [each for each in contracts if b"import Call" in each.read_bytes()]
+    modules = [contract for contract in contracts if b"import Call" in contract.read_bytes()]
     assert modules
     for module in modules:
         source = module.read_text(encoding="utf-8")

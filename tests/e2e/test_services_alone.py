@@ -51,8 +51,8 @@ def alone(
             assert migration.returncode == 0, migration.stderr
             running[name] = service.launch(env, ports)
             stack.callback(running[name].close)
-        for each in running.values():
-            each.wait_ready()
+        for process in running.values():
+            process.wait_ready()
         system = System(running, "real")
         system.settle()
         yield system

@@ -240,7 +240,7 @@ class Life:
     # What officers do.
 
     def set_target(self, goal: str, unit: str, year: int) -> None:
-        size = sum(is_within(each, unit, self.party.today) for each in self.party.branches)
+        size = sum(is_within(branch, unit, self.party.today) for branch in self.party.branches)
         target = TARGETS_OF_A_BRANCH[goal] * size + year - FIRST_YEAR
         self.call("PUT", "metrics", f"/targets/{goal}/{year}/{unit}", target=target, force=True)
         self.party.targets[goal, unit, year] = (target, self.party.today)
@@ -248,7 +248,7 @@ class Life:
     def elect(self, unit: str, last_day: date) -> None:
         """Re-elect the unit's convenor. Meath also elects a new greeter."""
         party, old = self.party, self.party.held_terms(unit)
-        board = {each.role: each.person for each in old if each.role == "convenor"}
+        board = {term.role: term.person for term in old if term.role == "convenor"}
         board = board or {"convenor": self.pick("meath" if unit == "east" else unit)}
         while unit == "meath" and board.get("greeter", board["convenor"]) is board["convenor"]:
             board["greeter"] = self.pick(unit)
@@ -257,7 +257,7 @@ class Life:
             for role, person in board.items()
         ]
         election = {"unit": unit, "elected_on": party.today, "seats": seats}
-        outgoing = [each.role_id for each in old]
+        outgoing = [term.role_id for term in old]
         roles = self.call("POST", "membership", "/boards", outgoing=outgoing, **election)["items"]
         for term in old:
             term.ended_on = party.today
@@ -266,7 +266,7 @@ class Life:
 
     def end_lapses(self, unit: str) -> None:
         """End the lapsed memberships. On one visit, undo that and end them again."""
-        to_end = [each for each in self.party.lapsed(unit) if not self.party.holds_role(each)]
+        to_end = [person for person in self.party.lapsed(unit) if not self.party.holds_role(person)]
         preview = self.call("GET", "membership", f"/lapses?unit={unit}")
         self.compare(f"lapses in {unit}", preview["to_end"], len(to_end))
         if not to_end:
@@ -291,13 +291,17 @@ class Life:
                 self.elect(unit, party.today.replace(year=party.today.year + 1) - ONE_DAY)
             case "set_targets":
                 for goal in ("recruited",) if year == EXEMPT_YEAR else ("recruited", "chats"):
-                    for each in [PARTY] * (unit == PARTY) + party.children(unit):
-                        self.set_target(goal, each, year)
+                    for target_unit in [PARTY] * (unit == PARTY) + party.children(unit):
+                        self.set_target(goal, target_unit, year)
             case "print_report":
                 self.settle("metrics")
                 report = self.call("GET", "metrics", f"/annual-report?unit={unit}")
                 expected = party.board(unit, date(year, 12, 31), is_over=True)["left"]
-                [left] = [each for each in report["goals"] if each["key"] == "left"]
+                [left] = [
+                    reported_goal
+                    for reported_goal in report["goals"]
+                    if reported_goal["key"] == "left"
+                ]
                 self.compare(f"annual report of {unit}", {n: left[n] for n in expected}, expected)
                 step = {"unit": unit, "step": "print_report", "is_skipped": True}
                 self.call("PUT", "mail", "/week/steps", **step)
@@ -306,7 +310,7 @@ class Life:
         """Nobody is ever reminded here, so ending must wait unless only officers have lapsed."""
         party, week = self.party, self.call("GET", "mail", f"/week?unit={unit}")
         lines = week["year_turn"] + week["things"]
-        states = {each["state"] or "open" for each in lines if each["kind"] == "end_lapses"}
+        states = {line["state"] or "open" for line in lines if line["kind"] == "end_lapses"}
         expected = set()
         # Every branch has a convenor, so no lapses go to the units above.
         if lapsed := unit in party.branches and party.lapsed(unit):
@@ -322,13 +326,13 @@ class Life:
             self.end_lapses(PARTY)
         for unit in self.party.units:
             week = self.call("GET", "mail", f"/week?unit={unit}")
-            listed = [each for each in week["things"] if not each["state"]]
-            steps = [each for each in week["year_turn"] if each["state"] == "open"]
+            listed = [thing for thing in week["things"] if not thing["state"]]
+            steps = [step for step in week["year_turn"] if step["state"] == "open"]
             # The model follows the report and the targets only until the end of January.
             is_january = self.party.today.month == 1
             listed += steps if is_january else []
-            things = [each for each in listed if each["kind"] in YEARLY_TASKS]
-            kinds = {each["kind"] for each in things}
+            things = [thing for thing in listed if thing["kind"] in YEARLY_TASKS]
+            kinds = {thing["kind"] for thing in things}
             self.compare(f"tasks of {unit}", kinds, self.party.tasks(unit))
             self.seen |= kinds
             for thing in things if does_them else ():
@@ -357,14 +361,14 @@ class Life:
     def compare_register(self) -> None:
         """Compare who has been erased, and in January each branch's voting roll of last June."""
         party, day = self.party, date(self.party.today.year - 1, 6, 15)
-        erased = {each.id for each in party.people if each.is_erased(party.today)}
+        erased = {person.id for person in party.people if person.is_erased(party.today)}
         listed = self.call("GET", "membership", f"/members?unit={PARTY}&status=erased&limit=100")
-        self.compare("erased", {each["id"] for each in listed["items"]}, erased)
+        self.compare("erased", {member["id"] for member in listed["items"]}, erased)
         self.seen |= {"erased"} if erased else set()
         for branch in party.branches if party.today.month == 1 else ():
             roll = self.call("GET", "membership", f"/voting-roll?unit={branch}&day={day}")
-            members = {each.id for each in party.people if each.branch_on(day) == branch}
-            shown = {each["id"] for each in roll["voters"]}, roll["unnamed"]
+            members = {person.id for person in party.people if person.branch_on(day) == branch}
+            shown = {voter["id"] for voter in roll["voters"]}, roll["unnamed"]
             self.compare(f"roll of {branch}", shown, (members - erased, len(members & erased)))
 
     def read_mail(self) -> list[str]:
@@ -372,7 +376,7 @@ class Life:
         self.settle("mail")
         self.run_jobs()
         with closing(Maildir(self.home / "mailbox")) as mailbox:
-            mail = Counter((parseaddr(each["To"])[1], topic_of(each)) for each in mailbox)
+            mail = Counter((parseaddr(message["To"])[1], topic_of(message)) for message in mailbox)
             mailbox.clear()
         self.compare("repeated mail", [key for key, count in mail.items() if count > 1], [])
         return [to for to, _ in mail.elements()]

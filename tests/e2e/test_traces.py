@@ -39,7 +39,7 @@ class Traced:
 
     def stop(self) -> list[dict[str, Any]]:
         """Stop the services and return the spans that belong to the test's trace."""
-        for running in {id(each): each for each in self.system.running.values()}.values():
+        for running in {id(service): service for service in self.system.running.values()}.values():
             assert running.stop() == 0
         spans = [span for file in self.files for span in json.loads(file.read_text("utf-8"))]
         return [span for span in spans if span["trace"] == TRACE]
@@ -153,9 +153,18 @@ def test_spans_are_exported_to_otlp_collector(
     resource_spans = [
         one for body in sent for one in ExportTraceServiceRequest.FromString(body).resource_spans
     ]
-    about = {one.value.string_value for each in resource_spans for one in each.resource.attributes}
+    about = {
+        one.value.string_value
+        for span_group in resource_spans
+        for one in span_group.resource.attributes
+    }
     assert "samtal-membership" in about
-    spans = [span for each in resource_spans for scope in each.scope_spans for span in scope.spans]
+    spans = [
+        span
+        for span_group in resource_spans
+        for scope in span_group.scope_spans
+        for span in scope.spans
+    ]
     assert "GET /units" in {span.name for span in spans}
 
 

@@ -19,7 +19,9 @@ MACHINE_CLOCK = {OFFSET_VARIABLE: "0"}
 
 def pytest_load_initial_conftests(args: list[str]) -> None:
     """Shift the clock before any test module is imported. Worker processes inherit the offset."""
-    if any(each == "containers" or each.startswith("tests/containers") for each in args):
+    if any(
+        argument == "containers" or argument.startswith("tests/containers") for argument in args
+    ):
         # Containers keep the machine's clock, so their tests must too.
         os.environ.setdefault(OFFSET_VARIABLE, "0")
     if OFFSET_VARIABLE not in os.environ:

@@ -82,7 +82,7 @@ def hosted(container_factory, caplog):
         return caplog.get_records("setup") + caplog.get_records("call")
 
     def traces():
-        return [each.nameko_trace for each in records() if hasattr(each, "nameko_trace")]
+        return [record.nameko_trace for record in records() if hasattr(record, "nameko_trace")]
 
     return SimpleNamespace(
         http=http, rpc=rpc, token=token, hooks=hooks, records=records, traces=traces
@@ -97,8 +97,8 @@ def join_through(hosted, kind, **changes):
 
 
 def results(hosted, method):
-    traces = [each for each in hosted.traces() if each["stage"] == "response"]
-    return [each for each in traces if each["entrypoint_name"] == method]
+    traces = [trace for trace in hosted.traces() if trace["stage"] == "response"]
+    return [trace for trace in traces if trace["entrypoint_name"] == method]
 
 
 def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
@@ -118,25 +118,25 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
     )
 
     for kind in PEOPLE:
-        joins = [each for each in results(hosted, "join") if each["entrypoint_type"] == kind]
-        assert [each.get("exception_type") for each in joins] == [None, "Conflict", "ValueError"]
+        joins = [trace for trace in results(hosted, "join") if trace["entrypoint_type"] == kind]
+        assert [trace.get("exception_type") for trace in joins] == [None, "Conflict", "ValueError"]
         assert joins[0]["context_data"]["caller"] == "registrar"
     traces = [
         *results(hosted, "join"),
         *results(hosted, "copy_units"),
         *results(hosted, "close_waves"),
     ]
-    assert {each["entrypoint_type"] for each in traces} == {*PEOPLE, "EventHandler", "Timer"}
-    assert [hosted.hooks[each["call_id"]] for each in traces] == [HOOKS] * len(traces)
+    assert {trace["entrypoint_type"] for trace in traces} == {*PEOPLE, "EventHandler", "Timer"}
+    assert [hosted.hooks[trace["call_id"]] for trace in traces] == [HOOKS] * len(traces)
     logged = "\n".join(
-        f"{logging.Formatter().format(each)} {vars(each)}" for each in hosted.records()
+        f"{logging.Formatter().format(record)} {vars(record)}" for record in hosted.records()
     )
     assert "Failed to log" not in logged
     assert "calling handler for <WorkerContext [membership.join]" in logged
     for secret in (
         hosted.token,
         member,
-        *(text for each in PEOPLE.values() for text in each.values()),
+        *(text for person in PEOPLE.values() for text in person.values()),
     ):
         assert secret not in logged
 
@@ -153,7 +153,7 @@ def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
 
     methods = [call_id.split(".")[1] for call_id in hosted.hooks]
     assert (methods.count("submit_door_proposal"), methods.count("answer_panel")) == (1, 1)
-    traced = {each["entrypoint_name"] for each in hosted.traces()}
+    traced = {trace["entrypoint_name"] for trace in hosted.traces()}
     assert traced & {"join", "submit_door_proposal", "answer_panel"} == {"join"}
 
 

@@ -78,7 +78,7 @@ class Cluster(Stack):
             else:
                 status = pod["status"]
                 containers = status["containerStatuses"] + status.get("initContainerStatuses", [])
-                assert not any(each["restartCount"] for each in containers), containers
+                assert not any(container["restartCount"] for container in containers), containers
 
     def type(self, commands: str) -> None:
         """Run commands in a terminal, and answer their prompts as the operator would."""

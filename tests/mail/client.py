@@ -44,7 +44,11 @@ class MailSystem(System):
 
         def matching() -> list[Received]:
             self.run_jobs("mail")
-            return [each for each in self.smtp.received(person.email) if subject in each.subject]
+            return [
+                message
+                for message in self.smtp.received(person.email)
+                if subject in message.subject
+            ]
 
         return eventually(matching, f"a message about {subject}")[-1]
 
@@ -62,7 +66,7 @@ class MailSystem(System):
             return message["is_finished"] and message
 
         counts = eventually(finished, "the message is finished")["deliveries"]
-        return {(each["state"], each["reason"]): each["count"] for each in counts}
+        return {(count["state"], count["reason"]): count["count"] for count in counts}
 
     def _make_retries_due(self, message_id: str) -> None:
         """Skip the delay after a failed attempt, which is ten seconds or more."""

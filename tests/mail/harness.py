@@ -92,7 +92,9 @@ class FakeLookups:
     read_ids: list[UUID] = field(default_factory=list)
 
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
-        ids = sorted(each for each in self.people if not request.after or each > request.after)
+        ids = sorted(
+            person_id for person_id in self.people if not request.after or person_id > request.after
+        )
         last = ids[1] if len(ids) > 2 else None
         return AudiencePage(reachable=ids[:2], no_address=[], bounced_before=[], next=last)
 
@@ -102,9 +104,13 @@ class FakeLookups:
         return DebtorPage(**vars(page), due_on=due_on, stale=0, to_end=page.ids, fee=Fee())
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        units = {self.merged_into.get(each, each) for each in audience["units"]}
+        units = {self.merged_into.get(unit, unit) for unit in audience["units"]}
         moved = {e.person_id for e in self.people.values() if units.isdisjoint(TREE.path(e.unit))}
-        return {each: each not in self.bounced for each in ids if each not in self.gone | moved}
+        return {
+            person_id: person_id not in self.bounced
+            for person_id in ids
+            if person_id not in self.gone | moved
+        }
 
     def recipients(self, request: RecipientsRequest) -> RecipientsResponse:
         ids, despite_bounce = request.person_ids, request.despite_bounce
@@ -113,7 +119,7 @@ class FakeLookups:
         self.read_ids += ids
         obstacles = {e: "bounced_before" for e in ids if e in self.bounced and not despite_bounce}
         obstacles |= {e: "not_member" for e in ids if e in self.gone or e not in self.people}
-        reached = [self.people[each] for each in ids if each not in obstacles]
+        reached = [self.people[person_id] for person_id in ids if person_id not in obstacles]
         return RecipientsResponse(
             recipients=[
                 replace(e, reply_to=self.contacts.get(request.sending_unit or e.unit))

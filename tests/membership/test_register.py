@@ -160,7 +160,7 @@ class Count:
     def values(self, years: list[int], today: date) -> Counter[tuple[str, int, str]]:
         """Return the expected non-zero counters, keyed by (unit, year, measure)."""
         found: Counter[tuple[str, int, str]] = Counter()
-        for one in (each for person in self.people for each in person.memberships):
+        for one in (membership for person in self.people for membership in person.memberships):
             joined_on, home = one.places[0]
             if one.previous_left_on is None or one.previous_left_on.year != joined_on.year:
                 self._add(found, home, joined_on, f"recruited.{one.source}")
@@ -173,12 +173,16 @@ class Count:
                     found[code, year, "members"] += 1
         for person in self.people:
             self._add_welcomes(found, person)
-        for task in (each for person in self.people for each in person.tasks if each.first):
+        for task in (
+            held_task for person in self.people for held_task in person.tasks if held_task.first
+        ):
             self._add(found, task.home, task.started_on, f"first_task.{task.days}")
         return found
 
     def _add_welcomes(self, found: Counter[tuple[str, int, str]], person: Person) -> None:
-        for one in (each for each in person.memberships if each.source != "import"):
+        for one in (
+            membership for membership in person.memberships if membership.source != "import"
+        ):
             joined_on, home = one.places[0]
             self._add(found, home, joined_on, "welcome_call.due")
             if any(0 <= (day - joined_on).days <= 7 for day in person.calls.values()):
@@ -274,7 +278,9 @@ class Register(RuleBasedStateMachine):
         person = self.someone(data, "member")
         day, home = self.some_day(data, person.since), self.some_home(data)
         # The service would treat a transfer with the same date and unit as a replay, so skip it.
-        earlier_moves = [place for each in person.memberships for place in each.places[1:]]
+        earlier_moves = [
+            place for membership in person.memberships for place in membership.places[1:]
+        ]
         if home == person.last.places[-1][1] or (day, home) in earlier_moves:
             return
         with self.transaction() as session:
@@ -290,7 +296,9 @@ class Register(RuleBasedStateMachine):
         person = self.someone(data, "left")
         home, day = self.some_home(data), self.some_day(data, person.since)
         source = data.draw(st.sampled_from(SOURCES))
-        before = [(each.places[0], each.source) for each in person.memberships[1:]]
+        before = [
+            (membership.places[0], membership.source) for membership in person.memberships[1:]
+        ]
         if ((day, home), source) in before:
             return
         with self.transaction() as session:
@@ -306,7 +314,9 @@ class Register(RuleBasedStateMachine):
     @rule(data=st.data())
     def merge(self, data: st.DataObject) -> None:
         mistake = self.someone(data, "member", "left")
-        rest = [each for each in self.count.of_status("member", "left") if each is not mistake]
+        rest = [
+            person for person in self.count.of_status("member", "left") if person is not mistake
+        ]
         into = data.draw(st.sampled_from(rest))
         with self.transaction() as session:
             assert merge_members(session, VAULT, mistake.id, into.id, lambda _: None)[1]
@@ -325,14 +335,14 @@ class Register(RuleBasedStateMachine):
             assert void_merge(session, load_tree(session), VAULT, person.id, lambda _: None)[1]
         self.merges.remove(merge)
         self.count.people.append(person)
-        person.tasks = [each for each in into.tasks if each in tasks]
-        into.tasks = [each for each in into.tasks if each not in tasks]
+        person.tasks = [task for task in into.tasks if task in tasks]
+        into.tasks = [task for task in into.tasks if task not in tasks]
         for call_id in self.moved_calls.pop(person.id) & into.calls.keys():
             person.calls[call_id] = into.calls.pop(call_id)
         self.count_days(person)
-        for each in (person, into):
-            if each.tasks and not any(task.first for task in each.tasks):
-                min(each.tasks, key=lambda task: (task.started_on, task.id)).first = True
+        for holder in (person, into):
+            if holder.tasks and not any(task.first for task in holder.tasks):
+                min(holder.tasks, key=lambda task: (task.started_on, task.id)).first = True
 
     def reversible_merges(self) -> list[tuple[Person, Person, list[Task]]]:
         """Return the merges that can be undone, which are those whose target still exists."""
@@ -371,8 +381,10 @@ class Register(RuleBasedStateMachine):
         with self.transaction() as session:
             assert void_role(session, locked(session, HeldRole, task.id))[1]
         person.tasks.remove(task)
-        if person.tasks and not any(each.first for each in person.tasks):
-            min(person.tasks, key=lambda each: (each.started_on, each.id)).first = True
+        if person.tasks and not any(other_task.first for other_task in person.tasks):
+            min(
+                person.tasks, key=lambda other_task: (other_task.started_on, other_task.id)
+            ).first = True
 
     @precondition(lambda self: self.count.of_status("member"))
     @rule(data=st.data(), days=st.sampled_from((0, 3, 7, 8)))
@@ -418,7 +430,7 @@ class Register(RuleBasedStateMachine):
         self.count_days(person)
 
     def rejoined(self) -> list[Person]:
-        return [each for each in self.count.of_status("member") if len(each.memberships) > 1]
+        return [person for person in self.count.of_status("member") if len(person.memberships) > 1]
 
     def let_stay(self, person: Person, left_on: date | None) -> None:
         assert left_on is not None
@@ -439,7 +451,7 @@ class Register(RuleBasedStateMachine):
         person = self.someone(data, "member", "left")
         last = person.last
         joined_on = last.places[0][0]
-        since = [each.started_on for each in person.tasks if each.started_on >= joined_on]
+        since = [task.started_on for task in person.tasks if task.started_on >= joined_on]
         until = min([last.left_on or self.today, *since, *(day for day, _ in last.places[1:])])
         first = last.previous_left_on or until - timedelta(days=DAYS)
         day = first + timedelta(days=data.draw(st.integers(0, (until - first).days)))

@@ -94,8 +94,8 @@ def publish(metrics: Metrics, event: SampleEvent) -> Entry:
 
 def deliver(metrics: Metrics, *events: SampleEvent) -> None:
     """Publish and handle the events, each in its own batch."""
-    for each in events:
-        metrics.handle([publish(metrics, each)])
+    for event in events:
+        metrics.handle([publish(metrics, event)])
 
 
 def board(
@@ -141,7 +141,7 @@ def deliver_in_batches(
 
     The events at the positions listed in `duplicates` are delivered twice.
     """
-    entries = [publish(metrics, each) for each in events]
+    entries = [publish(metrics, event) for event in events]
     entries += [entries[at] for at in duplicates]
     for start in range(0, len(entries), batch):
         metrics.handle(entries[start : start + batch])

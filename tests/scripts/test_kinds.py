@@ -62,7 +62,9 @@ def make(*arguments: str) -> str:
 def selected_by_make(folder: Path, *arguments: str) -> list[str]:
     """Return the names of the small project's tests that a make command would run."""
     commands = re.findall(r"scripts/run-tests (.*)", make("--dry-run", *arguments))
-    output = "".join(run_pytest(folder, f"{each} --collect-only -q").stdout for each in commands)
+    output = "".join(
+        run_pytest(folder, f"{command} --collect-only -q").stdout for command in commands
+    )
     return sorted(re.findall(r"::test_(\w+)", output))
 
 

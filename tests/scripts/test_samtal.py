@@ -18,7 +18,7 @@ def test_settings_are_covered_in_every_shared_folder(tmp_path: Path) -> None:
 
     def covers(folder: Path, path: str) -> list[str]:
         output = subprocess.check_output([script, "backup", path], cwd=folder, env=env, text=True)
-        return [each for each in output.split() if each.startswith("/dev/null:")]
+        return [argument for argument in output.split() if argument.startswith("/dev/null:")]
 
     assert covers(clone, ".") == []
     (clone / ".env").touch()

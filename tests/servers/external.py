@@ -56,9 +56,9 @@ def external_servers(host: str = LOCALHOST) -> Iterator[ExternalServers]:
             f"management.ssl.ip = {host}\nmanagement.ssl.port = {api_port}\n"
             f"default_user = tenant\ndefault_pass = {PASSWORD}\n"
         )
-        for each in ("ssl_options", "management.ssl"):
+        for prefix in ("ssl_options", "management.ssl"):
             config += (
-                f"{each}.certfile = {folder}/server.pem\n{each}.keyfile = {folder}/server.key\n"
+                f"{prefix}.certfile = {folder}/server.pem\n{prefix}.keyfile = {folder}/server.key\n"
             )
         broker = stack.enter_context(rabbitmq(config=config, plugins=["rabbitmq_management"]))
         settings = {

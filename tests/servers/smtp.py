@@ -55,7 +55,7 @@ class Received(NamedTuple):
     @property
     def calendar(self) -> str | None:
         """The calendar file, with its lines unfolded."""
-        files = [each.get_content() for each in self.email.iter_attachments()]
+        files = [attachment.get_content() for attachment in self.email.iter_attachments()]
         return files[0].replace("\r\n ", "") if files else None
 
 
@@ -121,7 +121,7 @@ class SmtpServer:
                     sender, to, content = json.loads(line)
                     self._received.append(Received(sender, to, content.encode("latin-1")))
                     self._offset += len(line)
-        return [each for each in self._received if recipient in (None, each.recipient)]
+        return [mail for mail in self._received if recipient in (None, mail.recipient)]
 
     def __enter__(self) -> "SmtpServer":
         return self.start()

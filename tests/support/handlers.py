@@ -10,6 +10,8 @@ from samtal.feeds.subscriptions import of_class
 def subscription_of(service: Any, database: Database) -> Subscription:
     """Return the subscription of an instance of a service's class."""
     subscription = Subscription(service.name, database)
-    for each in of_class(type(service)):
-        subscription.add(Handler(each.event_type, each.data_class, getattr(service, each.method)))
+    for handler in of_class(type(service)):
+        subscription.add(
+            Handler(handler.event_type, handler.data_class, getattr(service, handler.method))
+        )
     return subscription

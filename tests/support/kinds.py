@@ -107,7 +107,10 @@ def is_make_test(config: pytest.Config) -> bool:
 
 
 def named_paths(config: pytest.Config) -> set[Path]:
-    return {(config.invocation_params.dir / each.split("::")[0]).resolve() for each in config.args}
+    return {
+        (config.invocation_params.dir / argument.split("::")[0]).resolve()
+        for argument in config.args
+    }
 
 
 def is_heavy(config: pytest.Config) -> bool:
@@ -116,7 +119,7 @@ def is_heavy(config: pytest.Config) -> bool:
     if config.option.markexpr or config.option.kind not in (None, ["quick"]):
         return bool(folders)
     heavy = [config.rootpath / "tests" / name for name in FOLDERS]
-    return any(folder.is_relative_to(each) for folder in folders for each in heavy)
+    return any(folder.is_relative_to(heavy_folder) for folder in folders for heavy_folder in heavy)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

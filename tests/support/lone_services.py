@@ -27,7 +27,9 @@ def packages_of(package: str, extra: str = "") -> set[str]:
     packages = {str(canonicalize_name(package))}
     for needed in map(Requirement, metadata.requires(package) or ()):
         if not needed.marker or needed.marker.evaluate({"extra": extra}):
-            packages.update(*(packages_of(needed.name, each) for each in needed.extras or [""]))
+            packages.update(
+                *(packages_of(needed.name, needed_extra) for needed_extra in needed.extras or [""])
+            )
     return packages
 
 

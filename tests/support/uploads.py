@@ -41,7 +41,9 @@ class Uploader:
     def preview(self, import_id: str) -> Any:
         """Accept the proposed columns, and return the import with its preview."""
         columns = self.call("GET", f"/{import_id}/table")["columns"]
-        self.call("POST", f"/{import_id}/preview", {"fields": [each["field"] for each in columns]})
+        self.call(
+            "POST", f"/{import_id}/preview", {"fields": [column["field"] for column in columns]}
+        )
         return self.wait(import_id)
 
     def apply(self, import_id: str) -> Any:

@@ -195,7 +195,10 @@ def offer_training(
 def obligation_statuses(session: Session, member_id: UUID = MEMBER) -> dict[str, str]:
     """Return the status of the member's obligations, keyed by kind."""
     query = select(Obligation).where(Obligation.member_id == member_id)
-    return {each.kind: each.status for each in session.scalars(query.order_by("opened_on"))}
+    return {
+        obligation.kind: obligation.status
+        for obligation in session.scalars(query.order_by("opened_on"))
+    }
 
 
 def get_obligation(session: Session, kind: str, member_id: UUID = MEMBER) -> Obligation:
@@ -245,12 +248,12 @@ LONG_AGO = date(2019, 1, 1)
 
 
 def people(number: int) -> list[UUID]:
-    return [UUID(int=0xA000 + each) for each in range(number)]
+    return [UUID(int=0xA000 + index) for index in range(number)]
 
 
 def join(session: Session, *members: UUID) -> None:
     """Deliver a `member_joined` event dated `LONG_AGO` for each member."""
-    deliver(session, [joined(LONG_AGO, each) for each in members])
+    deliver(session, [joined(LONG_AGO, member_id) for member_id in members])
 
 
 def course(session: Session, tree: Tree, *required: UUID, **changes: Any) -> Course:
@@ -296,8 +299,10 @@ def create_enrolments(
 def enrol(session: Session, course_session: CourseSession, *members: UUID) -> list[str]:
     """Enrol the members in a course session, and return their enrolment states."""
     current_ids = lock_known_members(session, members)
-    enrolments = create_enrolments(session, course_session, [current_ids[each] for each in members])
-    return [each.state for each in enrolments]
+    enrolments = create_enrolments(
+        session, course_session, [current_ids[member_id] for member_id in members]
+    )
+    return [enrolment.state for enrolment in enrolments]
 
 
 def enrolment_states(session: Session, course_session: CourseSession) -> dict[UUID | None, str]:
@@ -307,7 +312,7 @@ def enrolment_states(session: Session, course_session: CourseSession) -> dict[UU
         .where(Enrolment.session_id == course_session.id)
         .order_by(Enrolment.number)
     )
-    return {each.member_id: each.state for each in session.scalars(query)}
+    return {enrolment.member_id: enrolment.state for enrolment in session.scalars(query)}
 
 
 def record_completion(
@@ -327,8 +332,8 @@ def record_completion(
 
 def completions(session: Session) -> Iterator[tuple[UUID, UUID]]:
     """Yield (member id, course id) for every stored completion."""
-    for each in session.scalars(select(Completion)):
-        yield each.member_id, each.course_id
+    for completion in session.scalars(select(Completion)):
+        yield completion.member_id, completion.course_id
 
 
 def revised(event: Event[Revised], revision: int = 1, **changes: Any) -> Event[Revised]:

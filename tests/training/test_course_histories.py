@@ -38,7 +38,7 @@ OLD_UNIT, NEW_UNIT = "1001", "1002"
 MEMBERS = make.people(4)
 TODAY, JOINED = make.NOW.date(), date(2026, 1, 10)
 AUTUMN = make.NOW.replace(month=10)
-DAYS = [TODAY + timedelta(days=each) for each in (5, 0, -5, -10, 300)]
+DAYS = [TODAY + timedelta(days=offset) for offset in (5, 0, -5, -10, 300)]
 
 
 @dataclass(frozen=True)
@@ -90,11 +90,15 @@ class History:
         self.session, self.unit, self.members = session, OLD_UNIT, list(MEMBERS)
         self.sessions: list[ModelSession] = []
         self.completions: list[ModelCompletion] = []
-        branches = [make.registered(each, "branch", "skane") for each in (OLD_UNIT, NEW_UNIT)]
+        branches = [
+            make.registered(unit_code, "branch", "skane") for unit_code in (OLD_UNIT, NEW_UNIT)
+        ]
         units.apply_unit_events(session, branches)
         self.tree = units.load_tree(session)
         self.course = make.course(session, self.tree)
-        make.deliver(session, [make.joined(JOINED, each, unit=NEW_UNIT) for each in MEMBERS])
+        make.deliver(
+            session, [make.joined(JOINED, member_id, unit=NEW_UNIT) for member_id in MEMBERS]
+        )
 
     def plan(self, step: Step) -> None:
         values: dict[str, Any] = {"capacity": step.capacity, "unit": self.unit}
@@ -125,7 +129,9 @@ class History:
 
     def withdraw(self, step: Step) -> None:
         held, member = self._choose(step)
-        has_completed = any(each.member == member for each in self._completions_in(held))
+        has_completed = any(
+            completion.member == member for completion in self._completions_in(held)
+        )
         state = held.seats.get(member)
         is_refused = state is None or (has_completed and state != "withdrawn")
         with self._attempt(is_refused):
@@ -160,13 +166,18 @@ class History:
         if (completion := self._completion_of(duplicate)) and not self._completion_of(survivor):
             completion.member = survivor
         for held in self.sessions:
-            both = [each for each in held.seats if each in (duplicate, survivor)]
-            for worse in sorted(both, key=lambda each: STATES.index(held.seats[each]))[1:]:
+            both = [member_id for member_id in held.seats if member_id in (duplicate, survivor)]
+            for worse in sorted(both, key=lambda member_id: STATES.index(held.seats[member_id]))[
+                1:
+            ]:
                 del held.seats[worse]
             held.seats = {
-                survivor if each == duplicate else each: state for each, state in held.seats.items()
+                survivor if member_id == duplicate else member_id: state
+                for member_id, state in held.seats.items()
             }
-            held.offered = {survivor if each == duplicate else each for each in held.offered}
+            held.offered = {
+                survivor if member_id == duplicate else member_id for member_id in held.offered
+            }
         self._settle(*self.sessions)
 
     def merge_units(self, _step: Step) -> None:
@@ -178,8 +189,8 @@ class History:
                 held.unit = NEW_UNIT
 
     def offered_members(self) -> set[UUID]:
-        completed = {each for each in self.members if self._completion_of(each)}
-        return completed.union(*(each.offered for each in self.sessions))
+        completed = {member_id for member_id in self.members if self._completion_of(member_id)}
+        return completed.union(*(course_session.offered for course_session in self.sessions))
 
     def _change(self, step: Step, day: date, capacity: int | None) -> None:
         held, _ = self._choose(step)
@@ -187,7 +198,7 @@ class History:
             (held.is_cancelled and (day, capacity) != (held.day, held.capacity))
             or (capacity is not None and capacity < held.taken)
             or (day < TODAY and bool(held.offered))
-            or any(each.day < day for each in self._completions_in(held))
+            or any(completion.day < day for completion in self._completions_in(held))
         )
         with self._attempt(is_refused):
             change = SessionChange(starts_on=day, capacity=capacity)
@@ -198,7 +209,7 @@ class History:
 
     def _settle(self, *sessions: ModelSession) -> None:
         """Give the free seats of coming sessions to those who can use them, and count offers."""
-        for held in (each for each in sessions if each.day >= TODAY):
+        for held in (course_session for course_session in sessions if course_session.day >= TODAY):
             for member in held.seats:
                 is_done = self._completion_of(member) is not None
                 can_use = held.day > TODAY and (not is_done or held.day.year > TODAY.year)
@@ -212,10 +223,12 @@ class History:
         return held, self.members[step.member % len(self.members)]
 
     def _completion_of(self, member: UUID) -> ModelCompletion | None:
-        return next((each for each in self.completions if each.member == member), None)
+        return next(
+            (completion for completion in self.completions if completion.member == member), None
+        )
 
     def _completions_in(self, held: ModelSession) -> list[ModelCompletion]:
-        return [each for each in self.completions if each.held is held]
+        return [completion for completion in self.completions if completion.held is held]
 
     @contextmanager
     def _attempt(self, is_refused: bool) -> Iterator[None]:
@@ -254,12 +267,15 @@ def check_goals(history: History) -> None:
     with TemporaryDirectory() as folder, patch.object(clock, "now", lambda: AUTUMN):
         metrics = create_metrics(folder)
         events = make.published(history.session)
-        counted = [each for each in events if each[0].startswith(("obligation", "course"))]
-        metrics.handle([publish(metrics, each) for each in counted])
-        goals = {each: board(metrics, each, today=AUTUMN.date()) for each in (OLD_UNIT, NEW_UNIT)}
+        counted = [event for event in events if event[0].startswith(("obligation", "course"))]
+        metrics.handle([publish(metrics, event) for event in counted])
+        goals = {
+            unit_code: board(metrics, unit_code, today=AUTUMN.date())
+            for unit_code in (OLD_UNIT, NEW_UNIT)
+        }
         metrics.database.close()
     for unit, of_unit in goals.items():
-        completed = sum(each.unit == unit for each in history.completions)
+        completed = sum(completion.unit == unit for completion in history.completions)
         assert of_unit["courses_completed"].value == completed
     share = len(history.offered_members()) / len(history.members)
     assert goals[NEW_UNIT]["member_education_offered"].value == pytest.approx(share, abs=0.001)

@@ -177,7 +177,7 @@ def test_withdrawing_offer_reopens_obligation(client: Client, members: dict[str,
     assert client.call("POST", path, {}, unit="0180")[0] == 403
     assert client.call("POST", f"/offers/{uuid4()}/withdraw", {})[0] == 404
     owed = client.call("GET", f"/obligations?unit=skane&kind={EDUCATION}&status=open")[1]["items"]
-    assert offer["member_id"] in {each["member_id"] for each in owed}
+    assert offer["member_id"] in {obligation["member_id"] for obligation in owed}
 
 
 def test_party_summary_is_broken_down_by_district(client: Client) -> None:

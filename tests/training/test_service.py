@@ -38,10 +38,12 @@ def test_overdue_job_processes_all_batches(
     monkeypatch.setattr("services.training.obligations.entrypoints.SQLITE_OVERDUE_BATCH_SIZE", 2)
     members = [uuid4() for _ in range(5)]
     with database.transaction() as session:
-        deliver(session, [joined(date(2026, 1, 1), each) for each in members])
+        deliver(session, [joined(date(2026, 1, 1), member_id) for member_id in members])
     watch_deadlines(service)
     with database.read_only() as session:
-        assert {obligation_statuses(session, each)[INTRODUCTION] for each in members} == {"overdue"}
+        assert {obligation_statuses(session, member_id)[INTRODUCTION] for member_id in members} == {
+            "overdue"
+        }
 
 
 @pytest.mark.parametrize(

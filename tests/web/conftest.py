@@ -155,14 +155,14 @@ def site_of(system: System) -> str:
 
 def share_cookies(page: Page, simulated: Device) -> None:
     """Give the browser the sessions of a simulated one."""
-    for each in simulated.http.cookies:
+    for cookie in simulated.http.cookies:
         page.context.add_cookies(
             [
                 {
-                    "name": each.name,
-                    "value": str(each.value),
+                    "name": cookie.name,
+                    "value": str(cookie.value),
                     "domain": "localhost",
-                    "path": each.path,
+                    "path": cookie.path,
                 }
             ]
         )

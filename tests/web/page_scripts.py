@@ -16,4 +16,5 @@ SLEEP = """() => {
 """The tab wakes up after ten minutes."""
 
 STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),
-    ...(await indexedDB.databases()).map((each) => each.name), ...(await caches.keys())].join("")"""
+    ...(await indexedDB.databases()).map((database) => database.name),
+  ...(await caches.keys())].join("")"""

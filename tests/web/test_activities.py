@@ -165,7 +165,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     first = today() - timedelta(days=(today().weekday() - 2) % 7 + 1)
     plan_ten_tuesdays(page, first)
     dates = call(embedded, f"/activities?unit={unit}")["items"]
-    assert [each["held_on"] for each in dates] == [str(first + n * WEEK) for n in range(10)]
+    assert [activity["held_on"] for activity in dates] == [str(first + n * WEEK) for n in range(10)]
 
     move_one_date_and_change_the_series(page, dates, first + 3 * WEEK + timedelta(days=1))
     expect(page.get_by_text("Bjud in en rektor.")).to_be_visible()
@@ -269,8 +269,8 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     }
     prospect_id = ok(embedded.call("POST", "membership", "/prospects", prospect_body))["id"]
     embedded.settle()
-    for each in (prospect_id, str(uuid4())):
-        call(embedded, f"{path}/signups", {"prospect_id": each})
+    for signup_prospect_id in (prospect_id, str(uuid4())):
+        call(embedded, f"{path}/signups", {"prospect_id": signup_prospect_id})
     call(embedded, f"{path}/signups", {"member_id": member_id})
     call(embedded, path, just_ended(), "PATCH")
 

@@ -120,7 +120,7 @@ def test_prospect_comes_to_an_activity_and_joins(
     expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
     page.get_by_role("button", name="Någon mer vill bli medlem").click()
     expect(page.get_by_label("För- och efternamn")).to_have_value("")
-    assert not [each for each in page.context.cookies() if "session" in each["name"]]
+    assert not [cookie for cookie in page.context.cookies() if "session" in cookie["name"]]
     send_details(page, "Bo Ström", address)
     wait_for_mail(embedded, address, "Du är redan medlem")
 
@@ -221,8 +221,8 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     expect(page.get_by_role("button", name="Ångra")).to_be_visible()
     address, name = f"{uuid4().hex[:8]}@example.se", "Gun Postsson"
     old = {"unit": KIL, "joined_on": "2010-02-01", "source": "import", "name": name}
-    for each in ("070-174 06 31", "070-174 06 32"):
-        details = {"email": f"{uuid4().hex[:8]}@example.se", "phone": each}
+    for phone in ("070-174 06 31", "070-174 06 32"):
+        details = {"email": f"{uuid4().hex[:8]}@example.se", "phone": phone}
         ok(embedded.call("POST", "membership", "/members", old | details))
     for title, phone in (("Bokcirkel", "070-174 06 33"), ("Filmkväll", None)):
         form: dict[str, Any] = {

@@ -29,7 +29,10 @@ def test_no_place_in_the_menu_refuses_the_role(
 ) -> None:
     sign_in(page, embedded, role, "1783")
     with_refusals: list[str] = []
-    page.on("response", lambda each: with_refusals.append(each.url) if each.status == 403 else None)
+    page.on(
+        "response",
+        lambda response: with_refusals.append(response.url) if response.status == 403 else None,
+    )
 
     for place in ("/", *places):
         page.goto(place)

@@ -117,7 +117,9 @@ def test_skipped_steps_are_no_longer_read(browser: Browser, empty_installation: 
             click(page, f"Hoppa över: {title}")
             expect(page.get_by_role("button", name=f"Lägg tillbaka: {title}")).to_be_visible()
         expect_no_checklist(page)
-        read = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
+        read = page.evaluate(
+            "performance.getEntriesByType('resource').map((request) => request.name)"
+        )
         assert not [url for url in read if "/contact-address" in url or "status=held" in url]
 
 
@@ -126,7 +128,9 @@ def test_later_visit_reads_only_the_next_step(browser: Browser, empty_installati
         page.goto("/")
         expect(page.locator(".week")).to_contain_text(f"{step} av 7")
         page.wait_for_load_state("networkidle")
-        read = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
+        read = page.evaluate(
+            "performance.getEntriesByType('resource').map((request) => request.name)"
+        )
         return [url for url in set(read) if url.split("/")[3] in SERVICES]
 
     with new_device(browser, empty_installation) as page:

@@ -31,7 +31,7 @@ def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: Syst
     fees.headers["X-Purpose"] = "Avgifter"
     membership = embedded.url("membership")
     changes = ok(fees.get(f"{membership}/fee-system/changes?unit={BRANCH}"))["items"]
-    assert [each["id"] for each in changes] == [joiner.member_id]
+    assert [change["id"] for change in changes] == [joiner.member_id]
     payment = {"member_number": "1982001", "paid_until": "2031"}
     ok(fees.patch(f"{membership}/members/{joiner.member_id}", json=payment))
     page.reload()

@@ -99,7 +99,7 @@ def agree_with_all(system: System, address: str) -> None:
     link = ok(system.call("POST", "access", "/consultation-links/token", body))
     path, token = f"/consultations/{link['consultation_id']}", link["token"]
     statements = ok(system.call("GET", "campaign", f"{path}/question", token=token))["statements"]
-    ballot = [{"statement_id": each["id"], "answer": "agree"} for each in statements]
+    ballot = [{"statement_id": statement["id"], "answer": "agree"} for statement in statements]
     ok(system.call("POST", "campaign", f"{path}/answers", {"ballot": ballot}, token))
 
 

@@ -21,9 +21,9 @@ def set_scene(system: System, member: Member) -> None:
     mentor = signed_in(system, "member", BRANCH, name="Åsa Provlind", phone="+46701740651")
     officer = signed_in(system, "member", BRANCH, name="Sara Testberg", phone="+46701740652")
     since = {"started_on": str(today())}
-    for each, role in ((mentor, "mentor"), (officer, "welcome_officer")):
-        ok(each.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
-        create("membership", "/roles", member_id=each.member_id, role=role, **since)
+    for holder, role in ((mentor, "mentor"), (officer, "welcome_officer")):
+        ok(holder.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
+        create("membership", "/roles", member_id=holder.member_id, role=role, **since)
     pair = {"mentor_id": mentor.member_id, "mentee_id": member.member_id}
     create("membership", "/mentorships", **pair, **since)
     create("membership", "/tasks", title="Koka kaffe", description="Tisdagar 18.30, en halvtimme.")

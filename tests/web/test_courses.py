@@ -110,7 +110,11 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
 
     embedded.settle()
     board = embedded.call("GET", "metrics", f"/goals?unit={unit}").json()
-    (goal,) = (each for each in board["goals"] if each["key"] == "member_education_offered")
+    (goal,) = (
+        listed_goal
+        for listed_goal in board["goals"]
+        if listed_goal["key"] == "member_education_offered"
+    )
     assert (goal["split"]["due"], goal["split"]["took_part"]) == (4, 1)
     assert board["counters"]["courses_completed"] == 1
     page.goto("/goals?goal=member_education_offered")
@@ -161,7 +165,7 @@ def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
 
     embedded.settle()
     recorded = ok(embedded.call("GET", "training", f"/completions?unit={unit}"))["items"]
-    assert {each["member_id"] for each in recorded} == {alva, dan, eva}
+    assert {completion["member_id"] for completion in recorded} == {alva, dan, eva}
     year = recorded[0]["completed_on"][:4]
     board = ok(embedded.call("GET", "metrics", f"/goals?unit={unit}&year={year}"))
     assert board["counters"]["courses_completed"] == 3

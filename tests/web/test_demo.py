@@ -101,7 +101,9 @@ def test_translated_title_is_stored_in_swedish(chair: Page, embedded: System) ->
     task = chair.evaluate(save, {"unit": DEMO_BRANCH, "title": "Maths help"})
     assert task["title"] == "Maths help"
     stored = ok(embedded.call("GET", "membership", f"/open-tasks?unit={DEMO_BRANCH}"))["items"]
-    assert [each["title"] for each in stored if each["id"] == task["id"]] == ["Mattehjälp"]
+    assert [stored_task["title"] for stored_task in stored if stored_task["id"] == task["id"]] == [
+        "Mattehjälp"
+    ]
 
 
 def test_topic_has_its_english_name_from_the_programme(chair: Page, embedded: System) -> None:

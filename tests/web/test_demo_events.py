@@ -178,7 +178,9 @@ def test_click_counts_once_despite_expired_token_and_lost_response(
     page.route("**/campaign/conversations", lose_response, times=1)
     page.goto("/demo/events")
     expect_counters(page, "conversations", before, 0)
-    with page.expect_response(lambda each: each.url.endswith("/conversations") and each.ok):
+    with page.expect_response(
+        lambda response: response.url.endswith("/conversations") and response.ok
+    ):
         button(page, "Log a conversation").click()
     expect(page.get_by_role("status")).to_contain_text("Seen on the goal board")
     assert read_counters(embedded, "conversations") == [value + 1 for value in before]

@@ -166,7 +166,10 @@ def test_district_read_twice_gets_each_address_once(page: Page, embedded: System
         dialog.get_by_label("Adresser, en per rad").fill(addresses)
         click(dialog, "Skapa områden")
         expect(page.get_by_text(outcome).first).to_be_visible()
-    labels = {name: [e["label"] for e in each] for name, each in list_areas(embedded, unit).items()}
+    labels = {
+        name: [e["label"] for e in entrances]
+        for name, entrances in list_areas(embedded, unit).items()
+    }
     assert labels == {"Byn": ["Ågatan 1A"], "Byn 2": ["Ågatan 2"]}
 
 

@@ -40,7 +40,10 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
     expect(none).to_be_visible()
 
     def statuses() -> list[str]:
-        return [embedded.call("GET", "membership", each).json()["status"] for each in (old, new)]
+        return [
+            embedded.call("GET", "membership", member_path).json()["status"]
+            for member_path in (old, new)
+        ]
 
     assert statuses() == ["merged", "member"]
     page.get_by_role("button", name="Ångra").click()

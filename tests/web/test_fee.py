@@ -43,7 +43,7 @@ def join_and_pay(page: Page, system: System) -> None:
     wait_for_mail(system, EMAIL, LINK)
 
     members = ok(system.call("GET", "membership", "/members"))["items"]
-    [member_id] = [each["id"] for each in members if not each["paid_until"]]
+    [member_id] = [member["id"] for member in members if not member["paid_until"]]
     call = {"called_on": str(clock.today()), "answer": "reached"}
     ok(system.call("POST", "membership", f"/members/{member_id}/calls", call))
     page.get_by_role("link", name="Till Min sida").click()

@@ -71,7 +71,7 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     )
     assert "E-post" not in header
 
-    preview(page, file, [each.replace(f";{year};", f";{year - 1};") for each in rows[:3]])
+    preview(page, file, [row.replace(f";{year};", f";{year - 1};") for row in rows[:3]])
     expect(main).to_contain_text("Filen verkar gälla ett annat år")
     expect(main).to_contain_text("Filen saknar 4 av 8 medlemmar")
     check_accessibility(page)

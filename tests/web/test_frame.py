@@ -35,10 +35,12 @@ BRANCH = unused_branch()
 MARKUP = "<img src=x onerror=alert(1)>"
 
 SMALL_TEXTS = """() => [...document.querySelectorAll(":is(main, .side) *")]
-  .filter((each) => !each.closest("svg, .leaflet-container, .report") && each.checkVisibility())
-  .filter((each) => [...each.childNodes].some((node) => node.nodeType === 3 && node.data.trim()))
-  .filter((each) => parseFloat(getComputedStyle(each).fontSize) < 16)
-  .map((each) => each.outerHTML.slice(0, 120))"""
+  .filter((element) => !element.closest("svg, .leaflet-container, .report"))
+  .filter((element) => element.checkVisibility())
+  .filter((element) => [...element.childNodes]
+    .some((node) => node.nodeType === 3 && node.data.trim()))
+  .filter((element) => parseFloat(getComputedStyle(element).fontSize) < 16)
+  .map((element) => element.outerHTML.slice(0, 120))"""
 """Drawings and the printed report have a scale of their own."""
 
 

@@ -98,14 +98,14 @@ def hold_conference(page: Page, officer: Page) -> None:
     check_accessibility(officer)
     held.pop().continue_()
     officer.unroute_all()
-    for each, units in officer_and_units:
+    for officer_page, units in officer_and_units:
         for unit in units:
-            each.get_by_label(f"Välj {unit}").check()
-        press_last(each, "Anteckna närvaro")
-        press_last(each, "Anteckna närvaro")
-        expect(each.get_by_text("Närvaron är antecknad.")).to_be_visible()
-        choose_list(each, "Var med")
-        expect(each.get_by_role("button", name=f"Var med ({len(units)})")).to_be_visible()
+            officer_page.get_by_label(f"Välj {unit}").check()
+        press_last(officer_page, "Anteckna närvaro")
+        press_last(officer_page, "Anteckna närvaro")
+        expect(officer_page.get_by_text("Närvaron är antecknad.")).to_be_visible()
+        choose_list(officer_page, "Var med")
+        expect(officer_page.get_by_role("button", name=f"Var med ({len(units)})")).to_be_visible()
 
 
 @pytest.mark.story(11)

@@ -16,8 +16,8 @@ from tests.web.steps.goal_board import conversations_on_board
 BRANCH = unused_branch()
 
 SMALLEST_TEXT = """() => Math.min(...[...document.querySelectorAll("body *")]
-  .filter((each) => each.innerText?.trim() && each.checkVisibility())
-  .map((each) => Number.parseFloat(getComputedStyle(each).fontSize)))"""
+  .filter((element) => element.innerText?.trim() && element.checkVisibility())
+  .map((element) => Number.parseFloat(getComputedStyle(element).fontSize)))"""
 
 
 def fill_branch(system: System, member: Member) -> None:
@@ -29,8 +29,8 @@ def fill_branch(system: System, member: Member) -> None:
     mentor = Member(system, BRANCH, name="Åsa Holm", phone="0701740651", joined_on=str(today()))
     ok(mentor.use_code())
     shown = {"shows_name": True, "shows_phone": True, "shows_email": True}
-    for each in (mentor, member):
-        ok(each.call("PUT", "membership", "/me/visibility", shown))
+    for person in (mentor, member):
+        ok(person.call("PUT", "membership", "/me/visibility", shown))
     since = {"unit": BRANCH, "started_on": str(today())}
     create("membership", "/roles", member_id=mentor.member_id, role="mentor", **since)
     pair = {"mentor_id": mentor.member_id, "mentee_id": member.member_id}

@@ -39,11 +39,13 @@ def test_ending_half_the_memberships_needs_their_number(
     sign_in(page, embedded, "registrar", BRANCH)
     leavers = [Member(embedded, BRANCH).member_id for _ in range(3)]
     file = tmp_path / "leavers.csv"
-    rows = [f"{each};{today()};obetald avgift" for each in leavers]
+    rows = [f"{leaver_id};{today()};obetald avgift" for leaver_id in leavers]
     file.write_text("\n".join(["Medlemsid;Gick ur;Orsak", *rows]), "utf-8")
 
     def statuses() -> set[str]:
-        responses = [embedded.call("GET", "membership", f"/members/{each}") for each in leavers]
+        responses = [
+            embedded.call("GET", "membership", f"/members/{leaver_id}") for leaver_id in leavers
+        ]
         return {response.json()["status"] for response in responses}
 
     page.goto("/members/import")
@@ -103,7 +105,9 @@ def test_open_question_is_answered_before_importing(
 
     page.goto("/members")
     page.get_by_role("searchbox").fill("5506079804")
-    with page.expect_response(lambda each: "personal_number" in (each.request.post_data or "")):
+    with page.expect_response(
+        lambda response: "personal_number" in (response.request.post_data or "")
+    ):
         page.get_by_role("searchbox").press("Enter")
     expect(page.get_by_role("link", name="Dag Betalsson")).to_be_visible()
 

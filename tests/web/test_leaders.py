@@ -72,8 +72,12 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         body = {"unit": BRANCH, "kind": "language_evening", "title": "Språkkafé", **times}
         body |= {"mode": "physical", "place": "Biblioteket"}
         path = f"/activities/{ok(embedded.call('POST', 'campaign', '/activities', body))['id']}"
-        for each in others:
-            ok(embedded.call("POST", "campaign", f"{path}/signups", {"member_id": each.member_id}))
+        for other_member in others:
+            ok(
+                embedded.call(
+                    "POST", "campaign", f"{path}/signups", {"member_id": other_member.member_id}
+                )
+            )
         page.goto(path)
         page.get_by_role("button", name="Ändra").click()
         leaders.choose_member(page, "Omar Ledare")
@@ -83,7 +87,9 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         expect(phone.get_by_text("2 är anmälda.")).to_be_visible()
         leaders.tick_who_came(phone, {"Lisa Uteblir": False}, others=3)
         phone.get_by_label("Andra som kom").fill("4")
-        with phone.expect_response(lambda each: each.request.method == "POST") as correction:
+        with phone.expect_response(
+            lambda response: response.request.method == "POST"
+        ) as correction:
             phone.get_by_role("button", name="Spara närvaron").click()
         assert correction.value.ok
         check_accessibility(phone)

@@ -121,9 +121,9 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     ok(member.use_code())
     assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]
     enrolled = ok(embedded.call("GET", "training", f"{paths['session']}/enrolments"))["items"]
-    assert [each["member_id"] for each in enrolled] == [member.member_id]
+    assert [enrolment["member_id"] for enrolment in enrolled] == [member.member_id]
     signups = ok(embedded.call("GET", "campaign", f"{paths['activity']}/signups"))["items"]
-    assert [each["member_id"] for each in signups] == [member.member_id]
+    assert [signup["member_id"] for signup in signups] == [member.member_id]
     assert figures(embedded, "SE")["courses_completed"] == completed + 1
     page.context.clear_cookies()
     share_cookies(page, reader)

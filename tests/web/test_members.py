@@ -31,7 +31,7 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
         {**asa, "unit": association["code"], "joined_on": str(today()), "phone": "0701740611"}
     ]
     people += [{"name": f"Medlem {number:02}"} for number in range(50)]
-    create(embedded, "membership", "/members/batch", items=[common | each for each in people])
+    create(embedded, "membership", "/members/batch", items=[common | person for person in people])
     sign_in(page, embedded, unit=BRANCH, name="Zara Testberg", joined_on=LONG_AGO)
     page.set_viewport_size(DESK)
     names = page.locator("tbody th")
@@ -107,4 +107,4 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
         expect(page.get_by_text("Inbjudan är på väg.")).to_be_visible()
 
     messages = embedded.call("GET", "mail", f"/messages?unit={SMALL_BRANCH}").json()["items"]
-    assert {each["subject"] for each in messages} == {"Byskolan", "Tala"}
+    assert {message["subject"] for message in messages} == {"Byskolan", "Tala"}

@@ -44,7 +44,7 @@ def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: Syst
     page.get_by_role("button", name="Skicka", exact=True).click()
     expect(page.get_by_text("Pajala hör av sig inom 7 dagar")).to_be_visible()
     check_accessibility(page)
-    assert [each["wish"] for each in prospects(embedded, PAJALA)] == ["join"]
+    assert [prospect["wish"] for prospect in prospects(embedded, PAJALA)] == ["join"]
 
     page.goto(f"/mot-oss/{PAJALA}")
     link = page.get_by_role("textbox", name="Länk").input_value()
@@ -107,7 +107,7 @@ def test_second_choice_replaces_request_whose_response_was_lost(
     embedded.settle()
     items = embedded.call("GET", "campaign", f"/activities?unit={KALIX}").json()["items"]
     counts = {item["id"]: item["signed_up_prospects"] for item in items}
-    assert [counts[each] for each in activities] == [0, 1]
+    assert [counts[activity_id] for activity_id in activities] == [0, 1]
 
 
 def test_district_activity_asks_for_the_branch(page: Page, embedded: System) -> None:
@@ -122,7 +122,7 @@ def test_district_activity_asks_for_the_branch(page: Page, embedded: System) -> 
     expect(page.get_by_label("Telefon")).to_have_value("070-174 06 13")
     send(page, "Skicka")
     expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(2)
-    assert [each["wish"] for each in prospects(embedded, LULEA)] == ["come"]
+    assert [prospect["wish"] for prospect in prospects(embedded, LULEA)] == ["come"]
 
 
 def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded: System) -> None:
@@ -134,15 +134,15 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
 
     def links() -> list[str]:
         texts = (
-            decodestring(each.read_bytes()).decode(errors="replace") for each in folder.glob("*")
+            decodestring(file.read_bytes()).decode(errors="replace") for file in folder.glob("*")
         )
         return re.findall(
-            r"/mot-oss/\d+#s=[\w-]+", "".join(each for each in texts if email in each)
+            r"/mot-oss/\d+#s=[\w-]+", "".join(text for text in texts if email in text)
         )
 
     def statuses() -> list[str]:
         signups = embedded.call("GET", "campaign", f"/activities/{activity}/signups").json()
-        return [each["status"] for each in signups["items"]]
+        return [signup["status"] for signup in signups["items"]]
 
     link = eventually(links, "the confirmation is in the mailbox")[0]
     page.goto(link[:-9])
@@ -170,4 +170,4 @@ def test_visitor_signs_up_for_a_series(page: Page, embedded: System) -> None:
     check_accessibility(page)
     embedded.settle()
     dates = embedded.call("GET", "campaign", f"/activities?series_id={first}").json()["items"]
-    assert [each["signed_up_prospects"] for each in dates] == [1, 1, 1]
+    assert [activity["signed_up_prospects"] for activity in dates] == [1, 1, 1]

@@ -134,7 +134,7 @@ def demo_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 
 @pytest.mark.parametrize(
-    ("role", "unit"), [each for each in DEMO_ROLES if each[0] in OFFICER_ROLES]
+    ("role", "unit"), [demo_role for demo_role in DEMO_ROLES if demo_role[0] in OFFICER_ROLES]
 )
 def test_linked_numbers_equal_their_lists(
     browser: Browser, demo_site: str, role: str, unit: str

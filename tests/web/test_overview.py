@@ -75,10 +75,12 @@ def test_polling_keeps_the_focus_and_neither_the_session_nor_a_log(
         expect(goal.locator(".figure b")).to_have_text(str(before + 7))
         expect(goal.get_by_role("link")).to_be_focused()
         assert (renewal.value.request.post_data_json or {})["is_active"] is False
-        assert not any("x-purpose" in each.headers or "/topics" in each.url for each in requests)
+        assert not any(
+            "x-purpose" in request.headers or "/topics" in request.url for request in requests
+        )
     log = ok(officer.call("GET", "membership", "/me/access-log"))["items"]
     # The mail service has read the officer's address, to tell them about their new passkey.
-    assert [each for each in log if each["who"] != "service:mail"] == []
+    assert [entry for entry in log if entry["who"] != "service:mail"] == []
 
 
 def test_headline_counts_the_last_seven_days_and_follows_a_report(

@@ -119,7 +119,7 @@ def test_back_and_escape_close_only_the_dialog(screen: Page) -> None:
         screen.go_forward()
     # Two presses of Escape can come before the history has moved.
     screen.evaluate("void (openDialog('A', () => ''), openDialog('B', () => ''))")
-    screen.evaluate("document.querySelectorAll('dialog').forEach((each) => each.close())")
+    screen.evaluate("document.querySelectorAll('dialog').forEach((dialog) => dialog.close())")
     expect(screen.locator("dialog")).to_have_count(0)
 
 

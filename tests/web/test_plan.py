@@ -29,8 +29,8 @@ def publish_annual_plan(system: System, district: str = DISTRICT) -> None:
     template = post("/templates", {**named, "kind": "social", "material": "Kaffe"})
     term = {"starts_on": f"{year}-01-01", "ends_on": f"{year + 1}-12-31"}
     annual_plan = post("/annual-plans", {**named, **term})
-    for each in (year, year + 1):
-        days = {"from": f"{each}-01-01", "to": f"{each}-12-31"}
+    for plan_year in (year, year + 1):
+        days = {"from": f"{plan_year}-01-01", "to": f"{plan_year}-12-31"}
         entry = {"template_id": template, "title": TITLE, "units": [district], **days}
         post(f"/annual-plans/{annual_plan}/entries", entry)
     post(f"/annual-plans/{annual_plan}/publish", {})

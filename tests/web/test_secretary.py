@@ -25,12 +25,12 @@ TOWN = {"postal_code": "467 30", "city": "Grästorp"}
 
 def mailed(system: System, subject: str) -> list[EmailMessage]:
     mailbox = Maildir(Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox")
-    messages = (message_from_bytes(each.as_bytes(), policy=policy.default) for each in mailbox)
-    return [each for each in messages if subject in each["Subject"]]
+    messages = (message_from_bytes(mail.as_bytes(), policy=policy.default) for mail in mailbox)
+    return [message for message in messages if subject in message["Subject"]]
 
 
 def addresses(system: System, subject: str) -> list[str]:
-    return sorted(each["To"] for each in mailed(system, subject))
+    return sorted(message["To"] for message in mailed(system, subject))
 
 
 def plan(page: Page, kind: str, title: str) -> None:
@@ -109,18 +109,18 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     check_accessibility(page)
     everybody = sorted([chair.email, secretary.email, member.email])
     assert addresses(embedded, "Årsmöte i Grästorp") == everybody
-    assert {each["Reply-To"] for each in mailed(embedded, "Årsmöte i Grästorp")} == {CONTACT}
+    assert {message["Reply-To"] for message in mailed(embedded, "Årsmöte i Grästorp")} == {CONTACT}
 
     print_letters(page)
     audit = ok(chair.call("GET", "membership", "/audit"))["items"]
-    assert [each["kind"] for each in audit].count("list_exported") == 1
+    assert [entry["kind"] for entry in audit].count("list_exported") == 1
     expect_on_board(page, embedded, members_total=7)
 
 
 def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: System) -> None:
     reached, missed = Member(embedded, BRANCH_BELOW), Member(embedded, BRANCH_BELOW, email=None)
-    for each in (reached, missed):
-        body = {"member_id": each.member_id, "unit": BRANCH_BELOW, "started_on": str(today())}
+    for holder in (reached, missed):
+        body = {"member_id": holder.member_id, "unit": BRANCH_BELOW, "started_on": str(today())}
         ok(embedded.call("POST", "membership", "/roles", body | {"role": "treasurer"}))
     sign_in(page, embedded, "secretary", DISTRICT, home=BRANCH_BELOW)
     page.goto("/mailings/new")

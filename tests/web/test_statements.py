@@ -33,7 +33,7 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
     browser: Browser, embedded: System
 ) -> None:
     asked = Respondent(embedded, unit=UNIT, options=None, statements=STATEMENTS)
-    texts = {each["id"]: each["text"] for each in asked.read()["statements"]}
+    texts = {statement["id"]: statement["text"] for statement in asked.read()["statements"]}
     sent: list[Any] = []
 
     def lose_first_response(route: Route) -> None:
@@ -72,7 +72,7 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
         page.evaluate("dispatchEvent(new Event('online')), null")
         expect(page.get_by_text("Du har redan svarat.")).to_be_focused()
     assert sent == [sent[0], sent[0]]
-    ballot = {texts[each["statement_id"]]: each["answer"] for each in sent[0]["ballot"]}
+    ballot = {texts[vote["statement_id"]]: vote["answer"] for vote in sent[0]["ballot"]}
     assert ballot == dict.fromkeys(seen, "agree") | {seen[-1]: "pass"}
     assert asked.read()["answers"] == 1
 
@@ -110,9 +110,9 @@ def test_door_topic_begins_a_draft_with_its_proposals(page: Page, embedded: Syst
 def as_divided(route: Route) -> None:
     """Answer as the service does when two groups agree on nothing."""
     real = route.fetch().json()
-    ids = [each["id"] for each in real["statements"]]
+    ids = [statement["id"] for statement in real["statements"]]
     votes = {"agree": 59, "passed": 6, "disagree": 35, "group_agree": [95, 10]}
-    shares = [{"statement_id": each, **votes} for each in ids]
+    shares = [{"statement_id": statement_id, **votes} for statement_id in ids]
     result = {"group_sizes": [70, 50], "shares": shares, "uniting": [], "dividing": ids[::-1]}
     route.fulfill(json=real | {"answers": 120, "statement_result": result})
 

@@ -70,7 +70,7 @@ def test_stranger_signs_comes_and_joins_with_one_confirmation(
 
         wait_for_mail(system, ADDRESS, "Prata buss")
         wait_for_mail(system, ADDRESS, "Välkommen som medlem")
-        [welcome] = [each for each in texts_sent_to(system, ADDRESS) if "/start" in each]
+        [welcome] = [text for text in texts_sent_to(system, ADDRESS) if "/start" in text]
         assert "tar vi bort medlemskapet" in welcome
         expect_on_board(chair, system, "unit=1280", signatures=1, members_total=2)
 

@@ -109,11 +109,11 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
     expect(row_of(page, "Går ut inom ett år", member.name)).to_contain_text("Revisor")
 
     choose_list(page, "Kandidater")
-    for each in (chair, member):
-        click_and_choose_member(page, "Ny kandidat", each)
+    for candidate in (chair, member):
+        click_and_choose_member(page, "Ny kandidat", candidate)
         expect(dialog.get_by_label("Kandidera")).to_be_checked()
         click(dialog, "Spara")
-        expect(row_of(page, "Kandidater", each.name)).to_be_visible()
+        expect(row_of(page, "Kandidater", candidate.name)).to_be_visible()
     page.get_by_role("link", name="Ekonomi (1)").click()
     expect(page.get_by_role("rowheader")).to_have_text([member.name])
     check_accessibility(page)

@@ -287,7 +287,7 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     expect(progress).to_have_count(0)
     # Doors are left, so the next volunteer gets the area.
     free = phone.system.call("GET", "campaign", f"/areas?unit={UNIT}&status=free").json()["items"]
-    assert area["id"] in [each["id"] for each in free]
+    assert area["id"] in [free_area["id"] for free_area in free]
     until = clock.rfc3339(clock.now() + timedelta(hours=1))
     somebody = {"assignee": "somebody", "until": until}
     path = f"/areas/{area['id']}/assignments"

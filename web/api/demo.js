@@ -27,9 +27,9 @@ const getDictionary = () => (dictionary ??= readDictionary().catch(() => (dictio
 /** @type {(value: any, replace: (text: string) => string) => any} */
 function mapTexts(value, replace) {
   if (typeof value === "string") return replace(value);
-  if (Array.isArray(value)) return value.map((each) => mapTexts(each, replace));
+  if (Array.isArray(value)) return value.map((child) => mapTexts(child, replace));
   if (value?.constructor !== Object) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapTexts(each, replace)]));
+  return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, mapTexts(child, replace)]));
 }
 
 /** @type {<T>(response: T) => Promise<T>} */

@@ -98,7 +98,7 @@ const BUILT_IN_FIELD = /^(title|description|purpose)$/;
 function translateBuiltIn(text, from, to) {
   // A district's annual plan has the district's name after the year.
   const year = text.match(/\d{4}(, .+$)?/)?.[0] ?? "";
-  const texts = programme.built_in?.find((each) => each[from]?.replace("{year}", year) === text);
+  const texts = programme.built_in?.find((translations) => translations[from]?.replace("{year}", year) === text);
   return texts?.[to]?.replace("{year}", year) ?? text;
 }
 

@@ -54,17 +54,17 @@ async function readerSession() {
 
 /** @type {(grant: Grant) => Session} */
 function sessionOf({ token, member_id: subject, method, roles, unit: code }) {
-  const held = roles.find((each) => each.unit === code);
+  const held = roles.find((role) => role.unit === code);
   const unit = held ? { code: held.unit, name: held.unit_name, kind: held.unit_kind } : NO_UNIT;
   return { unit, scopes: claimsOf(token).scope.split(" "), subject, roles, method };
 }
 
 /** The units in which the person has an open role. @param {Pick<Session, "roles">} session */
-export const openUnits = ({ roles }) => [...new Set(roles.filter((each) => each.is_open).map((each) => each.unit))];
+export const openUnits = ({ roles }) => [...new Set(roles.filter((role) => role.is_open).map((role) => role.unit))];
 
 /** Whether the person acts in a role on the unit's own board. @param {string} unit */
 export const isOnBoard = (unit) =>
-  pinned?.unit === unit && pinned.roles.some((each) => each.unit === unit && programme.roles[each.role]?.board);
+  pinned?.unit === unit && pinned.roles.some((role) => role.unit === unit && programme.roles[role.role]?.board);
 
 /** @param {string} memberId */
 export const isSelf = (memberId) => pinned?.member_id === memberId;
@@ -84,9 +84,9 @@ async function chooseGrant(first, route, code) {
   const units = openUnits(first);
   if (units.length < 2) return first;
   const unit = code && code !== first.unit ? await getUnit(code).catch(() => null) : null;
-  const reaching = unit ? [unit.code, ...unit.ancestors].filter((each) => units.includes(each)) : units;
-  if (reaching.some((each) => each === first.unit) && canOpen(sessionOf(first), route)) return first;
-  for (const other of reaching.filter((each) => each !== first.unit)) {
+  const reaching = unit ? [unit.code, ...unit.ancestors].filter((unitCode) => units.includes(unitCode)) : units;
+  if (reaching.some((unitCode) => unitCode === first.unit) && canOpen(sessionOf(first), route)) return first;
+  for (const other of reaching.filter((unitCode) => unitCode !== first.unit)) {
     const grant = await renewGrant(other);
     if (canOpen(sessionOf(grant), route)) return grant;
   }

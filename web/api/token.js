@@ -60,7 +60,7 @@ async function fetchGrant(unit) {
  */
 export function renewGrant(unit = pinned?.unit ?? null) {
   const grant = fetchGrant(unit);
-  const renewed = grant.then((each) => each.token);
+  const renewed = grant.then((newGrant) => newGrant.token);
   token = renewed;
   renewAt = Date.now() + RENEW_MS;
   renewed.catch(() => {

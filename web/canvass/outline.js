@@ -19,7 +19,8 @@ export function project(all) {
   const [west, south, east, north] = boundsOf(all);
   const narrowing = Math.cos((north * Math.PI) / 180);
   /** @param {number[]} point */
-  const metres = ([x, y]) => [(x - west) * narrowing, north - y].map((each) => Math.round(each * METRES_PER_DEGREE));
+  const metres = ([x, y]) =>
+    [(x - west) * narrowing, north - y].map((degrees) => Math.round(degrees * METRES_PER_DEGREE));
   /** @param {Borders} borders */
   const pathOf = (borders) =>
     borders.flatMap(({ coordinates }) => coordinates.map((ring) => `M${ring.map(metres).join(" ")}Z`)).join("");
@@ -33,7 +34,7 @@ export function project(all) {
  */
 export function outline(borders, label) {
   const { width, height, pathOf } = project(borders);
-  const size = [width, height].map((each) => each.toLocaleString(document.documentElement.lang)).join(" × ");
+  const size = [width, height].map((metres) => metres.toLocaleString(document.documentElement.lang)).join(" × ");
   return html`<svg role="img" aria-label=${label} viewBox="0 0 ${width} ${height}" width="100%" height="160" overflow="visible">
       <path d=${pathOf(borders)} fill="currentColor" fill-opacity="0.12" fill-rule="evenodd" stroke="currentColor"
         stroke-width="2" stroke-linejoin="round" vector-effect="non-scaling-stroke"></path>

@@ -101,7 +101,7 @@ const withFields = (entry, fields) => ({ ...entry, body: { ...entry.body, ...fie
 export async function setTopics(id, topics) {
   let isChanged = false;
   await changeQueue((waiting) => {
-    const entry = waiting.find((each) => each.id === id && !each.sent);
+    const entry = waiting.find((waitingEntry) => waitingEntry.id === id && !waitingEntry.sent);
     if (!entry || "voids" in entry) return {};
     isChanged = true;
     return { entries: [withFields(entry, { topics })] };

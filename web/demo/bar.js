@@ -33,9 +33,9 @@ function onChange() {
 function currentRole(session) {
   if (!session?.method) return undefined;
   const { roles, unit } = session;
-  const held = roles.filter((each) => each.is_open && each.unit === unit.code).map((each) => each.role);
-  return demo.roles.find((each) =>
-    unit.code ? each.unit === unit.code && held.some((role) => role === each.role) : each.role === "member",
+  const held = roles.filter((role) => role.is_open && role.unit === unit.code).map((role) => role.role);
+  return demo.roles.find((demoRole) =>
+    unit.code ? demoRole.unit === unit.code && held.some((role) => role === demoRole.role) : demoRole.role === "member",
   );
 }
 

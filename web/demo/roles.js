@@ -36,10 +36,10 @@ async function readRoles() {
       .filter((role) => keyOf(role) === key)
       .map((role) => ({ ...role, key, title: t(`role.${key}`), about: t(`about.${key}`) })),
   );
-  const officers = roles.flatMap((each) => {
-    const [responsibility] = responsibilitiesOf(each.role);
+  const officers = roles.flatMap((role) => {
+    const [responsibility] = responsibilitiesOf(role.role);
     if (!responsibility || responsibility === "leadership") return [];
-    return [{ ...each, key: each.role, title: roleTitle(each.role), about: t(`about.${responsibility}`) }];
+    return [{ ...role, key: role.role, title: roleTitle(role.role), about: t(`about.${responsibility}`) }];
   });
   demo.roles = [...first, ...officers];
 }
@@ -73,11 +73,11 @@ export const describeRole = ({ key, about, is_ready }) =>
  * @param {string} address
  */
 export async function chooseRole({ key, role, unit }, address = "/") {
-  const isOpening = demo.roles.some((each) => each.key === demo.chosen && each.is_ready);
+  const isOpening = demo.roles.some((demoRole) => demoRole.key === demo.chosen && demoRole.is_ready);
   if (isOpening || demo.chosen === key) return;
   Object.assign(demo, { chosen: key, hasFailed: false });
   onChange();
-  while (!demo.roles.some((each) => each.key === key && each.is_ready)) {
+  while (!demo.roles.some((demoRole) => demoRole.key === key && demoRole.is_ready)) {
     await pause();
     if (demo.chosen !== key) return;
   }

@@ -27,10 +27,10 @@ export const signOutButton = (close = async () => {}) => html`
   <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>`;
 
 /** @type {(session: Session, unit: string) => HeldRole[]} */
-const rolesIn = ({ roles }, unit) => roles.filter((each) => each.is_open && each.unit === unit);
+const rolesIn = ({ roles }, unit) => roles.filter((role) => role.is_open && role.unit === unit);
 
 /** @param {HeldRole[]} roles */
-const roleNames = (roles) => roles.map((each) => roleName(each.role)).join(", ");
+const roleNames = (roles) => roles.map((role) => roleName(role.role)).join(", ");
 
 /** Opens the first page of the roles in a unit. @param {string} unit */
 export function switchRole(unit) {
@@ -60,7 +60,7 @@ const link = (path, name, label) => html`
  */
 export function accountMenu(session) {
   const me = session.method && load(() => get("/membership/me", {}));
-  const locked = session.roles.filter((each) => !each.is_open).length;
+  const locked = session.roles.filter((role) => !role.is_open).length;
   const person = () => html`
     <a class="entry person" href="/me" aria-current=${/^\/me(\/|$)/.test(location.pathname) ? "page" : nothing}>
       ${me?.value?.name ? face(me.value.name) : icon("circle-user")}

@@ -30,7 +30,7 @@ const guideOf = (name) => name.split("#")[0];
 
 /** Returns all sections of the guide that has the named one, in English unless it is translated. @param {string} name */
 async function readGuide(name) {
-  const isInGuide = (/** @type {Section} */ each) => guideOf(each.name) === guideOf(name);
+  const isInGuide = (/** @type {Section} */ section) => guideOf(section.name) === guideOf(name);
   const translated = (await readSections(language)).filter(isInGuide);
   return translated.length ? translated : (await readSections("en")).filter(isInGuide);
 }
@@ -55,12 +55,12 @@ function build(markup, open) {
 async function drawSection(name, open) {
   const guide = await readGuide(name);
   const isSubsection = (/** @type {Section} */ { blocks: [[tag]] }) => tag === "h3";
-  const [first, ...later] = guide.slice(guide.findIndex((each) => each.name === name));
+  const [first, ...later] = guide.slice(guide.findIndex((section) => section.name === name));
   if (!first) return nothing;
-  const end = isSubsection(first) ? 0 : later.findIndex((each) => !isSubsection(each));
+  const end = isSubsection(first) ? 0 : later.findIndex((section) => !isSubsection(section));
   const shown = [first, ...(end < 0 ? later : later.slice(0, end))];
   const links = guide
-    .filter((each) => each !== first && !isSubsection(each))
+    .filter((section) => section !== first && !isSubsection(section))
     .map(({ name: other, blocks: [[, title]] }) => build(["li", [["a", title, other]]], open));
   return html`
     <div class="article" lang=${first.language}>${shown.flatMap(({ blocks }) => blocks.map((block) => build(block, open)))}</div>

@@ -100,7 +100,7 @@ export async function confirm({ title, consequence, action, isDestructive = true
 export const topDialog = () => stack.findLast((dialog) => !dialog.isClosing);
 
 /** @param {Dialog | undefined} dialog */
-export const isOpen = (dialog) => stack.some((each) => each === dialog);
+export const isOpen = (dialog) => stack.some((stackedDialog) => stackedDialog === dialog);
 
 /** @param {(dialog: Dialog) => Content} notice */
 export const dialogs = (notice) =>

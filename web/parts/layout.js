@@ -186,7 +186,7 @@ export const bar = (share, { mark, isBehind } = {}) => html`
  * @param {{label: string, count: number}[]} entries
  */
 export function countBars(entries, { isQuiet = false } = {}) {
-  const most = Math.max(1, ...entries.map((each) => each.count));
+  const most = Math.max(1, ...entries.map((entry) => entry.count));
   return html`<ul class="count-bars ${isQuiet ? "quiet" : ""}">${entries.map(
     ({ label, count }) => html`<li><span>${label}</span> ${bar(count / most)} <b>${formatNumber(count)}</b></li>`,
   )}</ul>`;

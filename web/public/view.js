@@ -68,13 +68,13 @@ export const copyOf = (id) =>
 /** Writes values into the elements that name them. @type {(root: ParentNode, values: Values) => void} */
 export function fill(root, values) {
   const read = (name = "") => String(values[name] ?? "");
-  for (const each of all("[data-text]", root)) each.textContent = read(each.dataset.text);
-  for (const each of all("[data-value]", root)) each.setAttribute("value", read(each.dataset.value));
-  for (const each of all("[data-link]", root))
-    if (read(each.dataset.link)) each.setAttribute("href", read(each.dataset.link));
-  for (const each of all("[data-if], [data-unless]", root)) {
-    const { if: needed, unless = "" } = each.dataset;
-    each.hidden = Boolean(needed && !values[needed]) || unless.split(" ").some((name) => values[name]);
+  for (const element of all("[data-text]", root)) element.textContent = read(element.dataset.text);
+  for (const element of all("[data-value]", root)) element.setAttribute("value", read(element.dataset.value));
+  for (const link of all("[data-link]", root))
+    if (read(link.dataset.link)) link.setAttribute("href", read(link.dataset.link));
+  for (const element of all("[data-if], [data-unless]", root)) {
+    const { if: needed, unless = "" } = element.dataset;
+    element.hidden = Boolean(needed && !values[needed]) || unless.split(" ").some((name) => values[name]);
   }
 }
 

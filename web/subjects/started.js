@@ -12,6 +12,6 @@ export async function readStartedFilter(unit) {
   const counts = await get("/metrics/member-counts", { query: { unit, level: "branch" } }).catch((error) => {
     if (!(error instanceof Unreachable)) throw error;
   });
-  const empty = new Set(counts?.children.filter((each) => !each.members).map((each) => each.unit));
+  const empty = new Set(counts?.children.filter((branch) => !branch.members).map((branch) => branch.unit));
   return (row) => !empty.has(row.unit);
 }

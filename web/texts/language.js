@@ -7,7 +7,8 @@ const { languages, language_names, locales } = programme;
 // A reader who knows none of the languages most likely knows English.
 const wishes = [localStorage.getItem("lang"), ...navigator.languages, "en"].map((tag) => tag?.split("-")[0]);
 
-export const language = wishes.flatMap((wish) => languages.filter((each) => each === wish))[0] ?? languages[0];
+export const language =
+  wishes.flatMap((wish) => languages.filter((languageCode) => languageCode === wish))[0] ?? languages[0];
 export const locale = locales[language] ?? language;
 document.documentElement.lang = language;
 

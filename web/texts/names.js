@@ -15,9 +15,9 @@ export const courseKindName = (kind) => translate(programme.course_kinds[kind]);
  * @param {Word[]} words
  */
 export const withLabels = (words) =>
-  words.map((each) => {
-    const name = translate((each.kind === "interest" ? programme.topics : programme.competences)[each.word]);
-    return { ...each, label: name ? name.charAt(0).toUpperCase() + name.slice(1) : each.label };
+  words.map((word) => {
+    const name = translate((word.kind === "interest" ? programme.topics : programme.competences)[word.word]);
+    return { ...word, label: name ? name.charAt(0).toUpperCase() + name.slice(1) : word.label };
   });
 
 /** @type {<T>(value: (language: string) => T) => Record<string, T>} */

@@ -26,13 +26,13 @@ def forbid_changes(table: str, message: str, *, deletable: str = "FALSE") -> Non
             f"IF TG_OP <> 'DELETE' OR {is_kept} THEN RAISE EXCEPTION '{message}'; END IF; "
             "RETURN OLD; END $$"
         )
-        for suffix, verbs, each in (
+        for suffix, verbs, level in (
             ("", "UPDATE OR TRUNCATE", "STATEMENT"),
             ("_row", "DELETE", "ROW"),
         ):
             op.execute(
                 f"CREATE TRIGGER {name}{suffix} BEFORE {verbs} ON {table} "
-                f"FOR EACH {each} EXECUTE FUNCTION {name}()"
+                f"FOR EACH {level} EXECUTE FUNCTION {name}()"
             )
         return
     for verb, condition in (("UPDATE", "TRUE"), ("DELETE", is_kept)):

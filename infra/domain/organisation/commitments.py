@@ -37,14 +37,14 @@ class CommitmentKind:
 CATALOGUE = {
     key: CommitmentKind(
         key=key,
-        levels=tuple(each.levels),
-        yearly=each.yearly,
-        undertaking=each.text,
-        fact=each.fact,
-        fulfilled_by=each.fulfilled_by,
-        about_targets=each.about_targets,
+        levels=tuple(commitment.levels),
+        yearly=commitment.yearly,
+        undertaking=commitment.text,
+        fact=commitment.fact,
+        fulfilled_by=commitment.fulfilled_by,
+        about_targets=commitment.about_targets,
     )
-    for key, each in PROGRAMME.commitments.items()
+    for key, commitment in PROGRAMME.commitments.items()
 }
 REFORMS = tuple(dict.fromkeys(kind.reform for kind in CATALOGUE.values()))
 COMMITMENTS_OF_KIND = {

@@ -19,7 +19,9 @@ class ErasedMember(Base):
 
 
 def store_erasures(session: Session, member_ids: Collection[UUID]) -> None:
-    insert_ignore(session, ErasedMember, [{"member_id": each} for each in member_ids], "member_id")
+    insert_ignore(
+        session, ErasedMember, [{"member_id": member_id} for member_id in member_ids], "member_id"
+    )
 
 
 def find_erased(session: Session, ids: Collection[UUID]) -> set[UUID]:

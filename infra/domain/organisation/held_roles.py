@@ -108,4 +108,4 @@ class ElectedPeriod(RolePeriod):
 def has_expired(term_changes: Sequence[date], day: date = date.max) -> bool:
     """Whether a role's holder lacks a valid term on `day`, by default after the latest change."""
     # Expiries and renewals alternate, beginning with an expiry.
-    return sum(each <= day for each in term_changes) % 2 == 1
+    return sum(changed_on <= day for changed_on in term_changes) % 2 == 1

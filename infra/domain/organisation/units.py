@@ -175,7 +175,7 @@ def apply_unit_events(
             latest[unit.code] = unit
             changes.append((before, unit))
     changed_units = [latest[code] for code in {unit.code for _, unit in changes}]
-    columns = [each.name for each in fields(UnitData) if each.name != "code"]
+    columns = [field.name for field in fields(UnitData) if field.name != "code"]
     upsert_all(session, Unit, changed_units, *columns)
     return changes
 

@@ -83,8 +83,8 @@ def _library_rules(module_name: str) -> PersonalNumbers:
         words = WORD_WITH_DIGIT.findall(text)
         candidates = (*words, *map("".join, pairwise(words)))
         return any(
-            sum(map(str.isdigit, each)) >= MIN_DIGITS and module.is_valid(each)
-            for each in candidates
+            sum(map(str.isdigit, candidate)) >= MIN_DIGITS and module.is_valid(candidate)
+            for candidate in candidates
         )
 
     def restore_zeros(cell: str) -> str:

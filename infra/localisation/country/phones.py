@@ -68,11 +68,17 @@ def describe_formats() -> dict[str, object]:
     """Return the country's phone number formats as patterns and templates for the web pages."""
     formats = []
     if METADATA:
-        for each in METADATA.number_format:
-            start = each.leading_digits_pattern[-1] if each.leading_digits_pattern else ""
-            first_group = each.national_prefix_formatting_rule or r"\1"
-            template = (each.format or "").replace(r"\1", first_group).replace("\\", "$")
-            formats.append({"pattern": f"^(?={start}){each.pattern}$", "template": template})
+        for number_format in METADATA.number_format:
+            start = (
+                number_format.leading_digits_pattern[-1]
+                if number_format.leading_digits_pattern
+                else ""
+            )
+            first_group = number_format.national_prefix_formatting_rule or r"\1"
+            template = (number_format.format or "").replace(r"\1", first_group).replace("\\", "$")
+            formats.append(
+                {"pattern": f"^(?={start}){number_format.pattern}$", "template": template}
+            )
     return {
         "prefix": f"+{CALLING_CODE}",
         "formats": formats,

@@ -187,7 +187,7 @@ def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[s
     for name, hint in hints.items():
         model, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
         if isinstance(model, type) and issubclass(model, Base):
-            matching = [each for each in variables if f"{name}_id".endswith(each)]
+            matching = [variable for variable in variables if f"{name}_id".endswith(variable)]
             if len(matching) != 1:
                 raise TypeError(f"The path of {method.__name__} needs one variable {name}_id.")
             check = next((mark for mark in marks if mark is not UNLOCKED), check_reachable)

@@ -109,7 +109,9 @@ def store_items(
         results += part.results(_store_with_wait(part, store, wait), start)
         problems += part.problems.values()
     late = [result for result in results if result.type == Unavailable.code]
-    if late and all(_id_of(items[each.index]) for each in results if each.status == "created"):
+    if late and all(
+        _id_of(items[result.index]) for result in results if result.status == "created"
+    ):
         raise Unavailable(late[0].errors["body"][0])
     _log_rejected(cls, problems)
     statuses = Counter(result.status for result in results)
@@ -143,7 +145,9 @@ def _store_with_wait(
 def _store(part: LoadedItems[Item], store: Store[Item]) -> dict[int, CreateResult[Any]]:
     outcomes = store(part)
     stored = dict(zip(part.valid, outcomes, strict=True))
-    part.problems.update({index: each.problem for index, each in stored.items() if each.problem})
+    part.problems.update(
+        {index: outcome.problem for index, outcome in stored.items() if outcome.problem}
+    )
     return stored
 
 

@@ -45,7 +45,7 @@ def _read_docstrings(module: str) -> dict[tuple[str, str], str]:
     """Read the docstrings of a module's class fields from its source, as Python discards them."""
     docstrings = {}
     statements = ast.parse(getsource(sys.modules[module])).body
-    for cls in (each for each in statements if isinstance(each, ast.ClassDef)):
+    for cls in (statement for statement in statements if isinstance(statement, ast.ClassDef)):
         for pair in pairwise(cls.body):
             match pair:
                 case ast.AnnAssign(ast.Name(name)), ast.Expr(ast.Constant(str(text))):

@@ -146,7 +146,7 @@ class RpcClient(DependencyProvider):
             options |= {"reply_to": key, "correlation_id": call_id}
             publish_json(channel, payload, RPC_EXCHANGE, f"{service}.{method}", **options)
             # The queue may also hold a second reply to an earlier call that was redelivered.
-            while not (matching := [each for each in replies if _is_reply(each, call_id)]):
+            while not (matching := [reply for reply in replies if _is_reply(reply, call_id)]):
                 channel.connection.drain_events()
         return bytes(matching[0].body)
 

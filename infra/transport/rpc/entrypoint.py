@@ -172,4 +172,4 @@ def _texts(parts: Mapping[str, Any], part: str) -> dict[str, str]:
 def _call_ids(stack: object) -> list[str]:
     """Return the valid ids in a nameko call id stack. Invalid ids would crash the service."""
     ids = stack if isinstance(stack, list) else []
-    return [each for each in ids if isinstance(each, str) and CALL_ID.fullmatch(each)]
+    return [call_id for call_id in ids if isinstance(call_id, str) and CALL_ID.fullmatch(call_id)]

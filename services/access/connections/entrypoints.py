@@ -24,7 +24,7 @@ class ConnectionEntrypoints(AccessBase):
         """List the systems that may call Samtal, by name."""
         use_cases.check_manager(session, self.caller)
         connections = session.scalars(select(Connection).order_by(Connection.name))
-        return Page([_describe(tree, each) for each in connections], None)
+        return Page([_describe(tree, connection) for connection in connections], None)
 
     @http("POST", "/connections", "access:settings", change_log="short")
     def create_connection(

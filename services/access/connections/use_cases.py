@@ -137,7 +137,11 @@ def take_over(session: Session, caller: Caller, owned: Owned, name: str, change:
     owner_id = member_id_of(caller)
     is_news = owner_id is not None and (owner_id != owned.owner_id or owned.is_suspension_final)
     owned.owner_id, owned.suspended_at, owned.is_suspension_final = owner_id, None, False
-    others = [each for each in list_chair_ids(session) if each != owner_id] if is_news else []
+    others = (
+        [chair_id for chair_id in list_chair_ids(session) if chair_id != owner_id]
+        if is_news
+        else []
+    )
     publish_change(session, name, change, owner_id, others)
 
 

@@ -90,7 +90,11 @@ class DemoEntrypoints(AccessBase):
                 break
             query["cursor"] = page["next"]
         # Members whose joining day is unknown come last.
-        members.sort(key=lambda each: (each["joined_on"] is None, each["joined_on"], each["id"]))
+        members.sort(
+            key=lambda member: (member["joined_on"] is None, member["joined_on"], member["id"])
+        )
         with self.database.read_only() as session:
-            tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
-            return next((each for each in ids if not held_roles(session, tree, each)), None)
+            tree, ids = self.units.tree(session), [UUID(member["id"]) for member in members]
+            return next(
+                (member_id for member_id in ids if not held_roles(session, tree, member_id)), None
+            )

@@ -147,7 +147,9 @@ class InvitationEntrypoints(AccessBase):
 
     def _send_invitation(self, invitation: Invitation) -> bool:
         member_id, token = invitation.member_id, new_token()
-        address_id = next((each.address_id for each in self.get_identities([member_id])), None)
+        address_id = next(
+            (identity.address_id for identity in self.get_identities([member_id])), None
+        )
         if address_id is None:
             self._update_invitation(invitation.id, state="no_address")
         elif self._update_invitation(invitation.id, digest=digest(token), address_id=address_id):

@@ -69,7 +69,10 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
     passkeys = select(Passkey.member_id, Passkey.reach).where(Passkey.member_id.in_(ids))
     can_access = {tuple(row) for row in session.execute(passkeys)}
     query = select(Invitation).where(Invitation.member_id.in_(ids), is_open())
-    invitations = {each.member_id: each for each in session.scalars(query)}
+    invitations = {
+        stored_invitation.member_id: stored_invitation
+        for stored_invitation in session.scalars(query)
+    }
     holders = []
     for held_role in roles:
         invitation, until = invitations.get(held_role.member_id), None

@@ -60,12 +60,13 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
     tokens = {member_id: new_token() for member_id in request.member_ids}
     common = {"consultation_id": request.question_id, "created_at": now}
     rows = [
-        {"digest": digest(token), "member_id": each, **common} for each, token in tokens.items()
+        {"digest": digest(token), "member_id": member_id, **common}
+        for member_id, token in tokens.items()
     ]
     session.execute(insert(ConsultationLink), rows)
     links = [
-        AnswerLink(member_id=each, path=f"{ADDRESSES['answer']}#r={token}")
-        for each, token in tokens.items()
+        AnswerLink(member_id=member_id, path=f"{ADDRESSES['answer']}#r={token}")
+        for member_id, token in tokens.items()
     ]
     return AnswerLinks(links=links)
 

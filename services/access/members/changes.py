@@ -59,7 +59,7 @@ def erase_members(session: Session, events: Events) -> None:
     store_erasures(session, member_ids)
     revoke_sign_ins(session, events)
     revoke_links(session, member_ids)
-    erase_creators(session, [str(each) for each in member_ids])
+    erase_creators(session, [str(member_id) for member_id in member_ids])
     session.flush()
     session.execute(delete(KnownRole).where(KnownRole.member_id.in_(member_ids)))
     # An invitation is newer than the erasure if the appointment was handled late.
@@ -93,7 +93,9 @@ def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID,
     """Lock the members with a session, passkey or invitation. Returns (member id, event time)."""
     ids = {event.data.member_id for event in events}
     columns = (PersonSession.member_id, Passkey.member_id, Invitation.member_id)
-    known = set(session.scalars(union(*(select(each).where(each.in_(ids)) for each in columns))))
+    known = set(
+        session.scalars(union(*(select(column).where(column.in_(ids)) for column in columns)))
+    )
     for member_id in sorted(known):
         lock_member(session, member_id)
     return [

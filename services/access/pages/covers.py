@@ -78,7 +78,7 @@ ICONS_FILE = Path(__file__).resolve().parents[3] / "web/lib/lucide/icons.js"
 def _arc(centre: Point, radius: float, start: int, end: int, step: int = 6) -> list[Point]:
     """Return points on a circle, clockwise from `start` to `end` degrees, where 0 is east."""
     angles = map(math.radians, range(start, end + 1, step))
-    return [centre + radius * complex(math.cos(each), math.sin(each)) for each in angles]
+    return [centre + radius * complex(math.cos(angle), math.sin(angle)) for angle in angles]
 
 
 def _stroke(start: Point, end: Point, radius: float) -> list[Point]:
@@ -143,16 +143,16 @@ def _polygons(layout: Layout, background: str, variant: int) -> Iterator[tuple[l
         centre = complex(x, y) + radius * complex(dice.uniform(-0.1, 0.1), dice.uniform(-0.1, 0.1))
         tilted = radius * complex(1, dice.uniform(-0.16, 0.16))
         outline, side = dice.choice([ROUND, SQUARE]), dice.choice([1, -1])
-        yield [centre + tilted * complex(side * each.real, each.imag) for each in outline], tint
+        yield [centre + tilted * complex(side * point.real, point.imag) for point in outline], tint
         for mark in marks:
-            yield [centre + tilted * each for each in mark], background
+            yield [centre + tilted * point for point in mark], background
     if layout.front:
         (x, y, radius), (fill, ink) = layout.front, _front_tints(background)
-        yield [complex(x, y) + radius * each for each in ROUND], fill
+        yield [complex(x, y) + radius * point for point in ROUND], fill
         # Pillow cannot draw the SVG icons, so a preview has dots instead.
         if layout is PREVIEW:
             for dot in DOTS:
-                yield [complex(x, y) + radius * each for each in dot], ink
+                yield [complex(x, y) + radius * point for point in dot], ink
 
 
 def _front_tints(background: str) -> tuple[str, str]:
@@ -170,7 +170,7 @@ def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
     )
     drawing = f'<rect width="100%" height="100%" fill="{tints[background]}"/>'
     for points, tint in _polygons(layout, background, variant):
-        pairs = " ".join(f"{each.real:.1f},{each.imag:.1f}" for each in points)
+        pairs = " ".join(f"{point.real:.1f},{point.imag:.1f}" for point in points)
         drawing += f'<polygon points="{pairs}" fill="{tints[tint]}"/>'
     if layout.front:
         x, y, radius = layout.front
@@ -193,6 +193,6 @@ def draw_preview(colour: str, background: str, variant: int) -> bytes:
     image = Image.new("RGB", (2 * PREVIEW.width, 2 * PREVIEW.height), tints[background])
     canvas, png = ImageDraw.Draw(image), BytesIO()
     for points, tint in _polygons(PREVIEW, background, variant):
-        canvas.polygon([(2 * each.real, 2 * each.imag) for each in points], tints[tint])
+        canvas.polygon([(2 * point.real, 2 * point.imag) for point in points], tints[tint])
     image.reduce(2).save(png, "PNG")
     return png.getvalue()

@@ -113,7 +113,7 @@ class WebFiles:
         names = dict.fromkeys(
             name
             for entry in entries
-            for name in list_modules(entry, lambda each: text_of(files[each]))
+            for name in list_modules(entry, lambda module: text_of(files[module]))
         )
         head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
         sheets = {sheet for name in names for sheet in list_styles(name, text_of(files[name]))}

@@ -52,7 +52,9 @@ def programme_tag(*, with_details: bool) -> bytes:
         contents["countries"] = COUNTRIES
         contents["guides"] = list(PROGRAMME.guides)
         contents["has_map"] = MAP.is_file()
-        contents["removed"] = [each["takedowns"]["removed"] for each in CATALOGUES.values()]
+        contents["removed"] = [
+            catalogue["takedowns"]["removed"] for catalogue in CATALOGUES.values()
+        ]
         contents["built_in"] = _list_built_in_texts()
     body = orjson.dumps(contents).replace(b"<", rb"\u003c")
     return b'<script type="application/json" id="programme">' + body + b"</script>"
@@ -64,7 +66,7 @@ def read_map() -> bytes:
     The districts let the pages draw a place whose branch does not exist, as in the demo.
     """
     country = orjson.loads(MAP.read_bytes())
-    districts = {each.code: each.parent for each in PROGRAMME.units if each.kind == "branch"}
+    districts = {unit.code: unit.parent for unit in PROGRAMME.units if unit.kind == "branch"}
     return orjson.dumps(country | {"districts": districts})
 
 
@@ -74,11 +76,11 @@ def _list_built_in_texts() -> list[Mapping[str, str]]:
     texts = [
         PROGRAMME.annual_plan,
         PROGRAMME.introduction and PROGRAMME.introduction.title,
-        *(each.title for each in PROGRAMME.templates),
-        *(text for each in courses for text in (each.title, each.description)),
+        *(template.title for template in PROGRAMME.templates),
+        *(text for course in courses for text in (course.title, course.description)),
         *(
             {language: catalogue["purposes"][key] for language, catalogue in CATALOGUES.items()}
             for key in TEXTS["purposes"]
         ),
     ]
-    return [each for each in texts if each]
+    return [built_in_text for built_in_text in texts if built_in_text]

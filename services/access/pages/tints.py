@@ -46,12 +46,17 @@ def derive_tints(colour: str) -> dict[str, str]:
     rules = TINTS if own_lightness < MIN_LIGHT_LIGHTNESS else TINTS_OF_LIGHT_COLOURS
     for name, (lightness, share, degrees) in rules.items():
         hue = complex(a, b) * cmath.rect(share, math.radians(degrees))
-        cones = [each**3 for each in _multiply(LAB_TO_LMS, (lightness, hue.real, hue.imag))]
-        channels = (min(max(each, 0), 1) ** (1 / GAMMA) for each in _multiply(LMS_TO_RGB, cones))
-        tints[name] = "#" + bytes(round(255 * each) for each in channels).hex()
+        cones = [
+            cone_root**3 for cone_root in _multiply(LAB_TO_LMS, (lightness, hue.real, hue.imag))
+        ]
+        channels = (
+            min(max(intensity, 0), 1) ** (1 / GAMMA) for intensity in _multiply(LMS_TO_RGB, cones)
+        )
+        tints[name] = "#" + bytes(round(255 * channel) for channel in channels).hex()
     for background, share in FAINT.items():
         pairs = zip(
-            *(bytes.fromhex(tints[each][1:]) for each in (background, "bright")), strict=True
+            *(bytes.fromhex(tints[tint_name][1:]) for tint_name in (background, "bright")),
+            strict=True,
         )
         tints[f"on_{background}"] = "#" + bytes(round(x + share * (y - x)) for x, y in pairs).hex()
     return tints

@@ -35,7 +35,11 @@ class PageCache(Generic[Page]):
         entry = self._entries[key] = self._entries.pop(key, _Entry())
         if len(self._entries) > MAX_PAGES:
             # A request for an invented id leaves an empty entry, which must not push out a page.
-            empty = (old for old, each in self._entries.items() if each.page is None and old != key)
+            empty = (
+                old
+                for old, cached_entry in self._entries.items()
+                if cached_entry.page is None and old != key
+            )
             del self._entries[next(empty, next(iter(self._entries)))]
         is_recent = monotonic() < entry.expires_at + STALE_SECONDS
         if entry.page is not None and entry.lock.locked() and is_recent:

@@ -90,7 +90,7 @@ class Renderer:
     def _ask_details(
         self, branch: Node | None, activities: list[PublicActivity]
     ) -> PublicDetails | None:
-        leader_ids = [each.leader_id for each in activities if each.leader_id]
+        leader_ids = [activity.leader_id for activity in activities if activity.leader_id]
         unit = branch.code if branch else ROOT
         return self.ask_membership(PublicDetailsRequest(unit=unit, leader_ids=leader_ids))
 
@@ -111,7 +111,7 @@ class Renderer:
         status: int = 200,
         **content: object,
     ) -> Html:
-        branches = [each for each in self.tree if each.kind == "branch" and each.open]
+        branches = [unit for unit in self.tree if unit.kind == "branch" and unit.open]
         assets = f"/web/@{self.web_files.version}"
         style = _build_style(self.web_files, self.organisation.colour, assets)
         template = _load_templates().get_template(f"{name}.html")
@@ -121,7 +121,7 @@ class Renderer:
             style=style,
             t=self.wording.text,
             branch=branch,
-            branches=sorted(branches, key=lambda each: name_key(each.name)),
+            branches=sorted(branches, key=lambda listed_branch: name_key(listed_branch.name)),
             details=details or PublicDetails(),
             has_details=details is not None,
         )
@@ -146,7 +146,7 @@ def _build_style(web_files: files.WebFiles, colour: str, assets: str) -> str:
 
 def find_unit(tree: Tree, code: str) -> Node | None:
     """Return a unit, also if its code was typed in another case or lost its leading zero."""
-    alike = (each for each in tree if each.code.lower() in (code.lower(), f"0{code}"))
+    alike = (unit for unit in tree if unit.code.lower() in (code.lower(), f"0{code}"))
     return tree.get(code) or next(alike, None)
 
 
@@ -184,7 +184,9 @@ def _parse_id(text: str) -> UUID | None:
 def next_milestone(count: int) -> int:
     """Return the round number that a petition's bar fills towards: 50, 100, 250, 500, 1000 …"""
     power: int = 10 ** max(2, len(str(count)))
-    return next((each for each in (power // 4, power // 2) if each > max(count, 49)), power)
+    return next(
+        (milestone for milestone in (power // 4, power // 2) if milestone > max(count, 49)), power
+    )
 
 
 @cache

@@ -31,7 +31,7 @@ def choose_language(chosen: str | None, accept_language: str) -> str:
     wishes = [chosen, *wishes] if chosen else wishes
     # A reader who knows none of the languages most likely knows English.
     wishes += ["en"] if wishes else []
-    return next((each for each in wishes if each in CATALOGUES), PROGRAMME.language)
+    return next((language for language in wishes if language in CATALOGUES), PROGRAMME.language)
 
 
 def choose_preview_language(chosen: str | None) -> str:
@@ -75,7 +75,7 @@ class Wording:
     def list_countries(self) -> list[dict[str, str]]:
         names = Locale.parse(self.language).territories
         countries = [{"code": code, "name": names.get(code, code)} for code in COUNTRIES]
-        return sorted(countries, key=lambda each: name_key(each["name"]))
+        return sorted(countries, key=lambda country: name_key(country["name"]))
 
     def start(self, starts_at: datetime, all_day: bool) -> str:
         local = starts_at.astimezone(clock.TIME_ZONE)
@@ -85,6 +85,9 @@ class Wording:
 
 @cache
 def _list_translations(language: str, web_files: WebFiles) -> Mapping[str, str]:
-    titles = {each.title[PROGRAMME.language]: each.title[language] for each in PROGRAMME.templates}
+    titles = {
+        template.title[PROGRAMME.language]: template.title[language]
+        for template in PROGRAMME.templates
+    }
     titles[REMOVED] = CATALOGUES[language]["takedowns"]["removed"]
     return titles | web_files.read_translations(language)

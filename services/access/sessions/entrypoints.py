@@ -53,7 +53,7 @@ class SessionEntrypoints(Service):
         if body.is_active:
             sign_in.use(now)
         held = held_roles(session, tree, sign_in.member_id)
-        known = [each for each in held if tree.get(each.unit)]
+        known = [role for role in held if tree.get(role.unit)]
         unit = use_cases.choose_unit(tree, sign_in.reach, known, body.unit)
         roles = tuple(
             dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit)
@@ -91,8 +91,10 @@ class SessionEntrypoints(Service):
         query = query.where(use_cases.is_open()).order_by(PersonSession.used_at.desc())
         use_cases.check_caller(session, self.caller)
         items = [
-            from_attributes(schemas.OwnSession, each, is_current=each.id == person.session_id)
-            for each in session.scalars(query)
+            from_attributes(
+                schemas.OwnSession, own_session, is_current=own_session.id == person.session_id
+            )
+            for own_session in session.scalars(query)
         ]
         return Page(items, None)
 

@@ -100,7 +100,7 @@ class SignInEntrypoints(AccessBase):
                 delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
             ):
                 raise wrong_code()
-            for owner in (each for each in address.owners if each.has_bounced):
+            for owner in (candidate for candidate in address.owners if candidate.has_bounced):
                 outbox.append(session, from_attributes(AddressConfirmed, owner))
             # Date the session from when the code was sent, so that a concurrent change of e-mail
             # address revokes it.
@@ -161,7 +161,9 @@ class SignInEntrypoints(AccessBase):
         """Get the options for `navigator.credentials.create`. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         self.caller.require_recent_auth()
-        name = next((each.name for each in self.get_identities([member_id], named=True)), None)
+        name = next(
+            (identity.name for identity in self.get_identities([member_id], named=True)), None
+        )
         with self.database.transaction() as session:
             self._reach_of_new_passkey(session)
             existing = passkeys.list_passkeys(session, member_id)

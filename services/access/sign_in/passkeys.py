@@ -188,7 +188,7 @@ def registration_options(
             resident_key=structs.ResidentKeyRequirement.REQUIRED, user_verification=VERIFIED
         ),
         exclude_credentials=[
-            structs.PublicKeyCredentialDescriptor(each.credential_id) for each in existing
+            structs.PublicKeyCredentialDescriptor(passkey.credential_id) for passkey in existing
         ],
     )
     return webauthn.options_to_json(options)

@@ -129,7 +129,7 @@ def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None
     Single sign-on grants all the member's roles, so it must be as hard to steal as a passkey.
     """
     used = [*(claims.get("amr") or ()), claims.get("acr")]
-    if client.second_factors and not any(each in used for each in client.second_factors):
+    if client.second_factors and not any(factor in used for factor in client.second_factors):
         raise SignInFailed("second_factor", "second_factor")
 
 

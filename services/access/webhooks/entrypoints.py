@@ -34,7 +34,7 @@ class DelivererProvider(Provider):
         keys = secrets.webhook_keys or derive_webhook_keys(secrets.data_keys)
         if not keys:
             raise ConfigError("SAMTAL_WEBHOOK_KEY is missing: set it, or SAMTAL_DATA_KEY")
-        allowed = [ip_network(each) for each in self.resources.settings.webhook_networks]
+        allowed = [ip_network(network) for network in self.resources.settings.webhook_networks]
         feeds = self.runner.feeds()
         self._deliverer = Deliverer(self.resources.database, Cipher(keys), feeds, allowed)
 
@@ -58,7 +58,9 @@ class WebhookEntrypoints(AccessBase):
         """List the connections' webhooks, with the status of their deliveries."""
         check_manager(session, self.caller)
         webhooks = session.scalars(select(Webhook).order_by(Webhook.name))
-        items = [use_cases.describe(session, self.deliverer.cipher, each) for each in webhooks]
+        items = [
+            use_cases.describe(session, self.deliverer.cipher, webhook) for webhook in webhooks
+        ]
         return schemas.WebhookList(items=items)
 
     @http("POST", "/connections/<name>/webhook", "access:settings")

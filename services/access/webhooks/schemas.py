@@ -15,7 +15,7 @@ from infra.validation.fields import ChoiceField, StrictInt, Text
 from infra.validation.schema import UNSET
 
 EVENT = OneOf(
-    sorted({*PUBLIC_EVENTS, *(each.partition(".")[0] for each in PUBLIC_EVENTS)}),
+    sorted({*PUBLIC_EVENTS, *(event_type.partition(".")[0] for event_type in PUBLIC_EVENTS)}),
     error="Name a public event type, such as campaign.conversation_logged.v1, or its service.",
 )
 Source = Annotated[str, ChoiceField(*SERVICES)]

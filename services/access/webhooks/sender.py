@@ -69,7 +69,7 @@ def sign(secrets: Sequence[str], event_id: str, instant: datetime, body: bytes) 
         "User-Agent": "Samtal",
         "webhook-id": event_id,
         "webhook-timestamp": timestamp,
-        "webhook-signature": " ".join(f"v1,{b64encode(each).decode()}" for each in digests),
+        "webhook-signature": " ".join(f"v1,{b64encode(digest).decode()}" for digest in digests),
     }
 
 

@@ -53,10 +53,10 @@ def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
     addresses: list[str] = []
     with suppress(OSError, UnicodeError), eventlet.Timeout(LOOKUP_TIMEOUT_SECONDS, False):
         results = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
-        addresses = [str(each[4][0]) for each in results]
+        addresses = [str(address_info[4][0]) for address_info in results]
     if not addresses:
         raise HostNotFound(f"the host {host} was not found")
-    for address in (ip_address(each.partition("%")[0]) for each in addresses):
+    for address in (ip_address(address_text.partition("%")[0]) for address_text in addresses):
         if any(address in network for network in allowed):
             continue
         if not _is_public(address):

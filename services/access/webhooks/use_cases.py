@@ -191,9 +191,9 @@ def remove(session: Session, caller: Caller, name: str) -> None:
 
 def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.WebhookResponse:
     feeds = [
-        from_attributes(schemas.FeedDelivery, each) for each in _feeds_of(session, webhook.name)
+        from_attributes(schemas.FeedDelivery, feed) for feed in _feeds_of(session, webhook.name)
     ]
-    events = [each for each in webhook.events if each in schemas.EVENT.choices]
+    events = [event_type for event_type in webhook.events if event_type in schemas.EVENT.choices]
     is_reserved = _has_operator_events(events)
     return from_attributes(
         schemas.WebhookResponse,

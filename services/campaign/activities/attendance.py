@@ -86,7 +86,9 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     if not {*request.member_ids, *request.prospect_ids}.isdisjoint(request.absent):
         raise invalid("absent", "A person is both present and absent. Name them only once.")
     is_first = activity.hold(request.held_on)
-    ids_by_field = {f"member_ids.{index}": each for index, each in enumerate(request.member_ids)}
+    ids_by_field = {
+        f"member_ids.{index}": member_id for index, member_id in enumerate(request.member_ids)
+    }
     members = set(resolve_known_members(session, ids_by_field).values()) - {None}
     removed = _remove_attendees(session, activity, request.absent, members)
     rows = [{"activity_id": activity.id, "member_id": member_id} for member_id in members]
@@ -201,7 +203,7 @@ def list_regulars(session: Session, activity: Activity) -> Regulars:
     )
     member_ids = session.scalars(query.order_by(Attendance.member_id).limit(MAX_REGULARS)).all()
     former = departed(session, MemberDeparture, member_ids)
-    return Regulars([each for each in member_ids if each not in former])
+    return Regulars([member_id for member_id in member_ids if member_id not in former])
 
 
 def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:

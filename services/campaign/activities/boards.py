@@ -53,7 +53,7 @@ class BoardSeat(held_roles.RolePeriod, Base):
 
 def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
     """Store the events about roles and elected offices, which may arrive in any order."""
-    events = [each for each in events if each.data.role not in TASK_ROLES]
+    events = [event for event in events if event.data.role not in TASK_ROLES]
     if not events:
         return
     # The lock keeps erasures and other batches of role events from running at the same time.

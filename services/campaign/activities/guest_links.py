@@ -95,8 +95,8 @@ def withdraw_guest_signup(
             )
         dates.insert(0, (activity, signup))
     with grouped_announcements(session):
-        for each, its_signup in dates:
-            cancel_signup(session, each, its_signup.id)
+        for series_date, its_signup in dates:
+            cancel_signup(session, series_date, its_signup.id)
             its_signup.cancelled_by_guest = True
     return _describe(session, activity, signup)
 
@@ -115,7 +115,7 @@ def _later_signups(
         Signup.prospect_id == signup.prospect_id,
         Signup.status != "cancelled",
     )
-    return [(each, its_signup) for each, its_signup in session.execute(query)]
+    return [(later_activity, its_signup) for later_activity, its_signup in session.execute(query)]
 
 
 def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:

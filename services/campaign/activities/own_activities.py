@@ -115,7 +115,7 @@ def _lock_dates(session: Session, activity_id: UUID, *, series: bool) -> list[Ac
     """Lock and return the activity. If `series` is true, also include its upcoming later dates."""
     later = lock_later_dates(session, get_activity(session, activity_id)) if series else []
     first = get_activity(session, activity_id, lock=True)
-    return [first, *(each for each in later if each.ends_at > clock.now())]
+    return [first, *(activity for activity in later if activity.ends_at > clock.now())]
 
 
 def _sign_up_once(
@@ -183,7 +183,7 @@ def list_activities(
     )
     activities = page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
     own_signups = select(Signup).where(
-        is_own(member.id), Signup.activity_id.in_([each.id for each in activities.items])
+        is_own(member.id), Signup.activity_id.in_([activity.id for activity in activities.items])
     )
     signups = {signup.activity_id: signup for signup in session.scalars(own_signups)}
     items = [

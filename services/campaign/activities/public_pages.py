@@ -36,8 +36,8 @@ def list_public_activities(
 def _group_by_series(session: Session, tree: Tree, unit: str) -> list[list[Activity]]:
     query = select(Activity).where(is_open_near_unit(tree, unit))
     series: dict[tuple[UUID, str], list[Activity]] = {}
-    for each in session.scalars(query.order_by(Activity.starts_at, Activity.id)):
-        series.setdefault((each.series_id or each.id, each.unit), []).append(each)
+    for activity in session.scalars(query.order_by(Activity.starts_at, Activity.id)):
+        series.setdefault((activity.series_id or activity.id, activity.unit), []).append(activity)
     own_first = sorted(series.values(), key=lambda dates: not tree.within(dates[0].unit, unit))
     return own_first[:MAX_LISTED]
 
@@ -64,7 +64,7 @@ def _describe(dates: Sequence[Activity], picture: PublicPicture | None) -> Publi
         PublicActivity,
         first,
         stage="upcoming" if is_upcoming else ending,
-        later_dates=[from_attributes(PublicDate, each) for each in later],
+        later_dates=[from_attributes(PublicDate, activity) for activity in later],
         leader_id=first.leader_id if names_leader else None,
         # A host who has stepped down can return, and then sees who signed up meanwhile.
         has_leader=first.has_leader or first.is_hosted,

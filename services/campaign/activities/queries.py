@@ -76,15 +76,23 @@ def lock_series(session: Session, activity: Activity) -> list[Activity]:
         else Activity.id == activity.id
     )
     query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
-    return sorted(session.scalars(query), key=lambda each: each.starts_at)
+    return sorted(session.scalars(query), key=lambda series_date: series_date.starts_at)
 
 
 def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
     """Lock the activity's whole series, and return its later planned activities, earliest first."""
     dates = lock_series(session, activity)
-    later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
+    later = [
+        series_date
+        for series_date in dates
+        if series_date.starts_at >= activity.starts_at and series_date != activity
+    ]
     # Leave out other units' dates: after a merge of units, future dates belong to the successor.
-    return [each for each in later if each.status == "planned" and each.unit == activity.unit]
+    return [
+        series_date
+        for series_date in later
+        if series_date.status == "planned" and series_date.unit == activity.unit
+    ]
 
 
 def list_activities(
@@ -127,13 +135,13 @@ def describe_open(
     session: Session, tree: Tree, activities: Sequence[Activity], unit: str | None = None
 ) -> list[OpenActivity]:
     """Return the public details of activities. Those within `unit` do not name their organiser."""
-    pictures = find_pictures(session, (each.picture_owner for each in activities))
+    pictures = find_pictures(session, (activity.picture_owner for activity in activities))
     items = []
-    for each in activities:
-        organiser, picture = None, pictures.get(each.picture_owner)
-        if unit is None or not tree.within(each.unit, unit):
-            organiser = from_attributes(Organiser, tree.check_known(each.unit))
-        items.append(from_attributes(OpenActivity, each, organiser=organiser, picture=picture))
+    for activity in activities:
+        organiser, picture = None, pictures.get(activity.picture_owner)
+        if unit is None or not tree.within(activity.unit, unit):
+            organiser = from_attributes(Organiser, tree.check_known(activity.unit))
+        items.append(from_attributes(OpenActivity, activity, organiser=organiser, picture=picture))
     return items
 
 
@@ -150,7 +158,7 @@ def export_rows(
 ) -> Page[list[Any]]:
     """Return the same activities as `list_activities`, as rows of `EXPORT_COLUMNS`."""
     activities = list_activities(session, tree, query, boards)
-    rows = [[getattr(each, name) for name in EXPORT_COLUMNS] for each in activities.items]
+    rows = [[getattr(activity, name) for name in EXPORT_COLUMNS] for activity in activities.items]
     return Page(rows, activities.next)
 
 
@@ -184,7 +192,9 @@ def count_stages(
 ) -> list[StageCounts]:
     """Count the activities in each stage, such as upcoming or held, by year, latest year first."""
     year = extract("year", Activity.held_on)
-    counts = {name: func.count().filter(each) for name, each in stage_conditions().items()}
+    counts = {
+        name: func.count().filter(condition) for name, condition in stage_conditions().items()
+    }
     statement = select(year, *counts.values()).where(
         is_organised_by(tree, query), is_visible_to_boards(boards)
     )

@@ -55,7 +55,7 @@ class Hours(NamedTuple):
 
     @classmethod
     def between(cls, starts_at: datetime, ends_at: datetime) -> Self:
-        start, end = (each.astimezone(clock.TIME_ZONE) for each in (starts_at, ends_at))
+        start, end = (instant.astimezone(clock.TIME_ZONE) for instant in (starts_at, ends_at))
         # The clock goes back when summer time ends, so a short activity can end "before" it starts.
         length = end - start if end > start else ends_at.astimezone(UTC) - starts_at.astimezone(UTC)
         return cls(start.time(), length)
@@ -106,7 +106,11 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
     before, old_day = {group: _values(group, first) for group in groups}, first.held_on
     with grouped_announcements(session):
         change_activity(session, tree, first, request)
-        changed = [each for each in groups if _values(each, first) != before[each]]
+        changed = [
+            field_group
+            for field_group in groups
+            if _values(field_group, first) != before[field_group]
+        ]
         if first.held_on != old_day and TIMES not in changed:
             changed.append(TIMES)
         days = _new_days(first, old_day, followers.get(TIMES, []))
@@ -123,13 +127,13 @@ def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict
     if first.held_on == old_day or first.series_id is None or not later:
         return {}
     shift = _shift_of_later(old_day, first.held_on, later[0].held_on)
-    days = {each.id: each.held_on + shift for each in later}
+    days = {activity.id: activity.held_on + shift for activity in later}
     if first.series_every == "month":
         numbers = {uuid5(first.series_id, str(number)): number for number in range(1, MAX_DATES)}
-        for each in later:
-            months = numbers.get(each.id, 0) - numbers.get(first.id, 0)
+        for activity in later:
+            months = numbers.get(activity.id, 0) - numbers.get(first.id, 0)
             if months > 0:
-                days[each.id] = nth_day(first.held_on, "month", months)
+                days[activity.id] = nth_day(first.held_on, "month", months)
     return days
 
 
@@ -159,7 +163,7 @@ def _followers(
 ) -> list[Activity]:
     """Return the `later` activities that nobody edited: their `values_of` is the most common."""
     [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
-    return [each for each in later if values_of(each) == usual]
+    return [activity for activity in later if values_of(activity) == usual]
 
 
 def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str, Any]:
@@ -183,12 +187,22 @@ def take_down_series(session: Session, activity: Activity, units: Container[str]
 
     Coming dates are cancelled, which stops waiting invitations and updates participants' calendars.
     """
-    dates = [each for each in lock_series(session, activity) if each.unit in units]
+    dates = [
+        series_date for series_date in lock_series(session, activity) if series_date.unit in units
+    ]
     with grouped_announcements(session):
-        for each in dates:
-            each.title, each.closed_reason = REMOVED, each.closed_reason and REMOVED
-            each.description, each.place, each.link, each.other_partners = None, None, None, []
-            each.version += session.is_modified(each)
-            if each.status == "planned" and each.starts_at > clock.now():
-                cancel_activity(session, each, "other")
+        for series_date in dates:
+            series_date.title, series_date.closed_reason = (
+                REMOVED,
+                series_date.closed_reason and REMOVED,
+            )
+            (
+                series_date.description,
+                series_date.place,
+                series_date.link,
+                series_date.other_partners,
+            ) = None, None, None, []
+            series_date.version += session.is_modified(series_date)
+            if series_date.status == "planned" and series_date.starts_at > clock.now():
+                cancel_activity(session, series_date, "other")
     delete_picture(session, activity.picture_owner)

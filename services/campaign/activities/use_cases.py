@@ -271,7 +271,7 @@ def unlist_area(session: Session, area_id: UUID) -> None:
     lists_area = cast(Activity.areas, String).contains(str(area_id))
     query = select(Activity).where(lists_area, Activity.status != "planned")
     for activity in session.scalars(query.order_by(Activity.id).with_for_update()).all():
-        activity.areas = [each for each in activity.areas if each != str(area_id)]
+        activity.areas = [listed_id for listed_id in activity.areas if listed_id != str(area_id)]
     if session.scalar(select(exists().where(lists_area, Activity.status == "planned"))):
         raise Conflict(
             "area_in_use", "An activity lists the area. Remove the area from the activity first."

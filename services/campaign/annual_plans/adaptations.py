@@ -74,7 +74,9 @@ def adaptations_for_unit(
     query = select(AnnualPlanAdaptation).where(
         AnnualPlanAdaptation.entry_id.in_(by_entry), AnnualPlanAdaptation.unit.in_(path)
     )
-    for adaptation in sorted(session.scalars(query), key=lambda each: path.index(each.unit)):
+    for adaptation in sorted(
+        session.scalars(query), key=lambda candidate: path.index(candidate.unit)
+    ):
         by_entry[adaptation.entry_id].append(adaptation)
     return by_entry
 

@@ -146,7 +146,7 @@ def calendar_entries(
     """
     since = clock.today() - timedelta(days=HISTORY_DAYS)
     entries = [
-        each for each in _annual_plan_entries(session, tree, unit, since) if each.ends > since
+        entry for entry in _annual_plan_entries(session, tree, unit, since) if entry.ends > since
     ]
     return (*entries, *_activities(session, tree, unit, since, site))
 
@@ -190,7 +190,7 @@ def _annual_plan_entry(
         # In iCalendar, the end date of an all-day event is exclusive.
         ends=adapted.to_on + timedelta(days=1),
         # Calendar apps only pick up a change if the sequence number has increased.
-        sequence=sum(each.version for each in adaptations) + is_withdrawn,
+        sequence=sum(adaptation.version for adaptation in adaptations) + is_withdrawn,
         cancelled=adapted.dropped or is_withdrawn,
         about=entry.phase,
     )

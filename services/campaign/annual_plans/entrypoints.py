@@ -116,11 +116,11 @@ class AnnualPlanEntrypoints(Service):
         entries = plan_for_unit(session, tree, plan, unit)
         phases = [
             schemas.AnnualPlanPhase(
-                name=each["name"],
-                from_on=date.fromisoformat(each["from_on"]),
-                to_on=date.fromisoformat(each["to_on"]),
+                name=phase["name"],
+                from_on=date.fromisoformat(phase["from_on"]),
+                to_on=date.fromisoformat(phase["to_on"]),
             )
-            for each in plan.phases
+            for phase in plan.phases
         ]
         return from_attributes(schemas.AnnualPlanWhole, plan, phases=phases, entries=entries)
 

@@ -82,7 +82,9 @@ class AnnualPlanEntry(Replayable):
 
     def reaches(self, tree: Tree, unit: str) -> bool:
         """Return whether `units` has this unit, or one above or below it. Ignores `unit_kind`."""
-        return any(tree.within(unit, each) or tree.within(each, unit) for each in self.units)
+        return any(
+            tree.within(unit, plan_unit) or tree.within(plan_unit, unit) for plan_unit in self.units
+        )
 
 
 class AnnualPlanAdaptation(Base):

@@ -212,7 +212,12 @@ def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
     query = select(AreaAssignment).where(_of_members(member_ids), AreaAssignment.ended_at.is_(None))
     assignments = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
     now = clock.now()
-    end_assignments(session, [each for each in assignments if each.is_active(now)], "released", now)
+    end_assignments(
+        session,
+        [assignment for assignment in assignments if assignment.is_active(now)],
+        "released",
+        now,
+    )
 
 
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:

@@ -136,7 +136,9 @@ def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
     starts = range(0, len(points) - 1, STRETCH_POINTS)
     lines = [shapely.LineString(points[start : start + STRETCH_POINTS + 1]) for start in starts]
     stretches = shapely.simplify(lines, tolerance, preserve_topology=False)
-    kept = [point for each in stretches for point in shapely.get_coordinates(each)[:-1].tolist()]
+    kept = [
+        point for stretch in stretches for point in shapely.get_coordinates(stretch)[:-1].tolist()
+    ]
     return shapely.LineString([*kept, kept[0]])
 
 
@@ -147,7 +149,7 @@ def _repair(part: Polygon) -> list[Polygon]:
         raise invalid(FIELD, "A border crosses itself many times. Draw the area by hand.")
     valid = shapely.make_valid(part, method="structure", keep_collapsed=False)
     pieces = shapely.get_parts(shapely.set_precision(valid, 10**-DECIMALS))
-    return [each for each in pieces if each.area and square_metres(each) >= MIN_SQUARE_METRES]
+    return [piece for piece in pieces if piece.area and square_metres(piece) >= MIN_SQUARE_METRES]
 
 
 def _count_crossings(part: Polygon) -> int:

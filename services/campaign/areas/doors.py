@@ -150,7 +150,7 @@ def _not_visited(current_round: int) -> CompoundSelect[Any]:
     # Use one subquery per earlier round. Each subquery can then read the index in order, which is
     # fast even in a large area.
     rounds = [_last_visited_in(literal(number)).subquery() for number in range(current_round)]
-    doors = union_all(*(select(each) for each in rounds))
+    doors = union_all(*(select(round_query) for round_query in rounds))
     return doors.order_by("ordinal").limit(bindparam("limit"))
 
 
@@ -239,7 +239,9 @@ def change_entrances(
     is_visited = exists().where(Door.area_id == area.id, Door.round == area.round)
     if _has_moved(stored, entrances) and session.scalar(select(is_visited)):
         raise Conflict("doors_in_use", ENTRANCE_MOVED, {"entrances": [ENTRANCE_MOVED]})
-    if [each.floor_doors for each in entrances] != [each.floor_doors for each in stored]:
+    if [entrance.floor_doors for entrance in entrances] != [
+        stored_entrance.floor_doors for stored_entrance in stored
+    ]:
         area.door_count = door_count_of_entrances(entrances, door_count)
     if door_references(entrances) != door_references(stored):
         _replace_doors(session, area, door_references(entrances))
@@ -248,7 +250,7 @@ def change_entrances(
 
 def _has_moved(before: Sequence[Entrance], after: Sequence[Entrance]) -> bool:
     """Whether any label is now at the position of another entrance."""
-    labels = {each.label for each in before}
+    labels = {entrance.label for entrance in before}
     pairs = zip(before, after, strict=False)
     return any(new.label != old.label and new.label in labels for old, new in pairs)
 
@@ -258,7 +260,9 @@ def _replace_doors(session: Session, area: Area, references: Sequence[str]) -> N
     if current_assignment(session, area.id) is not None:
         raise Conflict("doors_in_use", AREA_ASSIGNED, {"entrances": [AREA_ASSIGNED]})
     session.execute(update(Door).filter_by(area_id=area.id).values(ordinal=None))
-    doors = [new_door(area.id, each, number) for number, each in enumerate(references, start=1)]
+    doors = [
+        new_door(area.id, reference, number) for number, reference in enumerate(references, start=1)
+    ]
     upsert_all(session, Door, doors, "ordinal")
     is_visited = exists().where(Visit.door_id == Door.id)
     session.execute(delete(Door).filter_by(area_id=area.id, ordinal=None).where(~is_visited))

@@ -55,7 +55,7 @@ class DistrictsRequest:
     districts: Annotated[list[DistrictFeature], Length(1, MAX_DISTRICTS)]
 
     def __post_init__(self) -> None:
-        if len({each.code for each in self.districts}) < len(self.districts):
+        if len({district.code for district in self.districts}) < len(self.districts):
             raise ValidationError("Two districts have the same code. Send each once.", "districts")
 
 

@@ -145,8 +145,8 @@ class AreaEntrypoints(Service):
         """
         next_doors = list_next_doors(session, area, query.limit + 1)
         doors = [
-            from_attributes(schemas.DoorResponse, each, door=each.reference)
-            for each in next_doors[: query.limit]
+            from_attributes(schemas.DoorResponse, door, door=door.reference)
+            for door in next_doors[: query.limit]
         ]
         return schemas.DoorsResponse(
             area_id=area.id, round=area.round, doors=doors, truncated=len(next_doors) > query.limit

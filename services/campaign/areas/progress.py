@@ -102,8 +102,14 @@ def rounds_of_area(session: Session, area_id: UUID) -> list[schemas.RoundRespons
     """Return the area's rounds that have recorded progress, in round order."""
     query = select(AreaRound, _ROUND_DOORS).join(Area).where(Area.id == area_id)
     return [
-        _response(each.round, door_count, each.doors, each.reached, each.conversations)
-        for each, door_count in session.execute(query.order_by(AreaRound.round))
+        _response(
+            area_round.round,
+            door_count,
+            area_round.doors,
+            area_round.reached,
+            area_round.conversations,
+        )
+        for area_round, door_count in session.execute(query.order_by(AreaRound.round))
     ]
 
 
@@ -121,7 +127,7 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         func.coalesce(func.sum(areas.c.door_count), 0),
         func.coalesce(func.sum(areas.c.doors_left), 0),
         func.count().filter(areas.c.door_count.is_(None)),
-        *(func.count().filter(areas.c.status == each) for each in STATUSES),
+        *(func.count().filter(areas.c.status == counted_status) for counted_status in STATUSES),
     )
     sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]
     rounds = (

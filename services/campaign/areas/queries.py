@@ -77,8 +77,10 @@ def campaigns_of(
     session: Session, assignments: Iterable[AreaAssignment]
 ) -> dict[UUID | None, Campaign]:
     """The campaigns of the assignments, by id."""
-    ids = {each.campaign_id for each in assignments if each.campaign_id is not None}
-    return {each.id: each for each in rows_by_id(session, Campaign, ids).values()}
+    ids = {
+        assignment.campaign_id for assignment in assignments if assignment.campaign_id is not None
+    }
+    return {campaign.id: campaign for campaign in rows_by_id(session, Campaign, ids).values()}
 
 
 def current_assignment(session: Session, area_id: UUID) -> AreaAssignment | None:

@@ -90,7 +90,9 @@ def list_topics(session: Session, query: Paging) -> Page[Topic]:
 
 
 def offered_topics(session: Session) -> list[str]:
-    return [each.word for each in _all_topics(session) if not each.retired and not each.alias_of]
+    return [
+        topic.word for topic in _all_topics(session) if not topic.retired and not topic.alias_of
+    ]
 
 
 def _all_topics(session: Session) -> list[Topic]:

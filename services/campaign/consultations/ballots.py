@@ -48,10 +48,10 @@ class BallotBox(Base):
     sums: Mapped[bytes] = mapped_column(LargeBinary)
 
     def read(self, cipher: Cipher) -> list[int]:
-        return [int(each) for each in self.decrypt(cipher)]
+        return [int(digits) for digits in self.decrypt(cipher)]
 
     def write(self, cipher: Cipher, sums: list[int]) -> None:
-        self.encrypt(cipher, [f"{each:09}" for each in sums])
+        self.encrypt(cipher, [f"{total:09}" for total in sums])
         self.answers = sum(sums)
 
     def read_statements(self, cipher: Cipher, size: int) -> Sums:
@@ -105,14 +105,14 @@ def read_ballot(
     Raises Invalid if a statement is unknown or repeated, or if too few are answered.
     """
     statement_ids = session.scalars(STATEMENT_IDS, {"id": consultation_id}).all()
-    values = {each.statement_id: VALUES[each.answer] for each in answers}
+    values = {answer.statement_id: VALUES[answer.answer] for answer in answers}
     if len(values) < len(answers):
         raise invalid("ballot", "A statement is repeated. Answer each statement once.")
     if values.keys() - set(statement_ids):
         raise invalid("ballot", "A statement is unknown. Answer only those of this consultation.")
     if len(values) < (needed := min(MIN_ANSWERS, len(statement_ids))):
         raise invalid("ballot", f"Answer at least {needed} statements.")
-    return [values.get(each) for each in statement_ids]
+    return [values.get(statement_id) for statement_id in statement_ids]
 
 
 def statement_sums(session: Session, cipher: Cipher, consultation: Consultation) -> Sums:

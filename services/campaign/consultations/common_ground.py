@@ -26,18 +26,21 @@ def summarise(statement_ids: Sequence[UUID], sums: Sums) -> StatementResult:
     total, groups = sums.total(), sums.groups()
     if groups and (total.people < MIN_BALLOTS_FOR_GROUPS or groups[1].people < MIN_GROUP_SIZE):
         groups = None
-    shares = [_shares(each, index, total, groups) for index, each in enumerate(statement_ids)]
+    shares = [
+        _shares(statement_id, index, total, groups)
+        for index, statement_id in enumerate(statement_ids)
+    ]
     shares.sort(key=_support, reverse=True)
     coverage = sum(map(total.answered, range(len(shares)))) / max(total.people * len(shares), 1)
     # A share must pass its limit by one standard error, which is at most this many points.
-    errors = [50 / sqrt(max(each.people * coverage, 1)) for each in groups or [total]]
+    errors = [50 / sqrt(max(group.people * coverage, 1)) for group in groups or [total]]
     compare = _compare_groups if groups else _compare_plain_shares
     uniting, dividing = compare(shares, errors)
     return StatementResult(
         group_sizes=[group.people for group in groups] if groups else None,
         shares=shares,
-        uniting=[each.statement_id for each in uniting],
-        dividing=[each.statement_id for each in dividing],
+        uniting=[statement.statement_id for statement in uniting],
+        dividing=[statement.statement_id for statement in dividing],
     )
 
 
@@ -52,7 +55,9 @@ def _shares(
     group_agree = None
     # Hide both groups or neither, because the total less one group is the other group.
     if groups and all(group.answered(index) >= MIN_PEOPLE for group in groups):
-        group_agree = [_coarse_percent(each.agreed[index], each.answered(index)) for each in groups]
+        group_agree = [
+            _coarse_percent(group.agreed[index], group.answered(index)) for group in groups
+        ]
     return StatementShares(
         statement_id=statement_id,
         agree=agree,
@@ -82,17 +87,19 @@ def _compare_groups(
 ) -> tuple[list[StatementShares], list[StatementShares]]:
     """Return the statements that unite the groups, and those that divide them."""
 
-    def gap(each: StatementShares) -> int:
-        first, second = each.group_agree or (0, 0)
+    def gap(statement: StatementShares) -> int:
+        first, second = statement.group_agree or (0, 0)
         return abs(first - second)
 
-    def unites(each: StatementShares) -> bool:
-        first, second = each.group_agree or (0, 0)
+    def unites(statement: StatementShares) -> bool:
+        first, second = statement.group_agree or (0, 0)
         return min(first - errors[0], second - errors[1]) > 50
 
     min_gap = MIN_GAP_PERCENT + hypot(*errors)
-    uniting = [each for each in shares if unites(each)]
-    dividing = [each for each in shares if gap(each) >= min_gap and not unites(each)]
+    uniting = [statement for statement in shares if unites(statement)]
+    dividing = [
+        statement for statement in shares if gap(statement) >= min_gap and not unites(statement)
+    ]
     return uniting, sorted(dividing, key=gap, reverse=True)
 
 
@@ -101,10 +108,12 @@ def _compare_plain_shares(
 ) -> tuple[list[StatementShares], list[StatementShares]]:
     """Return the statements with a clear majority, and those with many people on each side."""
 
-    def smaller_side(each: StatementShares) -> int:
-        return min(each.agree or 0, each.disagree or 0)
+    def smaller_side(statement: StatementShares) -> int:
+        return min(statement.agree or 0, statement.disagree or 0)
 
-    dividing = [each for each in shares if smaller_side(each) >= MIN_SIDE_PERCENT + errors[0]]
-    one_sided = [each for each in shares if smaller_side(each) < MIN_SIDE_PERCENT]
-    uniting = [each for each in one_sided if (each.agree or 0) > 50 + errors[0]]
+    dividing = [
+        statement for statement in shares if smaller_side(statement) >= MIN_SIDE_PERCENT + errors[0]
+    ]
+    one_sided = [statement for statement in shares if smaller_side(statement) < MIN_SIDE_PERCENT]
+    uniting = [statement for statement in one_sided if (statement.agree or 0) > 50 + errors[0]]
     return uniting, sorted(dividing, key=smaller_side, reverse=True)

@@ -74,5 +74,5 @@ def _find_statement(consultation: Consultation, statement_id: UUID) -> Statement
 
 
 def _check_new_text(consultation: Consultation, text: str) -> None:
-    if any(each.text == text for each in consultation.statements):
+    if any(statement.text == text for statement in consultation.statements):
         raise invalid("text", "The draft already has this statement. Reword it, or leave it out.")

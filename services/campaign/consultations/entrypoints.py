@@ -51,7 +51,9 @@ class ConsultationEntrypoints(Service):
     ) -> Page[schemas.ConsultationResponse]:
         """List the consultations addressed to a unit's members, latest opening time first."""
         found = list_consultations(session, tree, query)
-        return Page([describe_consultation(tree, each) for each in found.items], found.next)
+        return Page(
+            [describe_consultation(tree, consultation) for consultation in found.items], found.next
+        )
 
     @http("GET", "/consultations/<uuid:consultation_id>", "campaign:read")
     def get_consultation(

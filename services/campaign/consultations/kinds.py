@@ -67,7 +67,7 @@ class StatementPoll(_Poll):
 
     def store_result(self) -> None:
         sums = statement_sums(self.session, self.cipher, self.consultation)
-        result = summarise([each.id for each in self.consultation.statements], sums)
+        result = summarise([statement.id for statement in self.consultation.statements], sums)
         self.consultation.statement_result = orjson.loads(orjson.dumps(result))
         self.consultation.results = [sums.total().people]
 

@@ -179,7 +179,7 @@ class Consultation(Replayable):
         if self.asks(tree, unit):
             return True
         units = {self.unit, *self.units}
-        return any(tree.within(each, unit) or tree.within(unit, each) for each in units)
+        return any(tree.within(own_unit, unit) or tree.within(unit, own_unit) for own_unit in units)
 
 
 class AskedUnit(Base):

@@ -72,8 +72,8 @@ class Sums:
         Even the first ballots are placed in a band, although the line is still uncertain. If they
         were left out, subtracting the groups from the total would reveal them.
         """
-        answered = np.array([each is not None for each in ballot], np.int32)
-        values = np.array([each or 0 for each in ballot], np.int32)
+        answered = np.array([answer is not None for answer in ballot], np.int32)
+        values = np.array([answer or 0 for answer in ballot], np.int32)
         self._both_answered += np.outer(answered, answered)
         self._values += np.outer(values, answered)
         self._products += np.outer(values, values)

@@ -43,9 +43,9 @@ def describe_consultation(tree: Tree, consultation: Consultation) -> Consultatio
 
 def _describe_statements(tree: Tree, consultation: Consultation) -> list[StatementResponse]:
     described = []
-    for each in consultation.statements:
-        name = tree.check_known(each.origin_unit).name if each.origin_unit else None
-        described.append(from_attributes(StatementResponse, each, origin_unit_name=name))
+    for statement in consultation.statements:
+        name = tree.check_known(statement.origin_unit).name if statement.origin_unit else None
+        described.append(from_attributes(StatementResponse, statement, origin_unit_name=name))
     return described
 
 
@@ -67,7 +67,7 @@ def list_consultations(
     ).options(selectinload(Consultation.statements))
     if query.unanswered is not None:
         units = [
-            each for each in tree.subtree(query.unit) if answering_unit(tree, each) == query.unit
+            unit for unit in tree.subtree(query.unit) if answering_unit(tree, unit) == query.unit
         ]
         is_owed = IS_UNANSWERED & Consultation.unit.in_(units)
         statement = statement.where(bool_filter(is_owed, query.unanswered))
@@ -121,11 +121,16 @@ def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
     rows: list[Sequence[Any]] = [
         ("statement", "agree_percent", "disagree_percent", "pass_percent", *groups)
     ]
-    texts = {each.id: each.text for each in results.statements}
+    texts = {statement.id: statement.text for statement in results.statements}
     if results.statement_result:
-        for each in results.statement_result.shares:
-            shares = (each.agree, each.disagree, each.passed, *(each.group_agree or (None, None)))
-            rows.append((texts[each.statement_id], *shares))
+        for statement_shares in results.statement_result.shares:
+            shares = (
+                statement_shares.agree,
+                statement_shares.disagree,
+                statement_shares.passed,
+                *(statement_shares.group_agree or (None, None)),
+            )
+            rows.append((texts[statement_shares.statement_id], *shares))
     return rows
 
 
@@ -150,10 +155,14 @@ def list_own_questions(
         answer_day > today - VISIBLE_AFTER_ANSWER,
     )
     return [
-        OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member.id)))
-        for each in session.scalars(query.order_by(Consultation.closes_at.desc(), Consultation.id))
-        if each.admits(member.confirmed_at)
-        and each.asks(tree, unit_recorded_at(session, member.id, each.opening))
+        OwnQuestionResponse(
+            id=consultation.id, **vars(show_question(session, tree, consultation, member.id))
+        )
+        for consultation in session.scalars(
+            query.order_by(Consultation.closes_at.desc(), Consultation.id)
+        )
+        if consultation.admits(member.confirmed_at)
+        and consultation.asks(tree, unit_recorded_at(session, member.id, consultation.opening))
     ]
 
 

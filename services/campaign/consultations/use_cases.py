@@ -150,7 +150,7 @@ def publish_opened(session: Session, consultation: Consultation, opened_at: date
         consultation.opened_at = opened_at
         if ROOT not in consultation.units:
             tree = load_tree(session)
-            asked = (each.code for each in tree if consultation.asks(tree, each.code))
+            asked = (unit.code for unit in tree if consultation.asks(tree, unit.code))
             consultation.units_at_opening = sorted(asked)
         outbox.append(
             session, ConsultationOpened(consultation_id=consultation.id, unit=consultation.unit)
@@ -171,7 +171,9 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
 
 def take_down_texts(consultation: Consultation, part: str) -> list[Statement]:
     """Overwrite the consultation's own texts in `part`, and return the statements in `part`."""
-    statements = [each for each in consultation.statements if part in ("all", str(each.id))]
+    statements = [
+        statement for statement in consultation.statements if part in ("all", str(statement.id))
+    ]
     if part == "all":
         consultation.question, consultation.options = REMOVED, [REMOVED] * len(consultation.options)
         consultation.answer_text = consultation.answer_text and REMOVED

@@ -163,7 +163,9 @@ def list_inactive_branches(
                         unit=node.code, name=node.name, since=last_day, days=inactive_days
                     )
                 )
-    return sorted(branches, key=lambda each: (each.since is not None, -each.days, each.unit))
+    return sorted(
+        branches, key=lambda branch: (branch.since is not None, -branch.days, branch.unit)
+    )
 
 
 def _last_conversations(

@@ -63,7 +63,10 @@ def log_conversation(
     )
     lock_phone(session, str(member.id))
     [outcome] = log_conversations(
-        session, tree, [report], check_limits=lambda each: _check_limits(session, each)
+        session,
+        tree,
+        [report],
+        check_limits=lambda checked_report: _check_limits(session, checked_report),
     )
     stored, is_new = outcome.result()
     return describe_report(stored), is_new
@@ -109,7 +112,7 @@ def list_conversations(
 ) -> Page[OwnConversation]:
     statement = select(Conversation).filter_by(logged_by=str(member.id), voided_at=None)
     reports = page(session, statement, NEWEST_FIRST, query)
-    return Page([describe_report(each) for each in reports.items], reports.next)
+    return Page([describe_report(report) for report in reports.items], reports.next)
 
 
 def describe_report(conversation: Conversation) -> OwnConversation:

@@ -157,7 +157,7 @@ def with_dropped_topics(
 ) -> ConversationReportsResponse:
     """Return the batch response with `dropped_topics` added to the results."""
     results = []
-    for each in response.results:
-        topics = dropped.get(each.id, UNSET) if each.id else UNSET
-        results.append(from_attributes(ConversationReportResult, each, dropped_topics=topics))
+    for result in response.results:
+        topics = dropped.get(result.id, UNSET) if result.id else UNSET
+        results.append(from_attributes(ConversationReportResult, result, dropped_topics=topics))
     return from_attributes(ConversationReportsResponse, response, results=results)

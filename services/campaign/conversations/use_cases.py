@@ -84,7 +84,9 @@ class _ReportBatch:
         self._corrects = corrects
         campaign_ids = {report.campaign_id for report in reports if report.campaign_id is not None}
         self._campaigns = rows_by_id(session, Campaign, campaign_ids)
-        self._topics = known_topics(session, {topic for each in reports for topic in each.topics})
+        self._topics = known_topics(
+            session, {topic for report in reports for topic in report.topics}
+        )
         self._workplaces: set[str] = set()
         if names := {report.workplace for report in reports if report.workplace is not None}:
             # The lock keeps the workplaces from being renamed or deleted meanwhile.
@@ -130,7 +132,10 @@ class _ReportBatch:
         add_to_totals(self._session, new, 1)
         count_topics(self._session, new, {report.id: report.topics for report in reports})
         events = [
-            from_attributes(ConversationLogged, each, conversation_id=each.id) for each in new
+            from_attributes(
+                ConversationLogged, new_conversation, conversation_id=new_conversation.id
+            )
+            for new_conversation in new
         ]
         outbox.append(self._session, *events)
         return {conversation.id: conversation for conversation in new}
@@ -152,7 +157,11 @@ def _changed_references(
     This is needed because phones can keep sending an outdated id for a long time. Merges and
     erasures are blocked until this transaction commits.
     """
-    ids = {each: UUID(each) for each in references if each and MEMBER_ID.fullmatch(each)}
+    ids = {
+        reference: UUID(reference)
+        for reference in references
+        if reference and MEMBER_ID.fullmatch(reference)
+    }
     if not ids:
         return {}
     lock_merges(session)

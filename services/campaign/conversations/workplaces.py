@@ -126,7 +126,9 @@ def describe_workplace(
         .where(Activity.status != "cancelled", ~Activity.board_only)
         .order_by(Activity.starts_at.desc(), Activity.id)
     )
-    activities = [from_attributes(WorkplaceActivity, each) for each in session.scalars(query)]
+    activities = [
+        from_attributes(WorkplaceActivity, activity) for activity in session.scalars(query)
+    ]
     return from_attributes(WorkplaceResponse, workplace, activities=activities)
 
 
@@ -184,6 +186,6 @@ def workplaces_reached(session: Session, tree: Tree, unit: str, year: int) -> Re
         unit=unit,
         year=year,
         workplaces=len(reached),
-        conversations=sum(each.conversations for each in reached),
+        conversations=sum(workplace.conversations for workplace in reached),
         by_workplace=reached,
     )

@@ -43,9 +43,9 @@ def assignment_at(
     """
     assignments = list(assignments)
     for tolerance in (timedelta(0), CLOCK_TOLERANCE):
-        for each in reversed(assignments):
-            if each.assigned_at - tolerance <= instant < _end(each) + tolerance:
-                return each
+        for assignment in reversed(assignments):
+            if assignment.assigned_at - tolerance <= instant < _end(assignment) + tolerance:
+                return assignment
     return None
 
 

@@ -28,7 +28,7 @@ def find_dropped_topics(
         return {}
     known = known_topics(session, {topic for topics, _ in with_topics for topic in topics})
     assignments = rows_by_id(
-        session, AreaAssignment, {each.assignment_id for _, each in with_topics}
+        session, AreaAssignment, {stored.assignment_id for _, stored in with_topics}
     )
     campaigns = campaigns_of(session, assignments.values())
     dropped = {}

@@ -126,7 +126,7 @@ class DoorKnockingEntrypoints(Service):
                 outcomes = visits.log_visits(
                     session, tree, areas, part.valid_items, self._reporter, limits.add_visit
                 )
-                stored = zip(part.valid_items, (each.value for each in outcomes), strict=True)
+                stored = zip(part.valid_items, (outcome.value for outcome in outcomes), strict=True)
                 dropped.update(find_dropped_topics(session, stored))
             return outcomes
 

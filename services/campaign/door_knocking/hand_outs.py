@@ -236,8 +236,8 @@ def list_held_areas(
 
 def _next_doors(session: Session, area: AreaSummary, limit: int) -> list[DoorResponse]:
     return [
-        from_attributes(DoorResponse, each, door=each.reference)
-        for each in list_next_doors(session, area, limit)
+        from_attributes(DoorResponse, door, door=door.reference)
+        for door in list_next_doors(session, area, limit)
     ]
 
 

@@ -66,7 +66,7 @@ class DailyLimits:
         self._used: dict[date, Counter[str]] = {}
         if self._link is not None:
             lock_phone(session, caller.subject)
-            stored = select(model.id).where(model.id.in_([each.id for each in requests]))
+            stored = select(model.id).where(model.id.in_([request.id for request in requests]))
             self._counted.update(session.scalars(stored))
 
     def add_conversations(self, report: ConversationRequest) -> None:

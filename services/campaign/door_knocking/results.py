@@ -111,18 +111,18 @@ def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> D
     today = clock.today()
     day = day or _nearest_day(session, tree, unit, today + ONE_DAY, is_later=False) or today
     reporters = _by_reporter(session, tree, unit, day)
-    totals = sum((each.counts for each in reporters.values()), Counter[str]())
-    results = [_describe(logged_by, each) for logged_by, each in reporters.items()]
+    totals = sum((reporter.counts for reporter in reporters.values()), Counter[str]())
+    results = [_describe(logged_by, reporter) for logged_by, reporter in reporters.items()]
     return DoorResultsResponse(
         on=day,
         earlier=_nearest_day(session, tree, unit, day, is_later=False),
         later=_nearest_day(session, tree, unit, day, is_later=True),
-        doors=sum(each.doors for each in results),
+        doors=sum(result.doors for result in results),
         no_answer=totals["no_answer"],
         declined=totals["declined"],
         return_later=totals["return_later"],
         conversations=totals[CONVERSATIONS],
-        reporters=sorted(results, key=lambda each: each.logged_by or ""),
+        reporters=sorted(results, key=lambda result: result.logged_by or ""),
         topics=_topics(session, tree, unit, day),
     )
 
@@ -230,7 +230,11 @@ def _nearest_day(
         else assigned_at < clock.local_midnight(day),
     )
     instant = session.scalar(handed_out)
-    days = [each for each in (session.scalar(talked), instant and clock.day_of(instant)) if each]
+    days = [
+        candidate
+        for candidate in (session.scalar(talked), instant and clock.day_of(instant))
+        if candidate
+    ]
     return (min if is_later else max)(days, default=None)
 
 

@@ -83,8 +83,12 @@ def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> N
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
     assignments = assignments_of_areas(session, [area.id]).get(area.id, [])
-    allowed = [each for each in assignments if tally.assignment_id in (None, each.id)]
-    assignment = assignment_on([each for each in allowed if each.mode == "tally"], tally.on)
+    allowed = [
+        candidate for candidate in assignments if tally.assignment_id in (None, candidate.id)
+    ]
+    assignment = assignment_on(
+        [candidate for candidate in allowed if candidate.mode == "tally"], tally.on
+    )
     if assignment is None:
         field = "on" if tally.assignment_id is None else "assignment_id"
         raise invalid(

@@ -83,7 +83,11 @@ class Doors:
         """
         key = door_id(request.area_id, request.door)
         visit = DoorVisit(round_number, request.visited_at, request.outcome)
-        spoken = [each.round for each in self._visits[key] if each.outcome == "conversation"]
+        spoken = [
+            earlier_visit.round
+            for earlier_visit in self._visits[key]
+            if earlier_visit.outcome == "conversation"
+        ]
         if visit.outcome == "conversation" and round_number in spoken:
             message = "There was already a conversation at this door in this round. It counts once."
             raise Conflict("door_counted", message, {"door": [message]})
@@ -121,7 +125,7 @@ class Doors:
     def save(self) -> None:
         names = [column.key for column in Door.__table__.columns]
         doors = self._doors.values()
-        rows = [{name: getattr(each, name) for name in names} for each in doors]
+        rows = [{name: getattr(door, name) for name in names} for door in doors]
         upsert_all(self._session, Door, rows, "round", "outcome", "visited_at")
 
 
@@ -136,7 +140,7 @@ def _valid_visits(session: Session, ids: Collection[UUID]) -> defaultdict[UUID, 
 
 def _count_door(visits: Iterable[DoorVisit], round_number: int) -> tuple[bool, bool]:
     """Return whether the door was visited in the round, and whether it was answered."""
-    outcomes = {each.outcome for each in visits if each.round == round_number}
+    outcomes = {visit.outcome for visit in visits if visit.round == round_number}
     return bool(outcomes), bool(outcomes - {"no_answer"})
 
 
@@ -165,7 +169,7 @@ def log_visits(
         check_limits(request)
 
     return create_all(
-        [replace(each, visited_at=each.visited_at.astimezone(UTC)) for each in requests],
+        [replace(request, visited_at=request.visited_at.astimezone(UTC)) for request in requests],
         check=check,
         insert=batch.insert,
         stored=partial(rows_by_id, session, Visit),
@@ -200,7 +204,9 @@ class _VisitBatch:
         self._tree = tree
         self._areas = areas
         self._assignments = {
-            area_id: [each for each in assignments if reporter in (None, each.assignee)]
+            area_id: [
+                assignment for assignment in assignments if reporter in (None, assignment.assignee)
+            ]
             for area_id, assignments in assignments_of_areas(session, list(areas)).items()
         }
         self._campaigns = campaigns_of(session, chain(*self._assignments.values()))
@@ -229,7 +235,9 @@ class _VisitBatch:
     def _assignment_of(self, request: VisitRequest) -> AreaAssignment:
         assignments = self._assignments.get(request.area_id, [])
         if request.assignment_id is not None:
-            assignments = [each for each in assignments if each.id == request.assignment_id]
+            assignments = [
+                candidate for candidate in assignments if candidate.id == request.assignment_id
+            ]
             if not assignments:
                 raise invalid("assignment_id", "The area has no such assignment.")
         assignment = assignment_at(assignments, request.visited_at)
@@ -251,7 +259,7 @@ class _VisitBatch:
         outcomes: dict[UUID, Visit | Problem] = {}
         accepted: list[VisitRequest] = []
         progress: list[RoundProgress] = []
-        ids = {door_id(each.area_id, each.door) for each in new}
+        ids = {door_id(request.area_id, request.door) for request in new}
         doors = Doors(self._session, self._areas, ids)
         for request in new:
             try:

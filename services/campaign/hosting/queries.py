@@ -37,8 +37,8 @@ def get_own_hosting(session: Session, tree: Tree, member: CurrentMember) -> OwnH
     templates = session.scalars(offers.select_templates(tree, member))
     waiting = session.scalars(offers.select_waiting().filter_by(member_id=member.id))
     return OwnHosting(
-        templates=[read_plan(session, each.id) for each in templates],
-        offers=[offers.describe_offer(session, each) for each in waiting],
+        templates=[read_plan(session, template.id) for template in templates],
+        offers=[offers.describe_offer(session, offer) for offer in waiting],
     )
 
 
@@ -50,6 +50,6 @@ def get_hosting(session: Session, tree: Tree, unit: str, boards: Collection[str]
     waiting = session.scalars(offers.select_waiting().where(HostOffer.unit.in_(units)))
     own = select(func.count()).where(Activity.unit == unit, is_visible_to_boards(boards))
     return Hosting(
-        offers=[offers.describe_offer(session, each) for each in waiting],
+        offers=[offers.describe_offer(session, offer) for offer in waiting],
         unreported=session.scalars(own.where(stage_conditions()["unreported"])).one(),
     )

@@ -106,7 +106,7 @@ def apply_membership_changes(
     if changes.rejoined:
         make_cancellations_final(session, changes.rejoined)
     joins = [event.data for event in events if isinstance(event.data, JoinedProspectData)]
-    if links := [(each.prospect_id, each.member_id) for each in joins if each.prospect_id]:
+    if links := [(join.prospect_id, join.member_id) for join in joins if join.prospect_id]:
         move_prospect_records(session, links)
 
 
@@ -122,7 +122,9 @@ def move_prospect_records(session: Session, links: Sequence[tuple[UUID, UUID]]) 
     if erased := {prospect for prospect, member in links if ids[member] is None}:
         erase_signups(session, erased)
     # A prospect's first link counts.
-    members = {prospect: each for prospect, member in reversed(links) if (each := ids[member])}
+    members = {
+        prospect: current_id for prospect, member in reversed(links) if (current_id := ids[member])
+    }
     query = select(Signup.prospect_id).where(Signup.prospect_id.in_(members))
     for prospect_id in sorted(members.keys() & session.scalars(query).all()):
         transfer_prospect_signups(session, prospect_id, members[prospect_id])

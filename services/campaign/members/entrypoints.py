@@ -45,8 +45,10 @@ from services.campaign.proposals.queries import export_own
 class MemberEntrypoints(TokenRevocations):
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         tree = self.units.tree(session)
-        for each in revocations:
-            revoke_tokens_of(session, tree, each.member_id, each.made_before, each.kept_units)
+        for revocation in revocations:
+            revoke_tokens_of(
+                session, tree, revocation.member_id, revocation.made_before, revocation.kept_units
+            )
 
     @internal_rpc(EXPORT_PERSON["campaign"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
@@ -71,28 +73,29 @@ class MemberEntrypoints(TokenRevocations):
         apply_membership_changes(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
         store_confirmations(
-            session, [(each.data.member_id, each.data.confirmed_at) for each in events]
+            session, [(event.data.member_id, event.data.confirmed_at) for event in events]
         )
         forget_erased(session, {event.data.member_id for event in events})
 
     @event_handler("membership", "prospect_linked")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
         move_prospect_records(
-            session, [(each.data.prospect_id, each.data.member_id) for each in events]
+            session, [(event.data.prospect_id, event.data.member_id) for event in events]
         )
 
     @event_handler("membership", "member_confirmed")
     def confirm_members(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
         store_confirmations(
-            session, [(each.data.member_id, each.data.confirmed_at) for each in events]
+            session, [(event.data.member_id, event.data.confirmed_at) for event in events]
         )
         forget_erased(session, {event.data.member_id for event in events})
 
     @event_handler("membership", "address_changed")
     def follow_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
-        imposed = [each for each in events if each.data.is_imposed]
+        imposed = [event for event in events if event.data.is_imposed]
         store_imposed_addresses(
-            session, [(each.data.member_id, datetime.fromisoformat(each.time)) for each in imposed]
+            session,
+            [(event.data.member_id, datetime.fromisoformat(event.time)) for event in imposed],
         )
         forget_erased(session, {event.data.member_id for event in events})
 

@@ -123,11 +123,11 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
     )
     return [
         HistoryEntry(
-            on=each.held_on,
-            kind=kinds[each.id],
-            title=each.title,
-            about_id=each.id,
-            unit=None if each.open else each.unit,
+            on=activity.held_on,
+            kind=kinds[activity.id],
+            title=activity.title,
+            about_id=activity.id,
+            unit=None if activity.open else activity.unit,
         )
-        for each in session.scalars(query.order_by(Activity.starts_at, Activity.id))
+        for activity in session.scalars(query.order_by(Activity.starts_at, Activity.id))
     ]

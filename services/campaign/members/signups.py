@@ -141,7 +141,7 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
         for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
             query = select(Signup).where(Signup.activity_id == activity.id, is_theirs, IS_ACTIVE)
             kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
-            had_seat = any(each.status == "signed_up" for each in duplicates)
+            had_seat = any(signup.status == "signed_up" for signup in duplicates)
             for signup in (kept, *duplicates):
                 signup.member_id, signup.prospect_id = member_id, None
             for duplicate in duplicates:

@@ -39,7 +39,7 @@ def _hand_over_activities(session: Session, merge: UnitMergeData) -> None:
     """Move the activities that are coming, under way or unreported."""
     planned = select(Activity).filter_by(unit=merge.code, status="planned")
     activities = session.scalars(planned.order_by(Activity.id).with_for_update()).all()
-    _move(session, [each for each in activities if not each.board_only], merge.into)
+    _move(session, [activity for activity in activities if not activity.board_only], merge.into)
     with grouped_announcements(session):
         for activity in activities:
             if not activity.board_only:

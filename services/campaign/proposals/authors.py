@@ -55,8 +55,8 @@ def is_written_by(
     session: Session, cipher: Cipher, member_ids: Collection[UUID]
 ) -> ColumnElement[bool]:
     weeks = session.scalars(select(Proposal.week).distinct()).all()
-    slots = [slot for each in member_ids for week in weeks for slot in _slots(each, week)]
-    return Proposal.author_index.in_([index for each in slots for index in cipher.derive_all(each)])
+    slots = [slot for member_id in member_ids for week in weeks for slot in _slots(member_id, week)]
+    return Proposal.author_index.in_([index for slot in slots for index in cipher.derive_all(slot)])
 
 
 def read_author(cipher: Cipher, encrypted: bytes | None) -> UUID:

@@ -38,7 +38,7 @@ def answer_proposals(
 ) -> int:
     proposals = _lock_reachable(session, tree, caller, request.ids)
     outcome = (request.text, request.is_declined)
-    new = [each for each in proposals if (each.answer, each.is_declined) != outcome]
+    new = [proposal for proposal in proposals if (proposal.answer, proposal.is_declined) != outcome]
     _check_waiting(new)
     for proposal in new:
         proposal.answer, proposal.is_declined = outcome
@@ -50,7 +50,7 @@ def pass_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalPassRequest
 ) -> int:
     proposals = _lock(session, request.ids)
-    to_pass = [each for each in proposals if each.to_unit != request.to_unit]
+    to_pass = [proposal for proposal in proposals if proposal.to_unit != request.to_unit]
     for proposal in proposals:
         # After the first request, the caller's token no longer covers `to_unit`.
         caller.require_access(tree, proposal.to_unit if proposal in to_pass else proposal.unit)
@@ -70,16 +70,23 @@ def include_proposals(
     """Add statements to a draft. The authors are not mailed until the consultation opens."""
     draft = session.get(Consultation, request.consultation_id, with_for_update=True)
     proposals = _lock_reachable(session, tree, caller, request.ids)
-    if draft is None or any(each.to_unit != draft.unit for each in proposals):
+    if draft is None or any(proposal.to_unit != draft.unit for proposal in proposals):
         raise invalid("consultation_id", "Choose a draft of the unit that has the proposals.")
     included = {statement.id for statement in draft.statements}
-    new = [each for each in proposals if each.statement_id not in included]
+    new = [proposal for proposal in proposals if proposal.statement_id not in included]
     _check_waiting(new)
-    originals = [each for each in new if each.original_id is None]
+    originals = [proposal for proposal in new if proposal.original_id is None]
     for original in originals[:1] if request.text else originals:
         draft.touch_draft()
         text = request.text or original.text
-        same = next((each for each in draft.statements if each.text == text), None)
+        same = next(
+            (
+                draft_statement
+                for draft_statement in draft.statements
+                if draft_statement.text == text
+            ),
+            None,
+        )
         statement = same or add_statement(
             session,
             draft,
@@ -101,7 +108,7 @@ def join_proposals(
     ids = [*request.ids, original_id] if original_id else request.ids
     proposals = _lock_reachable(session, tree, caller, ids)
     _check_waiting(proposals)
-    if len({each.to_unit for each in proposals}) > 1:
+    if len({proposal.to_unit for proposal in proposals}) > 1:
         raise invalid("ids", "The proposals wait for different units. Choose from one inbox.")
     for proposal in proposals:
         proposal.original_id = None if proposal.id == original_id else original_id
@@ -128,24 +135,24 @@ def delete_proposals(session: Session, tree: Tree, caller: Caller, ids: Collecti
 def take_down_statements(session: Session, unit: str, statements: Sequence[Statement]) -> None:
     """Overwrite a unit's statements, and the proposals that they were made from."""
     lock_proposals(session)
-    for each in statements:
+    for statement in statements:
         # A withdrawn consultation's proposals are back in the inbox, and only their text matches.
-        is_copy = (Proposal.to_unit == unit) & (Proposal.text == each.text)
-        sources = update(Proposal).where(is_copy | (Proposal.statement_id == each.id))
+        is_copy = (Proposal.to_unit == unit) & (Proposal.text == statement.text)
+        sources = update(Proposal).where(is_copy | (Proposal.statement_id == statement.id))
         session.execute(sources.values(text=REMOVED))
-        each.text = REMOVED
+        statement.text = REMOVED
 
 
 def release_proposals(session: Session, consultation: Consultation) -> None:
     """Return a withdrawn consultation's proposals to the inbox, since no answer will come."""
     lock_proposals(session)
-    ids = [each.id for each in consultation.statements]
+    ids = [statement.id for statement in consultation.statements]
     included = update(Proposal).where(Proposal.statement_id.in_(ids))
     session.execute(included.values(statement_id=None, handled_on=None))
     if consultation.opened_at is None:
         # No member has seen these copies, and they must not outlive the proposals.
         consultation.statements = [
-            each for each in consultation.statements if each.origin == "board"
+            statement for statement in consultation.statements if statement.origin == "board"
         ]
 
 
@@ -197,10 +204,10 @@ def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
     """Return the proposals in the order of `ids`, followed by the duplicates joined to them."""
     lock_proposals(session)
     query = select(Proposal).where(Proposal.id.in_(ids) | Proposal.original_id.in_(ids))
-    found = {each.id: each for each in session.scalars(query)}
+    found = {proposal.id: proposal for proposal in session.scalars(query)}
     if not found.keys() >= set(ids):
         raise invalid("ids", "A proposal does not exist, or was deleted. Read the list again.")
-    return [found[each] for each in dict.fromkeys([*ids, *found])]
+    return [found[proposal_id] for proposal_id in dict.fromkeys([*ids, *found])]
 
 
 def _lock_reachable(
@@ -216,14 +223,14 @@ def _lock_reachable(
 
 def _separate_from_others(proposals: Sequence[Proposal]) -> None:
     """Turn each duplicate that is handled without its original into a separate proposal."""
-    ids = {each.id for each in proposals}
+    ids = {proposal.id for proposal in proposals}
     for proposal in proposals:
         if proposal.original_id not in ids:
             proposal.original_id = None
 
 
 def _check_waiting(proposals: Sequence[Proposal]) -> None:
-    if any(each.status != "waiting" for each in proposals):
+    if any(proposal.status != "waiting" for proposal in proposals):
         raise Conflict(
             "proposal_handled", "A proposal has an outcome, or is in a draft. Read the list again."
         )
@@ -243,7 +250,9 @@ def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
 
 def _alert_authors(session: Session, proposals: Sequence[Proposal]) -> None:
     # Proposals whose authors were erased are included, or the event would show which they are.
-    written = [each for each in proposals if each.source == "member"]
-    for unit in sorted({each.to_unit for each in written}):
-        for ids in in_chunks([each.id for each in written if each.to_unit == unit], MAX_IDS):
+    written = [proposal for proposal in proposals if proposal.source == "member"]
+    for unit in sorted({proposal.to_unit for proposal in written}):
+        for ids in in_chunks(
+            [proposal.id for proposal in written if proposal.to_unit == unit], MAX_IDS
+        ):
             outbox.append(session, ProposalAuthorsAlerted(unit=unit, proposal_ids=[*ids]))

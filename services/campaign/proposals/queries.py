@@ -38,7 +38,9 @@ def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[
         return _describe(session, tree, page(session, handled, _ORDER, query), query.unit)
     waiting = on_topic.where(is_addressed, _is_in_inbox())
     inbox = page(session, waiting, _ORDER, query, ascending=True)
-    joined = select(Proposal).where(Proposal.original_id.in_([each.id for each in inbox.items]))
+    joined = select(Proposal).where(
+        Proposal.original_id.in_([proposal.id for proposal in inbox.items])
+    )
     duplicates = session.scalars(joined.order_by(*_ORDER)).all()
     return _describe(session, tree, inbox, query.unit, duplicates)
 
@@ -72,8 +74,12 @@ def _describe(
     duplicates: Sequence[Proposal] = (),
 ) -> Page[ProposalResponse]:
     # Only the unit that writes a draft may read it.
-    visible = [each for each in proposals.items if each.handled_on or each.to_unit == reading_unit]
-    ids = [each.statement_id for each in visible if each.statement_id]
+    visible = [
+        proposal
+        for proposal in proposals.items
+        if proposal.handled_on or proposal.to_unit == reading_unit
+    ]
+    ids = [proposal.statement_id for proposal in visible if proposal.statement_id]
     statements = rows_by_id(session, Statement, ids)
     items = []
     for proposal in proposals.items:
@@ -87,9 +93,11 @@ def _describe(
             statement_id=statement.id if statement else None,
             wording=statement.text if statement else None,
             duplicates=[
-                from_attributes(ProposalSummary, each, unit_name=tree.check_known(each.unit).name)
-                for each in duplicates
-                if each.original_id == proposal.id
+                from_attributes(
+                    ProposalSummary, duplicate, unit_name=tree.check_known(duplicate.unit).name
+                )
+                for duplicate in duplicates
+                if duplicate.original_id == proposal.id
             ],
         )
         items.append(response)

@@ -109,7 +109,10 @@ def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
     if isinstance(data, SessionData):
         about_id, about_ids = data.session_id, []
     else:
-        about_id, about_ids = data.activity_id, [str(each) for each in data.activity_ids or ()]
+        about_id, about_ids = (
+            data.activity_id,
+            [str(activity_id) for activity_id in data.activity_ids or ()],
+        )
     if about_ids and about_ids[0] != str(about_id):
         return None
     return _message_for(
@@ -173,9 +176,12 @@ def queue_reminders(session: Session, source: str, occasion_ids: Sequence[UUID],
     """Queue a reminder to the participants of each activity or course session held on `day`."""
     messages = [
         new_message(
-            id=automatic_id(each, f"reminder {day}"), kind="reminder", source=source, about_id=each
+            id=automatic_id(occasion_id, f"reminder {day}"),
+            kind="reminder",
+            source=source,
+            about_id=occasion_id,
         )
-        for each in occasion_ids
+        for occasion_id in occasion_ids
     ]
     insert_ignore(session, Message, messages)
 
@@ -219,6 +225,10 @@ def _queue(session: Session, recipients: Mapping[Message, Collection[UUID]]) -> 
         message.is_prepared = True
         messages.setdefault(message.id, message)
     new = [messages[key] for key in insert_ignore(session, Message, [*messages.values()])]
-    erased = find_erased(session, {person for each in new for person in recipients[each]})
-    rows = [new_delivery(each, person) for each in new for person in {*recipients[each]} - erased]
+    erased = find_erased(session, {person for message in new for person in recipients[message]})
+    rows = [
+        new_delivery(message, person)
+        for message in new
+        for person in {*recipients[message]} - erased
+    ]
     insert_ignore(session, Delivery, rows)

@@ -133,16 +133,16 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
 def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
     """Turn off what people are reported to have declined. A later choice is kept."""
     lock_choices(session)
-    ends = follow_merges(session, MergedPerson, {each.member_id for each in opt_outs})
+    ends = follow_merges(session, MergedPerson, {opt_out.member_id for opt_out in opt_outs})
     ids = {*ends, *(end.last_id for end in ends.values())}
     query = select(Choice).where(Choice.person_id.in_(ids))
     rows = {(row.person_id, row.name): row for row in session.scalars(query)}
-    for each in opt_outs:
-        names = MAIL_CHOICES if each.channel == "mail" else {each.channel} & {*CHOICES}
+    for opt_out in opt_outs:
+        names = MAIL_CHOICES if opt_out.channel == "mail" else {opt_out.channel} & {*CHOICES}
         # A merged member keeps the opt-out too, because the merge can be voided.
-        for person_id, name in product((each.member_id, ends[each.member_id].last_id), names):
+        for person_id, name in product((opt_out.member_id, ends[opt_out.member_id].last_id), names):
             row = rows.get((person_id, name))
-            if row is None or row.changed_at <= each.recorded_at:
+            if row is None or row.changed_at <= opt_out.recorded_at:
                 row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
                 rows[person_id, name] = row
                 _change(session, row, wanted=False)

@@ -40,7 +40,11 @@ def count_unwarned(session: Session, page: DebtorPage) -> int:
     # A server that refuses every reminder would otherwise hold up its member's whole branch.
     was_tried = MAY_HAVE_BEEN_SENT | Delivery.reason.in_(("refused", "blocked"))
     times = last_reminded(session, page.to_end, was_tried & (clock.now() - INTERVAL >= _AT))
-    warned = {each for each, at in times.items() if clock.day_of(at) >= page.due_on[str(each)]}
+    warned = {
+        person_id
+        for person_id, at in times.items()
+        if clock.day_of(at) >= page.due_on[str(person_id)]
+    }
     opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, page.reachable)
     return len(set(page.to_end) - warned - opted_out)
 
@@ -51,7 +55,7 @@ def lock_reminded(
     """Return those who were reminded too recently. Other senders wait for this transaction."""
     advisory_lock(session, AdvisoryLock.FEE_REMINDERS)
     times = last_reminded(session, ids, counts)
-    return {each for each, at in times.items() if at + INTERVAL > clock.now()}
+    return {person_id for person_id, at in times.items() if at + INTERVAL > clock.now()}
 
 
 def claim_reminder(session: Session, delivery_id: UUID, member_id: UUID) -> bool:

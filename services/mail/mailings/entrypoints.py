@@ -73,7 +73,10 @@ class MailingEntrypoints(MailBase):
         """Send a test of a mailing at once, to the person who has signed in."""
         tree.check_active_on(body.unit, clock.today())
         with self.database.read_only() as session:
-            templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
+            templates = {
+                template_language: template_for(session, "mailing", template_language)
+                for template_language in LANGUAGES
+            }
         ids = [self.caller.require_person().member_id]
         request = RecipientsRequest(
             person_ids=ids,

@@ -25,6 +25,6 @@ def extra_columns(
             raise invalid("send_at", "The invitation would come too late. Use an earlier time.")
         columns |= {"send_at": send_at, "due_at": send_at}
     if files := read_files(request.files):
-        columns["files"] = [{"name": each.name, "size": len(each.content)} for each in files]
+        columns["files"] = [{"name": file.name, "size": len(file.content)} for file in files]
         columns["encoded_files"] = encode_files(files)
     return columns

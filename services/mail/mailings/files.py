@@ -86,7 +86,7 @@ def read_files(requests: Sequence[FileRequest]) -> list[File]:
         if media_type is None:
             raise _refusal(index, "type")
         files.append(File(name, media_type, content))
-        if sum(len(each.content) for each in files) > MAX_BYTES:
+        if sum(len(file.content) for file in files) > MAX_BYTES:
             raise _refusal(index, "size")
         if cause := _find_fault(media_type, content):
             raise _refusal(index, cause)

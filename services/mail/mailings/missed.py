@@ -72,11 +72,11 @@ def list_missed(
     )
     with database.read_only() as session:
         deliveries = page(session, query, (Delivery.person_id,), paging)
-    by_id = {each.person_id: each for each in deliveries.items if each.person_id}
+    by_id = {delivery.person_id: delivery for delivery in deliveries.items if delivery.person_id}
     remaining = lookups.remaining(message.audience, by_id)
     members = [
-        MissedMember(id=member_id, state=each.state, reason=each.reason)
-        for member_id, each in by_id.items()
+        MissedMember(id=member_id, state=delivery.state, reason=delivery.reason)
+        for member_id, delivery in by_id.items()
         if member_id in remaining
     ]
     return Page(members, deliveries.next)
@@ -94,7 +94,7 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         ids = _person_ids(session, is_missed)
         bounced = set(_person_ids(session, is_missed & (Delivery.state == "bounced")))
     remaining = lookups.remaining(message.audience, ids)
-    reachable = [each for each, is_reachable in remaining.items() if is_reachable]
+    reachable = [member_id for member_id, is_reachable in remaining.items() if is_reachable]
     with database.transaction() as session:
         message = session.get_one(Message, message.id, with_for_update=True)
         check_not_removed(message.subject)
@@ -165,7 +165,7 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
         phrases, is_formal = PHRASES[DEFAULT_LANGUAGE], occasion.is_formal
         leader = lookups.byline(occasion.leader_id) if occasion.leader_id else None
         details = phrases.format_details(replace(occasion, link=None), None, leader)
-        if later := [replace(occasion, **vars(each)) for each in occasion.later_dates]:
+        if later := [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]:
             details += f"\n\n{phrases.format_dates([occasion, *later], occasion, ())}"
     ids = [*lookups.remaining(message.audience, ids)]
     return PaperCopy(
@@ -178,4 +178,8 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
 
 
 def _person_ids(session: Session, where: ColumnElement[bool]) -> list[UUID]:
-    return [each for each in session.scalars(select(Delivery.person_id).where(where)) if each]
+    return [
+        person_id
+        for person_id in session.scalars(select(Delivery.person_id).where(where))
+        if person_id
+    ]

@@ -44,11 +44,11 @@ def list_news(session: Session, tree: Tree, units: Collection[str]) -> list[OwnM
     return [
         from_attributes(
             OwnMailing,
-            each,
-            unit_name=tree.check_known(each.unit or "").name,
-            html=format_text(each.text or "").html,
-            file_names=[file["name"] for file in each.files or ()],
-            subject=not_none(each.subject),
+            mailing,
+            unit_name=tree.check_known(mailing.unit or "").name,
+            html=format_text(mailing.text or "").html,
+            file_names=[file["name"] for file in mailing.files or ()],
+            subject=not_none(mailing.subject),
         )
-        for each in session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MAILINGS))
+        for mailing in session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MAILINGS))
     ]

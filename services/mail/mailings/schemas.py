@@ -21,7 +21,9 @@ MAX_BODY = 8_000_000
 """The request limit in bytes, which fits 5 MB of files in base64. The gateway must allow it."""
 
 Role = Annotated[str | None, ChoiceField(*PROGRAMME.roles)]
-Reason = Annotated[str | None, ChoiceField(*(each for words in REASONS.values() for each in words))]
+Reason = Annotated[
+    str | None, ChoiceField(*(reason for words in REASONS.values() for reason in words))
+]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -170,7 +170,9 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         DeliveryCount(state=state, reason=reason, count=count)
         for (state, reason), count in counts.items()
     ]
-    is_finished = message.is_prepared and all(each.state != "waiting" for each in deliveries)
+    is_finished = message.is_prepared and all(
+        delivery_count.state != "waiting" for delivery_count in deliveries
+    )
     return from_attributes(
         MessageResponse,
         message,
@@ -179,8 +181,11 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         without_address=count_letters(message, counts),
         interest=audience.get("interest"),
         competence=audience.get("competence"),
-        files=[FileResponse(**each) for each in message.files or ()],
+        files=[FileResponse(**file) for file in message.files or ()],
         is_finished=is_finished,
-        deliveries=sorted(deliveries, key=lambda each: (STATES.index(each.state), -each.count)),
+        deliveries=sorted(
+            deliveries,
+            key=lambda delivery_count: (STATES.index(delivery_count.state), -delivery_count.count),
+        ),
         unit=not_none(message.unit),
     )

@@ -36,12 +36,16 @@ class LinkedData(ProspectData):
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
     """Copy opt-outs and move unsent notices to a merge's survivor. Voiding it undoes neither."""
     lock_choices(session)
-    member_ids = {each for event in events for each in (event.data.member_id, event.data.into_id)}
+    member_ids = {
+        member_id for event in events for member_id in (event.data.member_id, event.data.into_id)
+    }
     before = follow_merges(session, MergedPerson, member_ids)
     store_merges(session, MergedPerson, events)
     after = follow_merges(session, MergedPerson, member_ids)
     # One merge can have several events. A late one must not undo what the survivor chose since.
-    _transfer(session, {each for each in member_ids if after[each] != before[each]})
+    _transfer(
+        session, {member_id for member_id in member_ids if after[member_id] != before[member_id]}
+    )
     forget_erased(session, member_ids)
 
 
@@ -56,7 +60,7 @@ def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) ->
 
 def _transfer(session: Session, old_ids: set[UUID]) -> None:
     ends = follow_merges(session, MergedPerson, old_ids)
-    new_ids = {each: ends[each].last_id for each in old_ids if ends[each].last_id != each}
+    new_ids = {old_id: ends[old_id].last_id for old_id in old_ids if ends[old_id].last_id != old_id}
     _transfer_choices(session, new_ids)
     _transfer_waiting_mail(session, new_ids)
 
@@ -88,9 +92,9 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     """Erase members' mail data, also under ids from before a merge. Deliveries are anonymised."""
     lock_choices(session)
     ids = with_duplicates(session, MergedPerson, member_ids)
-    _remove_from_audiences(session, {str(each) for each in ids})
+    _remove_from_audiences(session, {str(person_id) for person_id in ids})
     session.execute(update(Message).where(Message.creator.in_(ids)).values(creator=None))
-    ordered = update(Message).where(Message.ordered_by.in_([str(each) for each in ids]))
+    ordered = update(Message).where(Message.ordered_by.in_([str(person_id) for person_id in ids]))
     session.execute(ordered.values(ordered_by=None))
     session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
@@ -124,7 +128,9 @@ def _remove_from_audiences(session: Session, ids: set[str]) -> None:
             # Starting again is harmless, because a recipient gets only one delivery.
             audience["after"] = None
         if audience.get("member_ids"):
-            audience["member_ids"] = [each for each in audience["member_ids"] if each not in ids]
+            audience["member_ids"] = [
+                member_id for member_id in audience["member_ids"] if member_id not in ids
+            ]
             message.is_prepared |= not audience["member_ids"]
         message.audience = audience
     session.flush()

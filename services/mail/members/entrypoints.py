@@ -32,9 +32,9 @@ from services.mail.members.privacy import SECTIONS, history_of
 
 class MemberEntrypoints(TokenRevocations):
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
-        for each in revocations:
-            if each.includes_own:
-                revoke_unsubscribe_tokens(session, each.member_id, each.revoked_at)
+        for revocation in revocations:
+            if revocation.includes_own:
+                revoke_unsubscribe_tokens(session, revocation.member_id, revocation.revoked_at)
 
     @internal_rpc(EXPORT_PERSON["mail"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
@@ -59,9 +59,11 @@ class MemberEntrypoints(TokenRevocations):
         merges = [event for event in events if isinstance(event.data, MergeData)]
         if merges:
             apply_merges(session, cast("list[Event[MergeData]]", merges))
-        if opt_outs := [each.data for each in events if isinstance(each.data, OptOutData)]:
+        if opt_outs := [event.data for event in events if isinstance(event.data, OptOutData)]:
             apply_opt_outs(session, opt_outs)
-        if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
+        if erased := {
+            event.data.member_id for event in events if isinstance(event.data, ErasedData)
+        }:
             store_erasures(session, erased)
         forget_erased(session, {event.data.member_id for event in events})
 

@@ -62,8 +62,8 @@ def record_bounce(session: Session, delivery: Delivery, reason: str) -> None:
     """Record that a locked delivery was refused or came back."""
     settle(session, delivery, "bounced", reason)
     publish_offer(session, CourseOfferBounced, delivery)
-    for each in (delivery, *share_bounce(session, delivery)):
-        _judge_address(session, each)
+    for bounced_delivery in (delivery, *share_bounce(session, delivery)):
+        _judge_address(session, bounced_delivery)
 
 
 def _judge_address(session: Session, delivery: Delivery) -> None:

@@ -268,8 +268,8 @@ def settle_waiting(
     statement = update(Delivery).where(Delivery.state == "waiting", where)
     ended = statement.values(state=state, reason=reason, secret=None)
     rows = session.connection().execute(ended.returning(Delivery.id, Delivery.priority)).all()
-    SETTLED.labels(state).inc(sum(each.priority != CODE for each in rows))
-    return [each.id for each in rows]
+    SETTLED.labels(state).inc(sum(delivery.priority != CODE for delivery in rows))
+    return [delivery.id for delivery in rows]
 
 
 def expired_ids(session: Session) -> list[UUID]:

@@ -40,12 +40,15 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
         Delivery.person_id.in_([recipient.person_id, *recipient.housemate_ids]),
     )
     household = session.scalars(query.order_by(Delivery.person_id).with_for_update()).all()
-    own = next((each for each in household if each.id == delivery_id), None)
-    first = next((each for each in household if _may_have_left(each)), None)
+    own = next((delivery for delivery in household if delivery.id == delivery_id), None)
+    first = next((delivery for delivery in household if _may_have_left(delivery)), None)
     if own is None or own.state != "waiting":
         return False
     if first is None:
-        rows = [{"delivery_id": own.id, "person_id": each} for each in recipient.housemate_ids]
+        rows = [
+            {"delivery_id": own.id, "person_id": housemate_id}
+            for housemate_id in recipient.housemate_ids
+        ]
         insert_ignore(session, SharedCopy, rows, "delivery_id")
     elif first.state == SENDING:
         own.due_at = clock.now() + CHECK_INTERVAL

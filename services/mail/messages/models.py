@@ -64,7 +64,7 @@ class Message(Replayable):
     @property
     def occasion_ids(self) -> list[UUID]:
         if self.about_ids:
-            return [UUID(each) for each in self.about_ids]
+            return [UUID(about_id) for about_id in self.about_ids]
         return [self.about_id] if self.about_id else []
 
     @property

@@ -208,13 +208,15 @@ def _set_security_body(
     email: EmailMessage, language: Language, text: str, footer: Formatted
 ) -> None:
     """Set the body of a mail such as a sign-in code, without caching HTML that holds a secret."""
-    paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
+    paragraphs = "\n".join(f"<p>{_as_html(paragraph)}</p>" for paragraph in text.split("\n\n"))
     html = HTML.format(language=language, text=paragraphs, footer=footer.html)
     _set_alternatives(email, plain=f"{text}\n\n-- \n{footer.plain}\n", html=html)
 
 
 def _as_paragraphs(text: str) -> str:
-    return "\n".join(f"<p>{_as_cached_html(each)}</p>" for each in text.split("\n\n") if each)
+    return "\n".join(
+        f"<p>{_as_cached_html(paragraph)}</p>" for paragraph in text.split("\n\n") if paragraph
+    )
 
 
 def _set_body(

@@ -121,5 +121,5 @@ def _read(maildir: Maildir, key: str) -> MailboxMessage:
         text=texts.get("text/plain", ""),
         # A calendar file has CRLF, which a Maildir stores as LF.
         calendar=re.sub(r"\r?\n", "\r\n", texts.get("text/calendar", "")) or None,
-        files=[str(each.get_filename()) for each in files],
+        files=[str(file.get_filename()) for file in files],
     )

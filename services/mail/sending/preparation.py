@@ -103,5 +103,9 @@ def _supersede(session: Session, message: Message) -> None:
     covered = set(message.occasion_ids)
     is_same = Message.about_id.in_(covered) & (Message.kind == message.kind)
     others = session.scalars(select(Message).where(is_same, Message.id != message.id))
-    if ids := [each.id for each in others if covered.issuperset(each.occasion_ids)]:
+    if ids := [
+        other_message.id
+        for other_message in others
+        if covered.issuperset(other_message.occasion_ids)
+    ]:
         settle_waiting(session, Delivery.message_id.in_(ids), "suppressed", "outdated")

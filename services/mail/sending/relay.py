@@ -59,7 +59,9 @@ class SmtpRelay(Base):
 
     def is_in_run(self) -> ColumnElement[bool]:
         is_open = Delivery.state.in_(("waiting", deliveries.SENDING))
-        return Delivery.id.in_([UUID(each) for each in self.run]) & (is_open | _is_in_doubt())
+        return Delivery.id.in_([UUID(delivery_id) for delivery_id in self.run]) & (
+            is_open | _is_in_doubt()
+        )
 
 
 def _is_in_doubt() -> ColumnElement[bool]:
@@ -139,7 +141,7 @@ def claim_probe(
     attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
     order = (attempts, Delivery.due_at.desc())
     claimed = deliveries.claim(session, priorities, 1, _may_be_tried(relay), order=order)
-    if any(each.priority != CODE for [each] in claimed.values()):
+    if any(delivery.priority != CODE for [delivery] in claimed.values()):
         relay.tried_at = clock.now()
         relay.paused_until = relay.tried_at + PROBE_INTERVAL
     return claimed
@@ -187,7 +189,7 @@ def _extend_run(
     relay = relay or SmtpRelay(id=1)
     if not run:
         relay.refusals, relay.started_at = 0, now
-    relay.run = [str(each) for each in run | {delivery.id}]
+    relay.run = [str(delivery_id) for delivery_id in run | {delivery.id}]
     relay.refusals += 1
     relay.reply, relay.tried_at, relay.paused_until = refusal.reply, now, None
     session.add(relay)

@@ -32,12 +32,14 @@ def read_reply_values(
     takes_replies = not KINDS[message.kind].is_security and message.kind not in WITH_ANSWER_LINKS
     paths = _withdrawal_paths(reader.lookups, message, recipients)
     return {
-        each.person_id: {
-            "contact_address": (each.reply_to or "") if takes_replies else "",
-            "unit_address": each.reply_to or "",
-            "withdraw_link": reader.site + path if (path := paths.get(str(each.person_id))) else "",
+        recipient.person_id: {
+            "contact_address": (recipient.reply_to or "") if takes_replies else "",
+            "unit_address": recipient.reply_to or "",
+            "withdraw_link": reader.site + path
+            if (path := paths.get(str(recipient.person_id)))
+            else "",
         }
-        for each in recipients
+        for recipient in recipients
     }
 
 
@@ -47,10 +49,12 @@ def _withdrawal_paths(
     if "withdraw_link" not in VARIABLES.get(message.kind, ()):
         return {}
     # A member signs in to withdraw. A guest cannot, and gets a personal link instead.
-    members = [each for each in recipients if each.is_addressed_as_member]
-    paths = {str(each.person_id): "/me/calendar" for each in members}
+    members = [recipient for recipient in recipients if recipient.is_addressed_as_member]
+    paths = {str(member.person_id): "/me/calendar" for member in members}
     for occasion_id in message.occasion_ids:
-        if message.source and any(str(each.person_id) not in paths for each in recipients):
+        if message.source and any(
+            str(recipient.person_id) not in paths for recipient in recipients
+        ):
             with suppress(NotFound):
                 paths = {**lookups.participants(message.source, occasion_id).guest_paths, **paths}
     return paths

@@ -112,14 +112,14 @@ def _screen_people(
     for person_id in unsubscribed:
         screening.suppress(person_id, "unsubscribed")
     recipients = []
-    subscribed = [each for each in person_ids if each not in unsubscribed]
+    subscribed = [person_id for person_id in person_ids if person_id not in unsubscribed]
     concerned = reader.find_concerned(message, subscribed) if subscribed else []
     for person_id in set(subscribed) - set(concerned):
         screening.suppress(person_id, "outdated")
     if concerned:
         response = _find_recipients(reader.lookups, message, concerned)
-        for each in response.unreachable:
-            screening.suppress(each.person_id, each.obstacle)
+        for unreachable in response.unreachable:
+            screening.suppress(unreachable.person_id, unreachable.obstacle)
         in_audience = _find_in_audience(reader, message, response.recipients)
         for recipient in response.recipients:
             if recipient.person_id in in_audience:
@@ -183,21 +183,25 @@ def _form_link(page: str, form_id: UUID, code: str | None) -> str:
 
 def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -> Screening:
     screening = Screening()
-    for each in application_ids:
+    for application_id in application_ids:
         try:
-            letter = reader.lookups.ask(GET_APPLICANT_LETTER, ApplicantRequest(application_id=each))
+            letter = reader.lookups.ask(
+                GET_APPLICANT_LETTER, ApplicantRequest(application_id=application_id)
+            )
         except NotFound:
             letter = None
         # An applicant who has joined gets the welcome instead.
         if letter is None or letter.has_joined:
-            screening.suppress(each, "outdated")
+            screening.suppress(application_id, "outdated")
         else:
             values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
-            values["code_link"] = _form_link(reader.site + ADDRESSES["join"], each, letter.code)
+            values["code_link"] = _form_link(
+                reader.site + ADDRESSES["join"], application_id, letter.code
+            )
             values["is_waiting"] = "yes" if letter.is_waiting else ""
             values["meet_link"] = reader.site + ADDRESSES["meet"]
             values["is_shared"] = "yes" if letter.is_shared else ""
-            screening.letters[each] = letter.recipient, Content(values)
+            screening.letters[application_id] = letter.recipient, Content(values)
     return screening
 
 
@@ -218,8 +222,8 @@ def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UU
             values["code_link"] = _form_link(page, recipient.person_id, letter.code)
             values["unit"] = phrases.format_unit(reader.party, reader.tree.get(recipient.unit))
             screening.letters[recipient.person_id] = recipient, Content(values)
-    for each in set(signature_ids) - screening.letters.keys():
-        screening.suppress(each, "outdated")
+    for signature_id in set(signature_ids) - screening.letters.keys():
+        screening.suppress(signature_id, "outdated")
     return screening
 
 
@@ -239,8 +243,8 @@ def _screen_notices(reader: ContentReader, notice_ids: Sequence[UUID]) -> Screen
             **vars(recipient.fee),
         }
         screening.letters[recipient.person_id] = recipient, Content(values)
-    for each in set(notice_ids) - screening.letters.keys():
-        screening.suppress(each, "outdated")
+    for notice_id in set(notice_ids) - screening.letters.keys():
+        screening.suppress(notice_id, "outdated")
     return screening
 
 
@@ -248,13 +252,13 @@ def _screen_authors(reader: ContentReader, proposal_ids: Sequence[UUID]) -> Scre
     """Address the mail about proposals. It quotes none, so it does not show who wrote which."""
     screening = Screening()
     authors = reader.lookups.authors(proposal_ids) if proposal_ids else {}
-    for each in proposal_ids:
-        if author := authors.get(each):
+    for proposal_id in proposal_ids:
+        if author := authors.get(proposal_id):
             values = {"site": reader.site, "first_name": author.first_name or ""}
-            screening.letters[each] = author, Content(values)
+            screening.letters[proposal_id] = author, Content(values)
         else:
             # The true reason, such as a missing e-mail address, would point to the author.
-            screening.suppress(each, "outdated")
+            screening.suppress(proposal_id, "outdated")
     return screening
 
 
@@ -271,9 +275,9 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
         )
         return lookups.recipients(request)
     try:
-        former = [lookups.former_address(each).recipient for each in ids]
+        former = [lookups.former_address(person_id).recipient for person_id in ids]
     except NotFound:
-        gone = [Unreachable(person_id=each, obstacle="no_address") for each in ids]
+        gone = [Unreachable(person_id=person_id, obstacle="no_address") for person_id in ids]
         return RecipientsResponse(recipients=[], unreachable=gone)
     return RecipientsResponse(recipients=former, unreachable=[])
 
@@ -297,16 +301,18 @@ def _find_in_audience(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> Collection[UUID]:
     """Return the recipients who still belong to the units, role or list that the mail is for."""
-    audience, ids = message.audience, {each.person_id for each in recipients}
+    audience, ids = message.audience, {recipient.person_id for recipient in recipients}
     includes_those_who_left = audience and audience.get("in_units_since")
     if audience is None or includes_those_who_left:
         return ids
     if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.remaining(audience, ids)
     inside = {
-        each.person_id
-        for each in recipients
-        if any(unit == ROOT or reader.tree.within(each.unit, unit) for unit in audience["units"])
+        recipient.person_id
+        for recipient in recipients
+        if any(
+            unit == ROOT or reader.tree.within(recipient.unit, unit) for unit in audience["units"]
+        )
     }
     # The others may have been moved by a merge of units that this service has not yet heard of.
     return inside.union(reader.lookups.remaining(audience, ids - inside))

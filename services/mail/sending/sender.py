@@ -167,7 +167,7 @@ class Sender:
             with open_transport(self.settings) as transport:
                 return self._send_claimed(transport, claimed)
         finally:
-            self._release([each.id for due in claimed.values() for each in due])
+            self._release([delivery.id for due in claimed.values() for delivery in due])
             if (limit := self.settings.mail.quota) and self._batch.reservation_id:
                 with self.database.transaction() as session:
                     quota.record_use(
@@ -195,43 +195,49 @@ class Sender:
                 if isinstance(error, ServerDown) or due[-1].message_id == message_id:
                     raise
                 # One bad welcome must not hold up those that it was combined with.
-                claimed |= {each.message_id: [each] for each in due}
+                claimed |= {delivery.message_id: [delivery] for delivery in due}
         return has_progressed
 
     def _combine_welcomes(self, claimed: dict[UUID, list[Delivery]]) -> None:
         """Move the current welcomes into one entry, since they differ only in their recipient."""
         with self.database.read_only() as session:
             messages, restored = rows_by_id(session, Message, claimed), restored_at(session)
-        welcomes = [each for each in messages.values() if each.kind == "welcome"]
-        ids = [each.id for each in welcomes if outcome_for_all(each, restored) is None]
+        welcomes = [message for message in messages.values() if message.kind == "welcome"]
+        ids = [welcome.id for welcome in welcomes if outcome_for_all(welcome, restored) is None]
         for other in ids[1:]:
-            if claimed[other][0].person_id not in {each.person_id for each in claimed[ids[0]]}:
+            if claimed[other][0].person_id not in {
+                delivery.person_id for delivery in claimed[ids[0]]
+            }:
                 claimed[ids[0]] += claimed.pop(other)
 
     def _send_together(self, transport: Transport, due: list[Delivery]) -> None:
         with self.database.read_only() as session:
-            messages = rows_by_id(session, Message, {each.message_id for each in due}).values()
+            messages = rows_by_id(
+                session, Message, {delivery.message_id for delivery in due}
+            ).values()
         try:
             # The newest stands for all, so that no welcome expires with an older one.
-            self._screen_and_send(transport, max(messages, key=lambda each: each.due_at), due)
+            self._screen_and_send(transport, max(messages, key=lambda message: message.due_at), due)
         finally:
             for message in messages:
                 _log_outcomes(message, due, self._batch.outcomes)
 
     def _screen_and_send(self, transport: Transport, message: Message, due: list[Delivery]) -> None:
-        ids = {each.person_id: each.id for each in due if each.person_id}
+        ids = {delivery.person_id: delivery.id for delivery in due if delivery.person_id}
         with self.database.read_only() as session:
             session.add(message)
             outcome = outcome_for_all(message, restored_at(session))
             opted_out = unsubscribed(session, message.choice, ids)
             opted_in_at = resubscribed(session, message.choice, ids)
-            composers = {each: self._composer(session, message, each) for each in LANGUAGES}
+            composers = {
+                language: self._composer(session, message, language) for language in LANGUAGES
+            }
         # A large mailing can take weeks within a quota, so only its refused deliveries expire.
         if outcome == EXPIRED and self.settings.mail.quota:
-            self._drop([each.id for each in due if each.was_refused], outcome)
+            self._drop([delivery.id for delivery in due if delivery.was_refused], outcome)
             outcome = None
         if outcome is not None:
-            self._drop([each.id for each in due], outcome)
+            self._drop([delivery.id for delivery in due], outcome)
             return
         if pause_if_unauthorised(self.database, self.reader.lookups, message):
             return
@@ -360,7 +366,11 @@ def _log_outcomes(message: Message, due: list[Delivery], outcomes: dict[UUID, Ou
     if KINDS[message.kind].priority == CODE:
         return
     about = {"kind": message.kind, "correlation_id": message.correlation_id}
-    own = [each.id for each in due if each.message_id == message.id and each.id in outcomes]
+    own = [
+        delivery.id
+        for delivery in due
+        if delivery.message_id == message.id and delivery.id in outcomes
+    ]
     for (state, reason), count in Counter(map(outcomes.pop, own)).items():
         if state == "sent":
             log.info("mail_sent", **about, count=count, reason=reason)

@@ -64,7 +64,7 @@ class ContentReader:
         """
         if message.kind == "week" and message.unit:
             contents = self._monday_contents(message, message.unit)
-            return [each for each in person_ids if each in contents]
+            return [person_id for person_id in person_ids if person_id in contents]
         return [] if self._is_obsolete(message) else list(person_ids)
 
     def _is_obsolete(self, message: Message) -> bool:
@@ -82,7 +82,7 @@ class ContentReader:
         """Return the content for each recipient who still needs the message, in their language."""
         contents: Contents = {}
         for language, phrases in PHRASES.items():
-            if readers := [each for each in recipients if each.language == language]:
+            if readers := [recipient for recipient in recipients if recipient.language == language]:
                 contents |= replace(self, phrases=phrases).read_in_language(message, readers)
         return contents
 
@@ -91,19 +91,27 @@ class ContentReader:
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
             find = cache(self.lookups.welcome_occasion)
-            return {each.person_id: self._welcome_content(each, find) for each in recipients}
+            return {
+                recipient.person_id: self._welcome_content(recipient, find)
+                for recipient in recipients
+            }
         if message.kind == "week" and message.unit:
             contents = self._monday_contents(message, message.unit)
-            return {each: contents[each] for each in ids if each in contents}
+            return {person_id: contents[person_id] for person_id in ids if person_id in contents}
         if message.kind == "fee_reminder":
             debtors = self.lookups.remaining(message.audience, ids)
             return dict.fromkeys(debtors, Content({"unit": self._unit_name(message.unit or "")}))
         if message.kind == "subscription":
             # A prospect who has joined in the meantime has no token, and nothing to confirm.
-            prospects = [each for each in recipients if each.subscription_token]
-            return {each.person_id: self._subscription_content(each) for each in prospects}
+            prospects = [recipient for recipient in recipients if recipient.subscription_token]
+            return {
+                prospect.person_id: self._subscription_content(prospect) for prospect in prospects
+            }
         if KINDS[message.kind].is_security:
-            return {each.person_id: self._security_content(message, each) for each in recipients}
+            return {
+                recipient.person_id: self._security_content(message, recipient)
+                for recipient in recipients
+            }
         if message.source is None or message.about_id is None:
             return dict.fromkeys(ids, self._plain_content(message))
         try:
@@ -165,10 +173,10 @@ class ContentReader:
         with self.database.read_only() as session:
             skipped = list_skipped(session, unit)
         kind, link = self.tree.check_known(unit).kind, f"{self.site}/?unit={quote(unit)}"
-        officers = [each for each in self.lookups.officers(unit) if each.unit == unit]
+        officers = [officer for officer in self.lookups.officers(unit) if officer.unit == unit]
         contents: Contents = {}
-        for member_id in {each.member_id for each in officers}:
-            roles = {each.role for each in officers if each.member_id == member_id}
+        for member_id in {officer.member_id for officer in officers}:
+            roles = {officer.role for officer in officers if officer.member_id == member_id}
             if own := list_for_reader(week, skipped, partial(is_mailed, kind, roles)).things:
                 things = format_things(own, self.phrases, self.site, unit)
                 values = {"unit": self._unit_name(unit), "things": things, "overview_link": link}
@@ -194,11 +202,13 @@ class ContentReader:
 
     def _current_occasions(self, message: Message, source: str) -> list[OccasionDetails]:
         """Return the message's activities or course sessions, except outdated ones, by date."""
-        occasions = [self.lookups.occasion(source, each) for each in message.occasion_ids]
-        occasions = [skip_cancelled_date(message.kind, each) for each in occasions]
-        current = [each for each in occasions if not is_outdated(message.kind, each)]
-        current = [each for each in current if each.open or not message.is_to_prospects]
-        return sorted(current, key=lambda each: each.starts_at or clock.now())
+        occasions = [
+            self.lookups.occasion(source, occasion_id) for occasion_id in message.occasion_ids
+        ]
+        occasions = [skip_cancelled_date(message.kind, occasion) for occasion in occasions]
+        current = [occasion for occasion in occasions if not is_outdated(message.kind, occasion)]
+        current = [occasion for occasion in current if occasion.open or not message.is_to_prospects]
+        return sorted(current, key=lambda occasion: occasion.starts_at or clock.now())
 
     def _occasion_contents(
         self, message: Message, source: str, recipients: Sequence[Recipient]
@@ -206,10 +216,12 @@ class ContentReader:
         occasions, kind = self._current_occasions(message, source), message.kind
         if not occasions:
             return {}
-        occasion, ids = occasions[0], [each.person_id for each in recipients]
+        occasion, ids = occasions[0], [recipient.person_id for recipient in recipients]
         if kind == "activity":
             invitation = self._activity_invitation(message, occasion)
-            return {each.person_id: _with_token(invitation, each) for each in recipients}
+            return {
+                recipient.person_id: _with_token(invitation, recipient) for recipient in recipients
+            }
         if kind in ("leader_request", "host_accepted"):
             values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
             if kind == "host_accepted":
@@ -228,24 +240,28 @@ class ContentReader:
     def _participant_contents(
         self, kind: str, source: str, occasions: list[OccasionDetails], ids: list[UUID]
     ) -> Contents:
-        lists = [(each, self.lookups.participants(source, each.id)) for each in occasions]
+        lists = [
+            (occasion, self.lookups.participants(source, occasion.id)) for occasion in occasions
+        ]
         contents: Contents = {}
         for person_id in ids:
-            seats = [each for each, people in lists if person_id in people.seated]
-            waits = [each for each, people in lists if person_id in people.waiting]
+            seats = [occasion for occasion, people in lists if person_id in people.seated]
+            waits = [occasion for occasion, people in lists if person_id in people.waiting]
             if kind == "released":
-                seats = [each for each in occasions if each not in seats]
+                seats = [occasion for occasion in occasions if occasion not in seats]
             elif kind not in FOR_SEATED:
                 seats = []
             if kind not in FOR_WAITING or (kind == "confirmation" and not seats):
                 waits = []
             if seats or waits:
-                dates = [each for each in occasions if each in seats or each in waits]
+                dates = [
+                    occasion for occasion in occasions if occasion in seats or occasion in waits
+                ]
                 contents[person_id] = self._participant_content(kind, source, dates, seats)
         return contents
 
     def _activity_invitation(self, message: Message, occasion: OccasionDetails) -> Content:
-        later = [replace(occasion, **vars(each)) for each in occasion.later_dates]
+        later = [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]
         leader = self.lookups.byline(occasion.leader_id) if occasion.leader_id else None
         values = self._invitation_values(occasion, leader=leader)
         if message.is_to_prospects:
@@ -270,19 +286,22 @@ class ContentReader:
             values = self._occasion_values(source, replace(dates[0], link=None))
             values["details"] += f"\n\n{self.phrases.is_waiting}"
             return Content(self._with_dates(values, dates[0], dates))
-        waits = [each for each in dates if each not in seats]
+        waits = [occasion for occasion in dates if occasion not in seats]
         if kind in CANCELLATIONS:
             # The person may have lost the right to the link and the agenda.
             seats = [
-                replace(each, is_cancelled=True, link=None, description=None) for each in seats
+                replace(occasion, is_cancelled=True, link=None, description=None)
+                for occasion in seats
             ]
         entries = [
-            calendar_entry(each, self._occasion_values(source, each)["details"], self.phrases)
-            for each in seats
+            calendar_entry(
+                occasion, self._occasion_values(source, occasion)["details"], self.phrases
+            )
+            for occasion in seats
             if kind != "reminder"
         ]
         values = self._with_dates(self._occasion_values(source, seats[0]), seats[0], dates, waits)
-        return Content(values, [each for each in entries if each])
+        return Content(values, [entry for entry in entries if entry])
 
     def _with_dates(
         self,
@@ -337,7 +356,7 @@ def _is_current(kind: str, question: Question) -> bool:
 
 def skip_cancelled_date(kind: str, occasion: OccasionDetails) -> OccasionDetails:
     """For an invitation to a series whose first date is cancelled, return the next date instead."""
-    coming = [each for each in occasion.later_dates if each.ends_at > clock.now()]
+    coming = [later_date for later_date in occasion.later_dates if later_date.ends_at > clock.now()]
     if kind != "activity" or not occasion.is_cancelled or not coming:
         return occasion
     first = replace(occasion, **vars(coming[0]), starts_on=clock.day_of(coming[0].starts_at))

@@ -14,7 +14,10 @@ from services.mail.this_week.rules import Thing
 
 MAX_THINGS = 3
 FOLDER = files("services.mail.texts") / "data/monday_mail"
-TEXTS = {each: tomllib.loads((FOLDER / f"{each}.toml").read_text("utf-8")) for each in LANGUAGES}
+TEXTS = {
+    language: tomllib.loads((FOLDER / f"{language}.toml").read_text("utf-8"))
+    for language in LANGUAGES
+}
 
 PAGES = {
     "check_expelled": "/members/duplicates?list=expelled&",

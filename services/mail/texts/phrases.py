@@ -86,12 +86,12 @@ class Phrases:
         describes in full. Dates in `waits` are marked as "waiting list".
         """
         lines = []
-        for each in dates:
-            line = f"- {self.format_when(each)}"
-            if (each.mode, each.place) != (described.mode, described.place):
-                place = self.online if each.mode == "remote" else each.place
+        for occasion in dates:
+            line = f"- {self.format_when(occasion)}"
+            if (occasion.mode, occasion.place) != (described.mode, described.place):
+                place = self.online if occasion.mode == "remote" else occasion.place
                 line += f", {place}" if place else ""
-            lines.append(f"{line} ({self.waiting_list})" if each in waits else line)
+            lines.append(f"{line} ({self.waiting_list})" if occasion in waits else line)
         return "\n".join(lines)
 
     def format_details(

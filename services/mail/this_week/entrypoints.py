@@ -21,7 +21,7 @@ class WeekEntrypoints(MailBase):
         # A token also has the scopes that broader ones imply, but those open no screen.
         is_listed = partial(may_do, scopes=scopes_of_roles(roles) or self.caller.scopes)
         week = read_week(self.database, self.lookups(), tree, query.unit)
-        overdue = next((each for each in week.things if each.kind == "remind_of_fee"), None)
+        overdue = next((thing for thing in week.things if thing.kind == "remind_of_fee"), None)
         if overdue and is_listed(overdue):
             week.things.remove(overdue)
             due = suggest_reminder(self.database, self.lookups(), query.unit, overdue.branches)

@@ -74,10 +74,10 @@ def list_for_reader(
     week: WeekResponse, skipped: list[str], is_listed: Callable[[Thing], bool]
 ) -> WeekResponse:
     """Return one reader's list, on which their next open step stands for the turn of the year."""
-    steps = [apply_skips(each, skipped) for each in week.year_turn if is_listed(each)]
-    unfinished = {each.kind for each in steps if each.state != "done"}
-    things = [each for each in week.things if is_listed(each) and each.kind not in unfinished]
-    things += [each for each in steps if each.state == "open"][:1]
+    steps = [apply_skips(step, skipped) for step in week.year_turn if is_listed(step)]
+    unfinished = {step.kind for step in steps if step.state != "done"}
+    things = [thing for thing in week.things if is_listed(thing) and thing.kind not in unfinished]
+    things += [step for step in steps if step.state == "open"][:1]
     return replace(week, things=by_urgency(things), year_turn=steps, skipped=skipped)
 
 
@@ -99,7 +99,7 @@ def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
     items = []
     for code in request.units(tree):
         things = things_to_do(_facts(tree, code, responses))
-        items.append(UndoneOfUnit(unit=code, things=[each for each in things if each.is_undone]))
+        items.append(UndoneOfUnit(unit=code, things=[thing for thing in things if thing.is_undone]))
     return UndoneResponse(items=items, missing=_missing(responses))
 
 
@@ -129,7 +129,8 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         [calendar] = _calendars(tree, [unit], calendars)
     return Facts(
         today=clock.today(),
-        people=people and next((each for each in people.items if each.unit == unit), None),
+        people=people
+        and next((unit_people for unit_people in people.items if unit_people.unit == unit), None),
         nearest=training if is_local else None,
         calendar=calendar,
         branches=branches,
@@ -146,11 +147,11 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
 
 def _calendars(tree: Tree, units: list[str], calendars: Calendars) -> list[Calendar]:
     """Return the dates of each unit's latest and next activity, counting the units below it."""
-    own = {each.unit: each for each in calendars.items}
+    own = {calendar.unit: calendar for calendar in calendars.items}
     merged = []
     for unit in units:
         parts = [own[code] for code in tree.subtree(unit) if code in own]
-        last_on = max((each.last_on for each in parts if each.last_on), default=None)
-        next_on = min((each.next_on for each in parts if each.next_on), default=None)
+        last_on = max((part.last_on for part in parts if part.last_on), default=None)
+        next_on = min((part.next_on for part in parts if part.next_on), default=None)
         merged.append(Calendar(unit=unit, last_on=last_on, next_on=next_on))
     return merged

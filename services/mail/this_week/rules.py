@@ -282,8 +282,8 @@ def plan_activity(facts: Facts) -> Thing | None:
 
 def support_branches(facts: Facts) -> Thing | None:
     """Suggest supporting the branches that have members, but no planned or recent activity."""
-    unplanned = [each for each in facts.branches if _is_empty(each, facts.today)]
-    quiet = [each.unit for each in unplanned if _is_quiet(each, facts)]
+    unplanned = [branch for branch in facts.branches if _is_empty(branch, facts.today)]
+    quiet = [branch.unit for branch in unplanned if _is_quiet(branch, facts)]
     if not quiet:
         return None
     return Thing(kind="support_branches", count=len(quiet), branches=quiet, is_undone=True)
@@ -295,7 +295,7 @@ def catch_up(facts: Facts) -> Thing | None:
     weeks_left = (date(facts.today.year, 12, 31) - facts.today) / WEEK
     if not behind or weeks_left < MIN_WEEKS_TO_CATCH_UP:
         return None
-    goal = min(behind, key=lambda each: each.value / each.expected)
+    goal = min(behind, key=lambda candidate: candidate.value / candidate.expected)
     count = ceil((goal.target - goal.value) / weeks_left)
     return Thing(kind="catch_up", count=count, goal=goal, remedy=_remedy(goal.counts))
 
@@ -325,18 +325,20 @@ def things_to_do(facts: Facts) -> list[Thing]:
         things.append(lapses)
     counted = filter(facts.waiting.get, get_args(Kind))
     things += [Thing(kind=kind, count=facts.waiting[kind]) for kind in counted]
-    kinds = {each.kind for each in things}
-    return by_urgency(each for each in things if SAME_ACTIONS.get(each.remedy) not in kinds)
+    kinds = {found_thing.kind for found_thing in things}
+    return by_urgency(
+        found_thing for found_thing in things if SAME_ACTIONS.get(found_thing.remedy) not in kinds
+    )
 
 
 def join_calls(things: Sequence[Thing]) -> list[Thing]:
     """Let the most urgent of the lines that open the call list stand for them all."""
-    if not (calls := [each for each in things if each.kind in CALLS]):
+    if not (calls := [thing for thing in things if thing.kind in CALLS]):
         return list(things)
-    others = sum(each.count for each in calls[1:])
-    branches = sorted({code for each in calls for code in each.branches})
+    others = sum(call.count for call in calls[1:])
+    branches = sorted({code for call in calls for code in call.branches})
     line = replace(calls[0], others=others, branches=branches)
-    return [line, *(each for each in things if each not in calls)]
+    return [line, *(thing for thing in things if thing not in calls)]
 
 
 def by_urgency(things: Iterable[Thing]) -> list[Thing]:
@@ -344,7 +346,7 @@ def by_urgency(things: Iterable[Thing]) -> list[Thing]:
 
 
 def may_do(thing: Thing, scopes: Collection[str]) -> bool:
-    return all(each in scopes for each in SCOPES_OF_ACTIONS[thing.remedy or thing.kind].split())
+    return all(scope in scopes for scope in SCOPES_OF_ACTIONS[thing.remedy or thing.kind].split())
 
 
 def _remedy(counts: str) -> Remedy:

@@ -54,11 +54,13 @@ def apply_rows(chunk: Chunk) -> None:
         if not compare_next(chunk):
             upload.status = "applied"
         return
-    contents = {each.number: each.read_content(vault) for each in previews}
+    contents = {preview.number: preview.read_content(vault) for preview in previews}
     # Detach the rows, because each savepoint that is rolled back would expire them.
     for preview in previews:
         session.expunge(preview)
-    rows = _import_as_previewed(chunk, {each.number: each.status for each in previews}, contents)
+    rows = _import_as_previewed(
+        chunk, {preview.number: preview.status for preview in previews}, contents
+    )
     totals, changes, relinked = chunk.details["findings"], [], []
     for preview in previews:
         row, before = rows[preview.number], contents[preview.number]
@@ -75,7 +77,7 @@ def apply_rows(chunk: Chunk) -> None:
     if changes:
         upload.update_details(vault, findings=without_personal_data(totals))
     counts = Counter[str](row.status for row in rows.values())
-    counts.subtract(each.status for each in previews)
+    counts.subtract(preview.status for preview in previews)
     upload.count(counts)
     upload.rows_done = previews[-1].position
 
@@ -103,7 +105,7 @@ def _import_as_previewed(
 
 
 def _exceeds(row: WorkingRow, previewed_status: str, previewed: RowContent) -> bool:
-    roles = started_roles(Finding(**each) for each in previewed.get("later_findings", ()))
+    roles = started_roles(Finding(**finding) for finding in previewed.get("later_findings", ()))
     return row.status in WRITING_STATUSES and not (
         row.status == previewed_status
         and set(row.fields) <= set(previewed["fields"])

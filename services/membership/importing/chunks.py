@@ -77,7 +77,9 @@ def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[Worki
         newcomer_question=_doubt_about_new_members(chunk),
         find_earlier_rows=partial(_find_earlier_rows, chunk, min(contents)),
     )
-    rows = [WorkingRow(number, restore_row(each["values"])) for number, each in contents.items()]
+    rows = [
+        WorkingRow(number, restore_row(content["values"])) for number, content in contents.items()
+    ]
     for row in rows:
         if contents[row.number]["problem"]:
             row.status = "rejected"
@@ -119,7 +121,9 @@ def with_result(content: RowContent, row: WorkingRow) -> RowContent:
     findings = content["findings"]
     if row.status == "rejected":
         # Keep only questions about units and words, since another answer may get the row accepted.
-        findings = [each for each in findings if each["subject"] and each["field"] != "roles"]
+        findings = [
+            finding for finding in findings if finding["subject"] and finding["field"] != "roles"
+        ]
     elif row.status == "unchanged":
         findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]
     needs_values = row.status in WRITING_STATUSES or (row.has_unsent_changes and not row.problem)
@@ -129,7 +133,9 @@ def with_result(content: RowContent, row: WorkingRow) -> RowContent:
         fields=row.fields,
         problem=describe_errors(row.problem.detail, row.problem.errors) if row.problem else None,
         findings=findings,
-        later_findings=[vars(each) | {"choices": list(each.choices)} for each in row.findings],
+        later_findings=[
+            vars(finding) | {"choices": list(finding.choices)} for finding in row.findings
+        ],
     )
 
 

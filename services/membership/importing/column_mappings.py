@@ -51,5 +51,5 @@ def read_mappings(session: Session, vault: Vault, unit: str) -> ColumnMappings:
 
 def store_mapping(session: Session, vault: Vault, request: ColumnMappingRequest) -> None:
     """Add the columns to the unit's remembered ones, replacing those with the same header."""
-    columns = {each.header: each.field or "" for each in request.columns}
+    columns = {column.header: column.field or "" for column in request.columns}
     remember(session, vault, f"{request.unit}/{request.reader}", columns, {})

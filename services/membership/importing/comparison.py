@@ -91,7 +91,7 @@ def compare_next(chunk: Chunk) -> bool:
     """
     answers, columns = chunk.answers, chosen_columns(chunk.details)
     # Amounts that are no payments do not show who has never paid.
-    fields = {columns[each] for each in columns if answers.get(f"paid_amount:{each}") != SKIP}
+    fields = {columns[header] for header in columns if answers.get(f"paid_amount:{header}") != SKIP}
     return _settle_rows(chunk, fields) or _mark_members(chunk, fields)
 
 

@@ -59,13 +59,13 @@ def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
     It holds for every member whom the uploader can reach.
     """
     running = [
-        each
-        for each in session.scalars(select(Import))
-        if each.needs_file or each.status == "applying"
+        upload
+        for upload in session.scalars(select(Import))
+        if upload.needs_file or upload.status == "applying"
     ]
-    units = {code for each in running for code in tree.subtree(each.who_unit or ROOT)}
+    units = {code for upload in running for code in tree.subtree(upload.who_unit or ROOT)}
     has_row = select(ImportRow.id).where(
-        ImportRow.member_id == Member.id, ImportRow.import_id.in_([each.id for each in running])
+        ImportRow.member_id == Member.id, ImportRow.import_id.in_([upload.id for upload in running])
     )
     return Member.unit.in_(units) | has_row.exists()
 

@@ -217,7 +217,9 @@ class Import(ActorMixin, Replayable):
 
     def count(self, changes: Mapping[str, int]) -> None:
         statuses = self.counts.keys() | changes.keys()
-        self.counts = {each: self.counts.get(each, 0) + changes.get(each, 0) for each in statuses}
+        self.counts = {
+            status: self.counts.get(status, 0) + changes.get(status, 0) for status in statuses
+        }
 
     def read_details(self, vault: Vault) -> Details:
         return vault.decrypt_as(Details, self.details)
@@ -286,7 +288,9 @@ class ImportRow(Base):
 
 
 def findings_of(content: RowContent) -> list[Finding]:
-    return [Finding(**each) for each in (*content["findings"], *content.get("later_findings", ()))]
+    return [
+        Finding(**finding) for finding in (*content["findings"], *content.get("later_findings", ()))
+    ]
 
 
 def rights_of(caller: Caller) -> dict[str, Any]:

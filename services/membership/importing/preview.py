@@ -29,13 +29,13 @@ WRONG_FEES = ("older_fee", "distant_fee")
 def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
     """Work out what the next rows from the file's reader would change, and store their results."""
     session, vault, upload = chunk.session, chunk.vault, chunk.upload
-    restore_zeros(chunk, [each["content"]["values"] for each in read_rows])
-    planned = {code: unit for each in read_rows for code, unit in each["new_units"].items()}
-    contents = {each["number"]: each["content"] for each in read_rows}
+    restore_zeros(chunk, [read_row["content"]["values"] for read_row in read_rows])
+    planned = {code: unit for read_row in read_rows for code, unit in read_row["new_units"].items()}
+    contents = {read_row["number"]: read_row["content"] for read_row in read_rows}
     with session.begin_nested() as savepoint:
         rows = import_chunk(_with_units(chunk, planned), contents)
         savepoint.rollback()
-    chunk.log({each for row in rows for each in row.revealed_ids}, "duplicate")
+    chunk.log({member_id for row in rows for member_id in row.revealed_ids}, "duplicate")
     stored: list[dict[str, Any]] = []
     totals, new_units = chunk.details["findings"], chunk.details["new_units"]
     for read, row in zip(read_rows, rows, strict=True):
@@ -64,8 +64,10 @@ def finish_preview(chunk: Chunk) -> None:
     upload = chunk.upload
     report_other_numbering(chunk)
     totals = upload.read_details(chunk.vault)["findings"].values()
-    upload.open_questions = sum(each["first"]["is_open"] for each in totals)
-    upload.wrong_fees = sum(each["rows"] for each in totals if each["first"]["cause"] in WRONG_FEES)
+    upload.open_questions = sum(total["first"]["is_open"] for total in totals)
+    upload.wrong_fees = sum(
+        total["rows"] for total in totals if total["first"]["cause"] in WRONG_FEES
+    )
     upload.absent, upload.missing = count_absent(chunk.session, chunk.tree, upload)
     upload.status = "previewed"
     upload.has_leftovers |= upload.is_file_erased

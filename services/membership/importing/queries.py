@@ -67,7 +67,7 @@ def list_imports(
         Import.is_visible_to(caller, tree), is_within(Import.unit, tree, query.unit)
     )
     uploads = page(session, statement, (Import.created_at, Import.id), query)
-    return Page([describe_import(vault, caller, each) for each in uploads.items], uploads.next)
+    return Page([describe_import(vault, caller, upload) for upload in uploads.items], uploads.next)
 
 
 def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
@@ -86,7 +86,7 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
         ],
         answers=choices.get("answers", {}),
         fields=with_name_parts(upload.fields),
-        key_fields=[each for each in KEY_COLUMNS if each in with_name_parts(upload.fields)],
+        key_fields=[field for field in KEY_COLUMNS if field in with_name_parts(upload.fields)],
         repeatable_fields=list(REPEATABLE),
         notes=table["notes"],
     )
@@ -121,14 +121,14 @@ def list_findings(
     headers = {field: header for header, field in reversed([*chosen_columns(details).items()])}
     is_whole = upload.status in ("previewed", "applying", "applied")
     totals = [
-        each for each in details.get("findings", {}).values() if is_whole and each["rows"] > 0
+        total for total in details.get("findings", {}).values() if is_whole and total["rows"] > 0
     ]
     causes = list(TEXTS["import"])
-    totals.sort(key=lambda each: causes.index(each["first"]["cause"]))
+    totals.sort(key=lambda total: causes.index(total["first"]["cause"]))
     planned = {code: unit["name"] for code, unit in details.get("new_units", {}).items()}
     findings = [
-        describe_finding(vault, tree, each, headers, planned, upload.rows, language)
-        for each in totals
+        describe_finding(vault, tree, total, headers, planned, upload.rows, language)
+        for total in totals
     ]
     return schemas.ImportFindingsResponse(findings=findings)
 
@@ -157,10 +157,10 @@ def list_rows(
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],
                 roles=[
-                    each.detail
-                    for each in findings
-                    if each.cause in ROLE_QUESTIONS
-                    and (id_of(vault, each.key) == query.finding or each.answer != SKIP)
+                    finding.detail
+                    for finding in findings
+                    if finding.cause in ROLE_QUESTIONS
+                    and (id_of(vault, finding.key) == query.finding or finding.answer != SKIP)
                 ],
                 problem=content["problem"],
                 advice=_advice(content, query.language),
@@ -170,8 +170,10 @@ def list_rows(
 
 
 def _advice(content: RowContent, language: str) -> str | None:
-    rejections = (each for each in findings_of(content) if not each.field and not each.choices)
-    return next((explain(each, language) for each in rejections), None)
+    rejections = (
+        finding for finding in findings_of(content) if not finding.field and not finding.choices
+    )
+    return next((explain(rejection, language) for rejection in rejections), None)
 
 
 def rejected_lines(

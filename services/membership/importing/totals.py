@@ -66,17 +66,18 @@ def add_row(
     for finding in findings:
         key, detail = finding.key, finding.detail[:MAX_DETAIL_CHARACTERS]
         if key not in totals:
-            unknown = sum(each.startswith("unknown_unit") for each in totals)
+            unknown = sum(counted_key.startswith("unknown_unit") for counted_key in totals)
             if finding.cause == "unknown_unit" and unknown >= MAX_UNKNOWN_UNITS:
                 continue
             if (
                 finding.is_open
-                and sum(each["first"]["is_open"] for each in totals.values()) >= MAX_OPEN_QUESTIONS
+                and sum(other_total["first"]["is_open"] for other_total in totals.values())
+                >= MAX_OPEN_QUESTIONS
             ):
                 continue
             totals[key] = Total(first=vars(finding) | {"detail": ""}, rows=0, details={})
             if person and finding.choices:
-                names = (person.get(each) for each in ("name", "member_number", "email"))
+                names = (person.get(field) for field in ("name", "member_number", "email"))
                 totals[key]["example"] = next(filter(None, names), "?"), detail
         total = totals[key]
         total["first"]["is_open"] |= finding.is_open
@@ -143,11 +144,11 @@ def describe_finding(
         is_wrong_column=is_most and finding.cause in WRONG_COLUMN,
         choices=[
             schemas.ImportChoice(
-                value=each,
-                label=_label(tree, texts, planned.get(each, each), language),
-                consequence=_consequence(texts, total, each, language),
+                value=choice,
+                label=_label(tree, texts, planned.get(choice, choice), language),
+                consequence=_consequence(texts, total, choice, language),
             )
-            for each in finding.choices
+            for choice in finding.choices
         ],
         answer=finding.answer,
         is_open=finding.is_open,

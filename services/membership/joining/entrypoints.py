@@ -358,11 +358,16 @@ class JoiningEntrypoints(EntrypointsBase):
         """List the applications that await a decision in a unit and its sub-units, oldest first."""
         view = self.member_view(session, headers.purpose)
         response = list_waiting(session, tree, view.vault, query)
-        view.log([each.id for each in response.items], "list")
+        view.log([application.id for application in response.items], "list")
         if purpose := headers.purpose:
-            applicants = [each.applicant for each in response.items if each.applicant]
+            applicants = [
+                application.applicant for application in response.items if application.applicant
+            ]
             ids = {
-                one.member_id for each in applicants for one in (each.known, *each.likely) if one
+                one.member_id
+                for applicant in applicants
+                for one in (applicant.known, *applicant.likely)
+                if one
             }
             log_comparison(
                 session,

@@ -251,7 +251,9 @@ def _prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest)
     prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
     if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
         return None
-    return next((each for each in prospects if request.email or each.email_index is None), None)
+    return next(
+        (prospect for prospect in prospects if request.email or prospect.email_index is None), None
+    )
 
 
 def _usable_phone(session: Session, vault: Vault, request: InterestRequest) -> str | None:
@@ -317,7 +319,11 @@ def _prospect_id(request: InterestRequest) -> UUID:
 
 def _sign_up(session: Session, stored: InterestToken, earlier: list[InterestToken]) -> None:
     """Publish the form's sign-up. A repeated sign-up keeps the id that it got the first time."""
-    ids = {(each.activity_id, each.series): each.signup_id for each in earlier if each.signup_id}
+    ids = {
+        (earlier_request.activity_id, earlier_request.series): earlier_request.signup_id
+        for earlier_request in earlier
+        if earlier_request.signup_id
+    }
     stored.signup_id = ids.get((stored.activity_id, stored.series)) or new_id()
     activity_id, series = not_none(stored.activity_id), stored.series or None
     event = from_attributes(ProspectSignedUp, stored, activity_id=activity_id, series=series)
@@ -360,15 +366,23 @@ def confirm_subscription(
     """
     notice_version = resolve_version(session, request.notice_version)
     prospect = lock_invited(session, vault, request.subscription_token, "subscription")
-    asking = [each for each in requests_of(session, [prospect.id]) if each.wants_mail]
+    asking = [
+        stored_request
+        for stored_request in requests_of(session, [prospect.id])
+        if stored_request.wants_mail
+    ]
     if not asking:
         raise NotFound("The request for mailings was withdrawn. Send `POST /interest` again.")
     is_fresh = all(
-        not each.confirmed_at and each.sent_at > clock.now() - LIFETIME for each in asking
+        not mail_request.confirmed_at and mail_request.sent_at > clock.now() - LIFETIME
+        for mail_request in asking
     )
-    for each in asking:
-        if each.confirmed_at is None:
-            each.confirmed_at, each.confirmed_notice_version = clock.now(), notice_version
+    for mail_request in asking:
+        if mail_request.confirmed_at is None:
+            mail_request.confirmed_at, mail_request.confirmed_notice_version = (
+                clock.now(),
+                notice_version,
+            )
     person = vault.decrypt(prospect.personal or b"")
     return create_proof(vault, person["name"] or "", person["email"] or "") if is_fresh else None
 
@@ -425,15 +439,17 @@ def _delete_requests(
     deleted: list[InterestToken],
 ) -> None:
     """Delete some form requests. An unconfirmed prospect is erased with their last request."""
-    remaining = [each for each in requests if each not in deleted]
+    remaining = [request for request in requests if request not in deleted]
     if not remaining and not prospect.confirmed:
         unit = prospect.counted_in or prospect.unit
         event = from_attributes(ProspectWithdrawn, prospect, prospect_id=prospect.id, unit=unit)
         outbox.append(session, event)
         withdraw_prospect(session, prospect.id)
         return
-    kept_signups = {each.signup_id for each in remaining}
-    for request in {each.signup_id: each for each in deleted}.values():
+    kept_signups = {request.signup_id for request in remaining}
+    for request in {
+        deleted_request.signup_id: deleted_request for deleted_request in deleted
+    }.values():
         if request.activity_id and request.signup_id and request.signup_id not in kept_signups:
             outbox.append(session, from_attributes(ProspectSignupWithdrawn, request))
     for request in deleted:
@@ -443,9 +459,11 @@ def _delete_requests(
 
 def _update_from_requests(prospect: Prospect, requests: list[InterestToken]) -> None:
     """Update a prospect from their public form requests, which must be sorted oldest first."""
-    prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
-    prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
-    prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
+    prospect.wish = max((request.wish for request in requests), key=WISHES.index, default=None)
+    prospect.conversation_id = next(
+        filter(None, (request.conversation_id for request in requests)), None
+    )
+    prospect.activity_id = next(filter(None, (request.activity_id for request in requests)), None)
     if not requests:
         return
     consent_at = requests[-1].sent_at
@@ -501,12 +519,12 @@ def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, li
     A repeated wish is listed once, with its latest date. A wish to join the party is listed first.
     """
     latest = {
-        (each.prospect_id, each.wish, each.activity_id): clock.day_of(each.sent_at)
-        for each in requests_of(session, prospect_ids)
+        (request.prospect_id, request.wish, request.activity_id): clock.day_of(request.sent_at)
+        for request in requests_of(session, prospect_ids)
     }
     wishes: dict[UUID, list[Wish]] = {prospect_id: [] for prospect_id in prospect_ids}
     for (prospect_id, wish, activity_id), sent_on in latest.items():
         wishes[prospect_id].append(Wish(wish=wish, activity_id=activity_id, sent_on=sent_on))
     for of_prospect in wishes.values():
-        of_prospect.sort(key=lambda each: -WISHES.index(each.wish))
+        of_prospect.sort(key=lambda listed_wish: -WISHES.index(listed_wish.wish))
     return wishes

@@ -49,9 +49,11 @@ def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
 def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
     """Return the id of the current member whose recruiting link has the token `via`, or None."""
     # Links from before a key rotation are accepted, because a forged link reveals nothing.
-    for each in (vault, *vault.earlier()):
+    for candidate_vault in (vault, *vault.earlier()):
         with suppress(InvalidUnwrap, ValueError):
-            member_id = UUID(bytes=aes_key_unwrap(_secret(each), bytes.fromhex(via or "")))
+            member_id = UUID(
+                bytes=aes_key_unwrap(_secret(candidate_vault), bytes.fromhex(via or ""))
+            )
             member = _after_merges(session, member_id)
             return str(member.id) if member and member.status == "member" else None
     return None

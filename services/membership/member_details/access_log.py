@@ -114,7 +114,7 @@ def log_access(
     if is_counted := shows_details and not who.startswith("service:"):
         common["counted_on"] = clock.day_of(now)
         session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
-    insert_all(session, Access, [{"member_id": each, **common} for each in members])
+    insert_all(session, Access, [{"member_id": member_id, **common} for member_id in members])
     person = context.current().person
     if is_counted and person and person.roles and is_over_limit(session, who, clock.day_of(now)):
         person.require_recent_auth()

@@ -140,9 +140,15 @@ def record(
     actor["who_unit"] = who_unit or actor["who_unit"]
     session.add_all(
         AuditEntry(
-            id=new_id(), at=clock.now(), kind=kind, unit=unit, member_id=each, role=role, **actor
+            id=new_id(),
+            at=clock.now(),
+            kind=kind,
+            unit=unit,
+            member_id=member_id,
+            role=role,
+            **actor,
         )
-        for each in member_ids
+        for member_id in member_ids
     )
 
 
@@ -150,9 +156,9 @@ def record_roles(
     session: Session, kind: str, *held_roles: Held, who_unit: str | None = None
 ) -> None:
     """Add an audit entry for each given role, skipping roles that grant no permissions."""
-    for each in held_roles:
-        if each.role in OFFICER_ROLES:
-            record(session, kind, each.unit, [each.member_id], each.role, who_unit)
+    for held_role in held_roles:
+        if held_role.role in OFFICER_ROLES:
+            record(session, kind, held_role.unit, [held_role.member_id], held_role.role, who_unit)
 
 
 def record_invitation(session: Session, event: Event[InvitationData]) -> None:
@@ -192,14 +198,14 @@ def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
     )
     return [
         {
-            "at": each.at,
-            "kind": each.kind,
-            "unit": each.unit,
-            "role": each.role,
-            "is_by_member": each.actor_id == member_id,
-            "is_about_member": each.member_id == member_id,
+            "at": entry.at,
+            "kind": entry.kind,
+            "unit": entry.unit,
+            "role": entry.role,
+            "is_by_member": entry.actor_id == member_id,
+            "is_about_member": entry.member_id == member_id,
         }
-        for each in session.scalars(query.order_by(AuditEntry.at, AuditEntry.id))
+        for entry in session.scalars(query.order_by(AuditEntry.at, AuditEntry.id))
     ]
 
 
@@ -240,5 +246,5 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
 
 def erase_from_changes(session: Session, person_ids: Iterable[UUID]) -> None:
     """Remove from the change log whom these changes concerned. Who made them stays."""
-    is_theirs = ChangeEntry.record.in_([str(each) for each in person_ids])
+    is_theirs = ChangeEntry.record.in_([str(person_id) for person_id in person_ids])
     session.execute(update(ChangeEntry).where(is_theirs).values(record=None))

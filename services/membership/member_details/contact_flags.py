@@ -113,15 +113,15 @@ def record_opt_outs(
         return
     recorded_at = at or clock.now()
     events = [
-        OptOutRecorded(member_id=each, channel=channel, recorded_at=recorded_at)
-        for each, channel in opt_outs
+        OptOutRecorded(member_id=member_id, channel=channel, recorded_at=recorded_at)
+        for member_id, channel in opt_outs
     ]
-    with announce_opt_outs(session, {each.member_id for each in events}):
-        upsert_all(session, OptOut, [dict(vars(each)) for each in events], "recorded_at")
+    with announce_opt_outs(session, {event.member_id for event in events}):
+        upsert_all(session, OptOut, [dict(vars(event)) for event in events], "recorded_at")
     # The version stays as it is, so that the mail service's next event replaces this row.
     calls = [
-        {"person_id": each, "do_not_call": True, "version": 0}
-        for each, channel in opt_outs
+        {"person_id": member_id, "do_not_call": True, "version": 0}
+        for member_id, channel in opt_outs
         if channel == "calls"
     ]
     upsert_all(session, CallChoice, calls, "do_not_call")
@@ -134,7 +134,7 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
     member.check_no_code_name()
     channels = [channel for channel, is_declined in vars(request).items() if is_declined]
     if context.current().is_connection:
-        channels = ["mailings" if each == "mail" else each for each in channels]
+        channels = ["mailings" if channel == "mail" else channel for channel in channels]
     record_opt_outs(session, [(member.id, channel) for channel in channels])
 
 
@@ -144,7 +144,10 @@ def mail_opt_out_times(
     """Return when each member's latest opt-out from all mail, or from `choice`, was recorded."""
     query = select(OptOut).where(OptOut.member_id.in_(member_ids)).order_by(OptOut.recorded_at)
     query = query.where(OptOut.channel.in_(("mail", choice or "mail")))
-    return {each.member_id: each.recorded_at for each in session.scalars(query)}
+    return {
+        stored_opt_out.member_id: stored_opt_out.recorded_at
+        for stored_opt_out in session.scalars(query)
+    }
 
 
 def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
@@ -174,7 +177,7 @@ def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, 
     if context.current().person is not None:
         return dict.fromkeys(person_ids, UNSET)
     opted_out = find_opted_out(session, person_ids)
-    return {each: each in opted_out for each in person_ids}
+    return {person_id: person_id in opted_out for person_id in person_ids}
 
 
 def has_bounced(
@@ -250,11 +253,11 @@ def export_flags(session: Session, _vault: object, member_id: UUID) -> list[Mapp
     """Export a member's bounced e-mail addresses, opt-outs, and whether they want calls."""
     bounces = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id == member_id))
     rows: list[Mapping[str, object]] = [
-        {"kind": "bounced_address", "removed_at": each.removed_at} for each in bounces
+        {"kind": "bounced_address", "removed_at": bounce.removed_at} for bounce in bounces
     ]
     rows += (
-        {"kind": f"opt_out_{each.channel}", "at": each.recorded_at}
-        for each in session.scalars(select(OptOut).filter_by(member_id=member_id))
+        {"kind": f"opt_out_{stored_opt_out.channel}", "at": stored_opt_out.recorded_at}
+        for stored_opt_out in session.scalars(select(OptOut).filter_by(member_id=member_id))
     )
     if choice := session.get(CallChoice, member_id):
         rows.append({"kind": "call_choice", "do_not_call": choice.do_not_call})

@@ -148,15 +148,15 @@ def _is_normal_domain(text: str) -> bool:
 def typed_words(text: str) -> set[str]:
     """Split text into words for searching, ignoring case, accents and punctuation."""
     decomposed = unicodedata.normalize("NFKD", fold_name(text))
-    letters = "".join(each for each in decomposed if not unicodedata.combining(each))
+    letters = "".join(character for character in decomposed if not unicodedata.combining(character))
     return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
 
 
 def words_of_name(name: str) -> set[str]:
     """Return the words of a stored name in every spelling that should match it."""
-    spellings = {fold_name(each) for each in {name, name.translate(JOINERS)}}
-    others = {each.translate(OTHER_SPELLING) for each in spellings}
-    return {word for each in spellings | others for word in typed_words(each)}
+    spellings = {fold_name(variant) for variant in {name, name.translate(JOINERS)}}
+    others = {spelling.translate(OTHER_SPELLING) for spelling in spellings}
+    return {word for spelling in spellings | others for word in typed_words(spelling)}
 
 
 def matches_name(name: str, typed: Collection[str]) -> bool:

@@ -125,7 +125,9 @@ class Matches:
         ]
         if conditions:
             query = select(Member).where(or_(*conditions)).options(*map(undefer, columns))
-            for member in sorted(session.scalars(query), key=lambda each: each.id):
+            for member in sorted(
+                session.scalars(query), key=lambda stored_member: stored_member.id
+            ):
                 self.add(member)
 
     def __bool__(self) -> bool:

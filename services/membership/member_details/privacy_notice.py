@@ -134,7 +134,10 @@ def publish_notice(session: Session, edited: Mapping[str, str] | None = None) ->
 
 def _with_draft(edited: Mapping[str, str]) -> dict[str, str]:
     """Return the wording in each of the programme's languages, which can change after an edit."""
-    return {each: edited.get(each, draft) for each, draft in PROGRAMME.privacy_notice.items()}
+    return {
+        language: edited.get(language, draft)
+        for language, draft in PROGRAMME.privacy_notice.items()
+    }
 
 
 def _fill_in(text: str, language: str) -> str:

@@ -77,7 +77,7 @@ def list_in_union(
     limit = query.limit
     while True:
         page = read(query)
-        personal = (vault.decrypt(encrypted(each) or b"") for each in page.items)
+        personal = (vault.decrypt(encrypted(item) or b"") for item in page.items)
         hits = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
         if len(hits) > limit:
             # Re-read with a lower limit, so that the cursor points after the last item returned.

@@ -157,7 +157,7 @@ class MemberView:
             for member in self.session.execute(query.where(Member.id.in_(member_ids))):
                 if can_access(member.unit):
                     contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
-            self.log([each for each, contact in contacts.items() if contact], "list")
+            self.log([member_id for member_id, contact in contacts.items() if contact], "list")
         return contacts
 
     def opt_outs(self, ids: Collection[UUID]) -> Mapping[UUID, bool]:
@@ -169,7 +169,9 @@ class MemberView:
     ) -> Mapping[UUID, str | None]:
         """Return the members' names by id, and log the access. A hidden name is UNSET."""
         contacts = self.contacts(member_ids, can_access)
-        return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
+        return {
+            member_id: contact.name if contact else UNSET for member_id, contact in contacts.items()
+        }
 
     def log(self, ids: Collection[UUID], what: str) -> None:
         """Add to these members' access logs, if the request has an `X-Purpose` header."""
@@ -200,7 +202,7 @@ class Names:
 
     def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
         self._vault = vault
-        self._members = _remaining_members(session, {each for each in ids if each})
+        self._members = _remaining_members(session, {member_id for member_id in ids if member_id})
         kept = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
         self._kept: dict[UUID | None, bytes] = dict(session.execute(kept).all())
 
@@ -242,6 +244,9 @@ def _remaining_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Me
         return {}
     members = session.scalars(select(Member).where(Member.id.in_(ids))).all()
     targets = _remaining_members(
-        session, {each.merged_into for each in members if each.merged_into}
+        session, {member.merged_into for member in members if member.merged_into}
     )
-    return {each.id: targets[each.merged_into] if each.merged_into else each for each in members}
+    return {
+        member.id: targets[member.merged_into] if member.merged_into else member
+        for member in members
+    }

@@ -77,7 +77,9 @@ def is_word(text: str) -> bool:
     underscores or spaces. It must be in Unicode NFC, so that equal words compare equal.
     """
     plain = text == text.strip("-_ ") and text == text.lower()
-    letters = (each in "-_ " or unicodedata.category(each)[0] in "LMN" for each in text)
+    letters = (
+        character in "-_ " or unicodedata.category(character)[0] in "LMN" for character in text
+    )
     return plain and text != "" and unicodedata.is_normalized("NFC", text) and all(letters)
 
 
@@ -145,7 +147,7 @@ def list_words(session: Session, query: VocabularyQuery) -> Page[VocabularyWord]
 
 
 def _all_words(session: Session) -> dict[tuple[str, str], VocabularyWord]:
-    words = {(str(each.kind), each.word): each for each in session.scalars(select(VocabularyWord))}
+    words = {(str(word.kind), word.word): word for word in session.scalars(select(VocabularyWord))}
     for (kind, word), label in PROGRAMME_LABELS.items():
         words[kind, word] = VocabularyWord(kind=WordKind(kind), word=word, label=label)
     return words

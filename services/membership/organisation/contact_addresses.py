@@ -67,11 +67,11 @@ def find_contact_address(
 
 def describe_contacts(session: Session, tree: Tree, vault: Vault, unit: str) -> str:
     """Name the unit's branch and the unit above it, each on a line with any contact address."""
-    path = [tree.check_known(each) for each in tree.path(unit)]
+    path = [tree.check_known(unit_code) for unit_code in tree.path(unit)]
     lines = []
-    for each in [node for node in path if node.kind not in ("association", "club")][:2]:
-        contact = find_contact_address(session, tree, vault, each.code)
-        lines.append(f"{contact.unit_name}: {contact.email}" if contact.email else each.name)
+    for path_unit in [node for node in path if node.kind not in ("association", "club")][:2]:
+        contact = find_contact_address(session, tree, vault, path_unit.code)
+        lines.append(f"{contact.unit_name}: {contact.email}" if contact.email else path_unit.name)
     return "\n".join(dict.fromkeys(lines))
 
 
@@ -79,9 +79,15 @@ def add_reply_addresses(
     session: Session, tree: Tree, vault: Vault, response: RecipientsResponse, unit: str | None
 ) -> RecipientsResponse:
     """Set each recipient's Reply-To to the e-mail address of `unit`, or else of their own unit."""
-    units = {unit or each.unit for each in response.recipients}
-    emails = {each: find_contact_address(session, tree, vault, each).email for each in units}
-    recipients = [replace(each, reply_to=emails[unit or each.unit]) for each in response.recipients]
+    units = {unit or recipient.unit for recipient in response.recipients}
+    emails = {
+        unit_code: find_contact_address(session, tree, vault, unit_code).email
+        for unit_code in units
+    }
+    recipients = [
+        replace(recipient, reply_to=emails[unit or recipient.unit])
+        for recipient in response.recipients
+    ]
     return replace(response, recipients=recipients)
 
 

@@ -44,10 +44,12 @@ def find_harassment_contacts(
 ) -> HarassmentContacts:
     """Return whom a unit's members can contact, with the nearest board's address first."""
     stored = session.get(HarassmentText, 1)
-    addresses = [find_contact_address(session, tree, vault, each) for each in tree.path(unit)]
+    addresses = [
+        find_contact_address(session, tree, vault, unit_code) for unit_code in tree.path(unit)
+    ]
     return HarassmentContacts(
         text=stored.text if stored else None,
-        addresses=[each for each in dict.fromkeys(addresses) if each.email],
+        addresses=[address for address in dict.fromkeys(addresses) if address.email],
     )
 
 

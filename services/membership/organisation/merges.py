@@ -92,7 +92,11 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
         _transfer(session, tree, part, into, today)
     for holder in holders:
         held = lock_open_roles(session, holder.id)
-        end_roles(session, [each for each in held if not tree.within(into, each.unit)], today)
+        end_roles(
+            session,
+            [held_role for held_role in held if not tree.within(into, held_role.unit)],
+            today,
+        )
     mentorships = select(Mentorship).filter_by(unit=unit.code, ended_on=None)
     locked = mentorships.order_by(Mentorship.id).with_for_update()
     end_mentorships(session, session.scalars(locked).all(), today)

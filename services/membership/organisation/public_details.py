@@ -43,11 +43,11 @@ def collect_details(
         fee_text=rule.fee_text,
         payment_url=rule.payment_url,
         notice_version=current_version(session),
-        petitions=[_as_public(each) for each in petitions],
+        petitions=[_as_public(listed_petition) for listed_petition in petitions],
     )
 
 
 def _as_public(petition: PetitionResponse) -> PublicPetition:
-    updates = [from_attributes(PublicUpdate, each) for each in petition.updates]
+    updates = [from_attributes(PublicUpdate, update) for update in petition.updates]
     count = petition.online + petition.paper
     return from_attributes(PublicPetition, petition, count=count, updates=updates)

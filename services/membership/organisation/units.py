@@ -242,9 +242,9 @@ def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day:
     """Store and publish new units. The tree must be locked."""
     for part in in_chunks(new, UNITS_PER_PART):
         units = []
-        for each in part:
-            values = {name: getattr(each, name) for name in UNIT_FIELDS}
-            units.append(Unit(code=each.code, **values, open=True, version=1, valid_from=day))
+        for new_unit in part:
+            values = {name: getattr(new_unit, name) for name in UNIT_FIELDS}
+            units.append(Unit(code=new_unit.code, **values, open=True, version=1, valid_from=day))
         session.add_all(units)
         session.flush()
         store_versions(session, units)
@@ -298,10 +298,10 @@ def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list
     Moves with later dates are preserved. The list is empty if the unit already had that parent on
     that date.
     """
-    earlier = [each for each in history if each.valid_from <= on] or [history[0]]
+    earlier = [version for version in history if version.valid_from <= on] or [history[0]]
     if earlier[-1].parent == parent:
         return []
-    later = [each for each in history if each.valid_from > on]
+    later = [version for version in history if version.valid_from > on]
     if later and later[0].parent == parent:
         # The next recorded move goes to the same parent, so this earlier move replaces it.
         later = later[1:]

@@ -131,7 +131,7 @@ def _store_sample(session: Session, draw: Draw, members: MembersByDistrict) -> N
         drawn += (SampledMember(member_id=member_id, **common) for member_id in ids)
     for part in in_chunks(drawn, MEMBERS_PER_PART):
         insert_ignore(session, SampledMember, part, "member_id")
-    for unit, count in Counter(each.unit for each in drawn).items():
+    for unit, count in Counter(sampled_member.unit for sampled_member in drawn).items():
         tally = session.get(Tally, (draw.wave_id, unit))
         if tally is None:
             tally = Tally(wave_id=draw.wave_id, unit=unit, invited=0, answered=0, answers=[])

@@ -83,8 +83,8 @@ def find_readers(session: Session, vault: Vault, typed: str) -> dict[str, Reader
         if has_name or member_id in with_email or typed in (who, str(member_id)):
             matching.add(str(member_id))
     # An e-mail address also finds somebody who has read nothing, or nothing as an officer.
-    others = {str(each): Reader({str(each)}) for each in with_email}
-    return {each: readers[each] for each in sorted(matching)} or others
+    others = {str(owner_id): Reader({str(owner_id)}) for owner_id in with_email}
+    return {reader_id: readers[reader_id] for reader_id in sorted(matching)} or others
 
 
 def find_readings(

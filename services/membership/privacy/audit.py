@@ -109,11 +109,14 @@ def list_audit(
     """Return a page of the audit log, merged with the services' `changes` for the same query."""
     statement = select(AuditEntry).where(is_within(AuditEntry.unit, tree, query.unit))
     entries = page(session, statement, (AuditEntry.at, AuditEntry.id), query)
-    ids = [one for each in entries.items for one in (each.actor_id, each.member_id)]
+    ids = [one for entry in entries.items for one in (entry.actor_id, entry.member_id)]
     is_named, can_access = CONTACTS_SCOPE in caller.scopes, partial(caller.can_access, tree)
     names = Names(session, vault, ids if is_named else ())
-    own = Page([_describe(each, names, tree, caller) for each in entries.items], entries.next)
-    pages = [describe_changes(session, vault, tree, each, can_access, is_named) for each in changes]
+    own = Page([_describe(entry, names, tree, caller) for entry in entries.items], entries.next)
+    pages = [
+        describe_changes(session, vault, tree, service_changes, can_access, is_named)
+        for service_changes in changes
+    ]
     return merge_pages([own, *pages], CHANGE_ORDER, query)
 
 
@@ -126,12 +129,16 @@ def describe_changes(
     is_named: bool = True,
 ) -> Page[AuditResponse]:
     """Describe changes, but identify nobody with a code name, or outside the reader's units."""
-    entries = [ChangeEntry(**vars(each)) for each in changes.items]
-    ids = {each.id: UUID(each.record) for each in entries if HEX_ID.match(each.record or "")}
+    entries = [ChangeEntry(**vars(change)) for change in changes.items]
+    ids = {entry.id: UUID(entry.record) for entry in entries if HEX_ID.match(entry.record or "")}
     members = Names(session, vault, ids.values())
-    actors = Names(session, vault, (each.actor_id for each in entries if is_named))
+    actors = Names(session, vault, (entry.actor_id for entry in entries if is_named))
     ordinary = select(Member.id).where(Member.id.in_(ids.values()), ~Member.has_code_name)
-    reached = {each for each in session.scalars(ordinary) if can_access(members.unit_of(each))}
+    reached = {
+        member_id
+        for member_id in session.scalars(ordinary)
+        if can_access(members.unit_of(member_id))
+    }
     items = []
     for entry in entries:
         name, unit = members.of(ids.get(entry.id)), tree.get(entry.unit)
@@ -153,14 +160,16 @@ def describe_changes(
 
 def name_changed_members(view: MemberView, entries: Sequence[AuditResponse]) -> list[AuditResponse]:
     """Add the members' names to the changes, and log that, if the caller gave a purpose."""
-    ids = {each.id: each.member_id for each in entries if each.kind == "change" and each.member_id}
+    ids = {
+        entry.id: entry.member_id for entry in entries if entry.kind == "change" and entry.member_id
+    }
     if view.vault is None:
         return list(entries)
     view.log(set(ids.values()), "list")
     names = Names(view.session, view.vault, ids.values())
     return [
-        replace(each, member_name=names.of(ids[each.id])) if each.id in ids else each
-        for each in entries
+        replace(entry, member_name=names.of(ids[entry.id])) if entry.id in ids else entry
+        for entry in entries
     ]
 
 
@@ -184,12 +193,12 @@ def check_readings(session: Session, tree: Tree) -> bool:
     """Report anybody who read too many people's details in a day. Returns whether work remains."""
     query = select(UncheckedReading).order_by(UncheckedReading.id).limit(BATCH_SIZE)
     unchecked = take_batch(session, query.with_for_update(skip_locked=True), UncheckedReading.who)
-    for day, who in sorted({(each.day, each.who) for each in unchecked}):
+    for day, who in sorted({(reading.day, reading.who) for reading in unchecked}):
         entry_id = uuid5(NAMESPACE_OID, f"reading/{day}/{who}")
         readings = select(Access).where(Access.counted_on == day, Access.who == who)
         if session.get(AuditEntry, entry_id) is None and is_over_limit(session, who, day):
             _report(session, tree, entry_id, day, readings)
-    ids = [each.id for each in unchecked]
+    ids = [reading.id for reading in unchecked]
     session.execute(delete(UncheckedReading).where(UncheckedReading.id.in_(ids)))
     return len(ids) == BATCH_SIZE
 

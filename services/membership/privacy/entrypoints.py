@@ -351,7 +351,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, vault: Vault, query: ChangeLogQuery
     ) -> Page[AuditResponse]:
         """List who changed the membership of the member who has signed in, newest first."""
-        is_own = ChangeEntry.record.in_([str(each) for each in _own_ids(session)])
+        is_own = ChangeEntry.record.in_([str(own_id) for own_id in _own_ids(session)])
         return describe_changes(session, vault, tree, list_changes(session, is_own, query))
 
     @event_handler("access", "invitation_issued")
@@ -402,9 +402,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         self, tree: Tree, entries: list[HistoryEntry], ids: list[UUID]
     ) -> HistoryResponse:
         replies = self.rpc.ask_each(GET_HISTORY, PersonRequest(ids=ids))
-        entries = [*entries, *(each for reply in replies.values() for each in reply.entries)]
+        entries = [*entries, *(entry for reply in replies.values() for entry in reply.entries)]
         shown = [
-            each for each in entries if not each.unit or self.caller.can_access(tree, each.unit)
+            entry for entry in entries if not entry.unit or self.caller.can_access(tree, entry.unit)
         ]
         return HistoryResponse(
             entries=sorted(shown, key=lambda entry: first_day(entry.on))[::-1],

@@ -158,27 +158,32 @@ def erase_records(
     have the member's details. They may be recent or somebody else's, and expire by themselves.
     """
     members = [
-        get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member.id)
+        get_row(session, Member, member_id, lock=True)
+        for member_id in merged_ids_of(session, member.id)
     ]
     # A merged duplicate has no personal data, but the digest of its registration request must still
     # be erased.
-    not_erased = [each for each in members if each.personal or each.digest]
+    not_erased = [
+        member_record for member_record in members if member_record.personal or member_record.digest
+    ]
     keep_erased_indexes(session, member, not_erased)
-    for each in not_erased:
+    for member_record in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
         if not is_automatic:
-            delete_same_person(session, each.id, can_access)
-            erase_applications(session, vault, each)
-            erase_signatures(session, vault, each)
-            erase_unmatched_nominations(session, vault, each)
-            erase_files(session, each)
-        erase_contact_addresses(session, each, can_access)
-        erase_import_rows(session, each)
-        _erase(session, each)
-    outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
+            delete_same_person(session, member_record.id, can_access)
+            erase_applications(session, vault, member_record)
+            erase_signatures(session, vault, member_record)
+            erase_unmatched_nominations(session, vault, member_record)
+            erase_files(session, member_record)
+        erase_contact_addresses(session, member_record, can_access)
+        erase_import_rows(session, member_record)
+        _erase(session, member_record)
+    outbox.append(
+        session, *(MemberErased(member_id=member_record.id) for member_record in not_erased)
+    )
     if not_erased:
         # Pseudonymising changes the duplicates' unit, and must announce no more than an erasure.
-        note_changed(session, Member, (each.id for each in members))
+        note_changed(session, Member, (member_record.id for member_record in members))
     return bool(not_erased)
 
 

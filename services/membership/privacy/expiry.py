@@ -66,7 +66,9 @@ def _applicants(session: Session, vault: Vault, members: Select[Member]) -> list
     """Return the ids of the `members` whose own application waits, and not only a relative's."""
     waiting = select(Application.email_index).where(Application.status == "waiting")
     sharing = session.scalars(members.where(Member.email_index.in_(waiting))).all()
-    return [each.id for each in sharing if session.scalar(waiting.where(has_sender(vault, each)))]
+    return [
+        member.id for member in sharing if session.scalar(waiting.where(has_sender(vault, member)))
+    ]
 
 
 def _erase_as_officer(

@@ -161,21 +161,21 @@ def export_member(
     Without `is_own` (the member's own request), confidential rows such as nominations are omitted.
     """
     ids = merged_ids_of(session, member_id)
-    members = [_member_fields(vault, get_row(session, Member, each)) for each in ids]
+    members = [_member_fields(vault, get_row(session, Member, record_id)) for record_id in ids]
     rows = {
-        name: [row for each in ids for row in export_rows(session, vault, each)]
+        name: [row for record_id in ids for row in export_rows(session, vault, record_id)]
         for name, export_rows in EXPORTS.items()
     }
-    records = [get_row(session, Member, each) for each in ids]
+    records = [get_row(session, Member, record_id) for record_id in ids]
     for name, export in FORMS.items():
         rows[name] = [
-            row for each in records for row in export(session, vault, each, is_own=is_own)
+            row for record in records for row in export(session, vault, record, is_own=is_own)
         ]
     as_prospect = without_members(session, prospect_ids_of(session, ids))
     for name, earlier in _flags_and_log(session, vault, as_prospect).items():
         rows[name] = [*earlier, *rows[name]]
     if not is_own:
-        readings = [each for each in rows["access_log"] if is_by_officer(each)]
+        readings = [access for access in rows["access_log"] if is_by_officer(access)]
         rows = by_day({**rows, "access_log": readings, "address_requests": [], "nominations": []})
     request = PersonRequest(ids=[*ids, *as_prospect], is_own=is_own)
     references = read_sections(session, SECTIONS, request)
@@ -197,7 +197,7 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
 
 def _flags_and_log(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[str, Rows]:
     return {
-        name: [row for each in ids for row in EXPORTS[name](session, vault, each)]
+        name: [row for member_id in ids for row in EXPORTS[name](session, vault, member_id)]
         for name in ("contact_flags", "access_log")
     }
 
@@ -210,11 +210,11 @@ def unit_names(tree: Tree, export: object) -> dict[str, str]:
 
 def _unit_codes(value: object, name: str = "") -> Iterator[str]:
     if isinstance(value, Mapping):
-        for key, each in value.items():
-            yield from _unit_codes(each, key)
+        for key, child in value.items():
+            yield from _unit_codes(child, key)
     elif isinstance(value, list):
-        for each in value:
-            yield from _unit_codes(each)
+        for child in value:
+            yield from _unit_codes(child)
     elif isinstance(value, str) and name.endswith("unit"):
         yield value
 

@@ -28,13 +28,15 @@ class HistoryResponse:
 
 
 def prospect_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
-    for each in session.scalars(select(Prospect).where(Prospect.id.in_(ids)).order_by(Prospect.id)):
-        yield HistoryEntry(on=each.registered_on, kind="registered", unit=each.unit)
-        asks = select(RecruitmentContact).filter_by(prospect_id=each.id, voided=False)
+    for prospect in session.scalars(
+        select(Prospect).where(Prospect.id.in_(ids)).order_by(Prospect.id)
+    ):
+        yield HistoryEntry(on=prospect.registered_on, kind="registered", unit=prospect.unit)
+        asks = select(RecruitmentContact).filter_by(prospect_id=prospect.id, voided=False)
         for ask in session.scalars(asks.order_by(*ASK_ORDER)):
             yield HistoryEntry(on=ask.asked_on, kind="asked", word=ask.answer, unit=ask.unit)
-        if each.declined_on and each.answer != "declined":
-            yield HistoryEntry(on=each.declined_on, kind="declined", unit=each.unit)
+        if prospect.declined_on and prospect.answer != "declined":
+            yield HistoryEntry(on=prospect.declined_on, kind="declined", unit=prospect.unit)
 
 
 def membership_history(session: Session, tree: Tree, member: Member) -> Iterator[HistoryEntry]:
@@ -66,8 +68,8 @@ def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEnt
     mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
     # A mentorship is undone by ending it on the day that it started.
     is_not_undone = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
-    for each in session.scalars(mentors.where(is_not_undone)):
-        yield HistoryEntry(on=each.started_on, kind="got_mentor", unit=each.unit)
+    for mentorship in session.scalars(mentors.where(is_not_undone)):
+        yield HistoryEntry(on=mentorship.started_on, kind="got_mentor", unit=mentorship.unit)
 
 
 def call_history(session: Session, vault: Vault, ids: Collection[UUID]) -> Iterator[HistoryEntry]:

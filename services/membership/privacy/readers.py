@@ -44,9 +44,10 @@ class AccessResponse:
 def describe_accesses(
     session: Session, vault: Vault, tree: Tree, entries: Sequence[Access]
 ) -> list[AccessResponse]:
-    names = Names(session, vault, (each.actor_id for each in entries))
+    names = Names(session, vault, (entry.actor_id for entry in entries))
     return [
-        from_attributes(AccessResponse, each, reader=names.officer(tree, each)) for each in entries
+        from_attributes(AccessResponse, entry, reader=names.officer(tree, entry))
+        for entry in entries
     ]
 
 
@@ -62,4 +63,4 @@ def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Map
     query = select(Access).where(Access.member_id == member_id, ~Access.is_withheld)
     entries = session.scalars(query.order_by(Access.id)).all()
     described = describe_accesses(session, vault, load_tree(session), entries)
-    return [asdict(each) for each in described]
+    return [asdict(access) for access in described]

@@ -240,8 +240,8 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
     """
     query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
-        AddressChange(id=new_id(), member_id=each, at=clock.now(), cause=UNSHARED)
-        for each in session.scalars(query.where(IS_HOLDER)).all()
+        AddressChange(id=new_id(), member_id=holder_id, at=clock.now(), cause=UNSHARED)
+        for holder_id in session.scalars(query.where(IS_HOLDER)).all()
     )
 
 
@@ -274,7 +274,9 @@ def record_change_without_notice(
     Nothing is recorded if the caller may appoint officers in the whole party.
     """
     if _appoints_in(cause) != ROOT:
-        insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
+        insert_ignore(
+            session, AddressChange, [_new_change(member_id, cause) for member_id in member_ids]
+        )
 
 
 def _new_change(member_id: UUID, cause: Cause | NumberCause | NoNoticeCause) -> AddressChange:
@@ -317,12 +319,12 @@ def export_address_changes(
     query = select(AddressChange).where(AddressChange.member_id == member_id)
     return [
         {
-            "at": each.at,
-            "who": each.who,
-            "cause": each.cause,
-            "former": vault.decrypt_as(FormerAddressData, each.former or b"").get("email"),
+            "at": change.at,
+            "who": change.who,
+            "cause": change.cause,
+            "former": vault.decrypt_as(FormerAddressData, change.former or b"").get("email"),
         }
-        for each in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
+        for change in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
     ]
 
 
@@ -331,8 +333,11 @@ def export_address_requests(
 ) -> list[Mapping[str, object]]:
     query = select(AddressRequest).where(AddressRequest.member_id == member_id)
     return [
-        {"at": each.sent_at, "email": vault.decrypt_as(EmailData, each.wanted or b"").get("email")}
-        for each in session.scalars(query.order_by(AddressRequest.sent_at, AddressRequest.id))
+        {
+            "at": request.sent_at,
+            "email": vault.decrypt_as(EmailData, request.wanted or b"").get("email"),
+        }
+        for request in session.scalars(query.order_by(AddressRequest.sent_at, AddressRequest.id))
     ]
 
 
@@ -355,7 +360,9 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
     query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
     changes = session.scalars(query).all()
-    change = next((each for each in reversed(changes) if each.cause in get_args(Cause)), None)
+    change = next(
+        (candidate for candidate in reversed(changes) if candidate.cause in get_args(Cause)), None
+    )
     since = changes[changes.index(change) :] if change else changes
     subject = (change.who if change else member.registered_by) or ""
     author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
@@ -367,13 +374,17 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     return AddressResponse(
         email=vault.decrypt(member.personal).get("email"),
         is_shared=is_shared(session, member.id),
-        was_shared=any(each.cause == UNSHARED for each in since),
+        was_shared=any(recent_change.cause == UNSHARED for recent_change in since),
         has_bounced=is_flagged(session, member),
         set_in=change.cause if change else "registration",
         set_at=change.at if change else None,
         set_by="system" if author is None else "member" if author.id == member.id else "person",
         set_by_name=name,
-        warnings=_warnings(session, vault, [each for each in changes if each.cause != UNSHARED]),
+        warnings=_warnings(
+            session,
+            vault,
+            [address_change for address_change in changes if address_change.cause != UNSHARED],
+        ),
     )
 
 
@@ -383,11 +394,14 @@ def _warnings(
     """Warn of recent changes by people who may not appoint officers in the caller's unit."""
     own_and_higher_units = load_tree(session).path(context.current().unit or ROOT)
     latest = {
-        (each.cause, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at
-        for each in changes
-        if each.at > clock.now() - WARNING_PERIOD
-        and each.appoints_in not in own_and_higher_units
-        and (each.cause, each.who) != ("edit", str(each.member_id))
+        (
+            change.cause,
+            UUID(change.who) if change.who and HEX_ID.match(change.who) else None,
+        ): change.at
+        for change in changes
+        if change.at > clock.now() - WARNING_PERIOD
+        and change.appoints_in not in own_and_higher_units
+        and (change.cause, change.who) != ("edit", str(change.member_id))
     }
     names = Names(session, vault, (author_id for _, author_id in latest))
     return [

@@ -146,7 +146,7 @@ def _admit(
         joined_on=clock.today(),
         source=source,
         prospect_id=prospects[0].id if prospects else None,
-        interests=[*dict.fromkeys(word for each in prospects for word in each.interests)],
+        interests=[*dict.fromkeys(word for prospect in prospects for word in prospect.interests)],
         **_personal_fields(application, details),
     )
     likely = find_similar_names(session, tree, vault, application, ROOT)
@@ -176,8 +176,10 @@ def _origin(
     if not prospects:
         return "recruiter" if inviter else details["source"], inviter
     # Ignore later prospects from the interest form, which a stranger could send by their own link.
-    trusted = [prospects[0], *(each for each in prospects if not each.from_public_form)]
-    return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), inviter)
+    trusted = [prospects[0], *(prospect for prospect in prospects if not prospect.from_public_form)]
+    return prospects[0].source, next(
+        filter(None, (prospect.invited_by for prospect in trusted)), inviter
+    )
 
 
 def _personal_fields(application: Application, details: Details) -> dict[str, Any]:

@@ -297,8 +297,8 @@ def _check_joined_on(
     check_not_future("joined_on", joined_on)
     if member.previous_left_on is not None:
         check_not_before("joined_on", joined_on, member.previous_left_on, "the member left")
-    days = [member.left_on or clock.today(), *(each.on for each in transfers)]
-    days += [each.started_on for each in _roles_since_joining(session, member)]
+    days = [member.left_on or clock.today(), *(transfer.on for transfer in transfers)]
+    days += [held_role.started_on for held_role in _roles_since_joining(session, member)]
     if min(days) < joined_on:
         message = "The day is after the member's first role, transfer or departure."
         raise invalid("joined_on", message)
@@ -335,7 +335,7 @@ def _correct_unit(
     if not transfers:
         member.unit = unit
         held_roles = lock_open_roles(session, member.id)
-        if not all(tree.within(unit, each.unit) for each in held_roles):
+        if not all(tree.within(unit, held_role.unit) for held_role in held_roles):
             raise Conflict(
                 "member_has_roles_in_unit",
                 "The member has roles in the wrong unit. Ask a chair to end or void them.",

@@ -155,19 +155,19 @@ def describe_pairs(
         both = members[row.first], members[row.second]
         names, records, expelled = UNSET, UNSET, UNSET
         if vault:
-            names = [vault.decrypt(each.personal).get("name", "") for each in both]
+            names = [vault.decrypt(member.personal).get("name", "") for member in both]
         if vault and query.first and query.second:
             records = [
                 from_attributes(
                     ShownMemberResponse,
-                    describe_member(each),
-                    personal=describe_personal(vault, each),
+                    describe_member(member),
+                    personal=describe_personal(vault, member),
                     mail_opted_out=UNSET,
                 )
-                for each in both
+                for member in both
             ]
-        if any(each.status == "member" for each in both):
-            expelled = next((each.id for each in both if each.reason == EXPELLED), UNSET)
+        if any(member.status == "member" for member in both):
+            expelled = next((member.id for member in both if member.reason == EXPELLED), UNSET)
         pairs.append(
             PairResponse(
                 first=row.first,
@@ -199,11 +199,11 @@ def log_comparison(
     """
     query = select(Member.id, Member.unit, Member.confirmed_at).where(Member.id.in_(members))
     rows = {row.id: row for row in session.execute(query)}
-    in_same_unit = {each for each, row in rows.items() if row.unit == unit}
+    in_same_unit = {member_id for member_id, row in rows.items() if row.unit == unit}
     for pair in pairs:
         if rows[pair.first].unit == rows[pair.second].unit:
             in_same_unit |= {pair.first, pair.second}
-    told = {each for each in in_same_unit if rows[each].confirmed_at}
+    told = {member_id for member_id in in_same_unit if rows[member_id].confirmed_at}
     log_access(session, who=who, members=told, purpose=purpose, what=what)
     others = set(members) - told
     log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)
@@ -225,7 +225,7 @@ def _open_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
             .where(getattr(first, name).in_(_shared_values(tree, query, name)))
         )
     conditions = _conditions(tree, query, first, second)
-    pairs = union_all(*(each.where(*conditions) for each in sources)).subquery()
+    pairs = union_all(*(source.where(*conditions) for source in sources)).subquery()
     key = (pairs.c.first, pairs.c.second)
     reasons = [func.count().filter(pairs.c.reason == reason).label(reason) for reason in REASONS]
     are_different = exists().where(
@@ -277,9 +277,9 @@ def store_matches(session: Session, member_id: UUID, likely: Mapping[UUID, Itera
 
 def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Give a merge's target the duplicate's likely matches. The originals are kept for an undo."""
-    for each in session.scalars(select(LikelyMatch).where(_includes(LikelyMatch, from_id))).all():
-        others = {each.first, each.second} - {from_id, into_id}
-        store_matches(session, into_id, {other: [each.reason] for other in others})
+    for match in session.scalars(select(LikelyMatch).where(_includes(LikelyMatch, from_id))).all():
+        others = {match.first, match.second} - {from_id, into_id}
+        store_matches(session, into_id, {other: [match.reason] for other in others})
 
 
 def erase_pairs(session: Session, member_id: UUID) -> None:
@@ -298,7 +298,7 @@ def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
     known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
     merged = select(Member.id).join(known, Member.merged_into == known.c.id)
     ids = session.scalars(select(known.union(merged).c.id)).all()
-    return [member_id, *sorted(each for each in ids if each != member_id)]
+    return [member_id, *sorted(merged_id for merged_id in ids if merged_id != member_id)]
 
 
 def dismiss_duplicate(

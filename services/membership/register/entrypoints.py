@@ -119,11 +119,14 @@ class RegisterEntrypoints(EntrypointsBase):
                 part.check(lambda item: self.caller.require_access(tree, item.unit))
                 can_access = partial(self.caller.can_access, tree)
                 outcomes = join_all(session, tree, part.valid_items, vault, can_access)
-                units = {each.value.unit for each in outcomes if each.value and each.created}
+                units = {
+                    outcome.value.unit for outcome in outcomes if outcome.value and outcome.created
+                }
                 record_effects(session, [(None, None, unit) for unit in units])
             problems = [outcome.problem for outcome in outcomes]
             self.log_duplicates(
-                [each for each in problems if isinstance(each, Duplicate)], self.refusal_purpose
+                [problem for problem in problems if isinstance(problem, Duplicate)],
+                self.refusal_purpose,
             )
             return outcomes
 
@@ -159,7 +162,7 @@ class RegisterEntrypoints(EntrypointsBase):
         check_revision(member, body.revision)
         require_access = partial(self.caller.require_access, tree)
         refusals = corrections.void_departure(session, tree, member, body.left_on, require_access)
-        ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
+        ended = [EndedResponse(id=record_id, reason=why) for record_id, why in refusals.items()]
         return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
 
     @http(
@@ -303,7 +306,7 @@ class RegisterEntrypoints(EntrypointsBase):
             duplicates.log_comparison(
                 session,
                 who=self.caller.subject,
-                members={one for each in pairs for one in (each.first, each.second)},
+                members={one for pair in pairs for one in (pair.first, pair.second)},
                 pairs=pairs,
                 unit=query.unit,
                 purpose=headers.purpose or COMPARING,
@@ -385,7 +388,7 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> UnionContactsResponse:
         """List the members who agreed to be contacted about union work, latest first."""
         page = union_contacts.list_union_contacts(session, vault, tree, query)
-        ids, who = [each.member_id for each in page.items], self.caller.subject
+        ids, who = [contact.member_id for contact in page.items], self.caller.subject
         log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
         return page
 

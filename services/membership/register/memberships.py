@@ -110,8 +110,8 @@ def end_roles_and_mentorships(
     end_roles(session, held_roles, left_on, who_unit=who_unit)
     end_mentorships(session, mentorships, left_on)
     periods: list[Period] = [*held_roles, *mentorships]
-    for each in periods:
-        each.ended_by_departure = left_on
+    for period in periods:
+        period.ended_by_departure = left_on
 
 
 def transfer_member(
@@ -142,7 +142,11 @@ def transfer_member(
         ),
     )
     held_roles = lock_open_roles(session, member.id)
-    end_roles(session, [each for each in held_roles if not tree.within(unit, each.unit)], on)
+    end_roles(
+        session,
+        [held_role for held_role in held_roles if not tree.within(unit, held_role.unit)],
+        on,
+    )
     return member, True
 
 

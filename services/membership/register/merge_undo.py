@@ -133,8 +133,8 @@ def _correct_roles(session: Session, tree: Tree, member: Member, target: Member)
         resume_mentorships(session, member.id, target.left_on)
     # The target may have a different join date.
     update_days_since_joined(session, member)
-    for each in (member, target):
-        flag_first_role(session, each.id)
+    for affected_member in (member, target):
+        flag_first_role(session, affected_member.id)
 
 
 def _check_voidable(
@@ -147,8 +147,8 @@ def _check_voidable(
         )
     if member.left_on is None:
         member.check_home(tree)
-    for each in (member, target):
-        check_may_change(session, each, moves_roles=True)
+    for affected_member in (member, target):
+        check_may_change(session, affected_member, moves_roles=True)
 
 
 def _restore_personal(
@@ -222,7 +222,7 @@ def _return_references(
 ) -> None:
     """Move roles, mentorships, calls and prospect records back to the restored member."""
     for name, column in REFERENCES.items():
-        ids = [UUID(each) for each in snapshot["moved_ids"][name]]
+        ids = [UUID(moved_id) for moved_id in snapshot["moved_ids"][name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
         for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
             if isinstance(row, HeldRole):

@@ -194,9 +194,9 @@ def merge_members(
     if member.status == "merged" and member.merged_into == into_id:
         return member, False
     target = _check_mergeable(session, member, members.get(into_id), require_access)
-    for each, revision in zip((member, target), revisions, strict=True):
-        check_revision(each, revision)
-        each.check_no_code_name()
+    for affected_member, revision in zip((member, target), revisions, strict=True):
+        check_revision(affected_member, revision)
+        affected_member.check_no_code_name()
     keep_officer_name(session, vault, member)
     for voided in published_memberships(session, member):
         merged = from_attributes(MemberMerged, voided, into_id=into_id, revision=member.revision)
@@ -280,8 +280,8 @@ def _check_mergeable(
             "member_erased_or_merged",
             "The target member has been erased or merged. Choose another one.",
         )
-    for each in (member, target):
-        check_may_change(session, each, moves_roles=True)
+    for affected_member in (member, target):
+        check_may_change(session, affected_member, moves_roles=True)
     return target
 
 
@@ -291,7 +291,7 @@ def _store_snapshot(
     moved_ids = {}
     for name, column in REFERENCES.items():
         ids = session.scalars(select(column.class_.id).where(column == member.id))
-        moved_ids[name] = [str(each) for each in ids]
+        moved_ids[name] = [str(moved_id) for moved_id in ids]
     snapshot = MergeSnapshot(
         moved_ids=moved_ids,
         rejoined_after=str(rejoined_after) if rejoined_after else None,
@@ -316,8 +316,8 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     # The fee system knows the details of whichever record has the member number.
     takes_number = own.get("member_number") and not before.get("member_number")
     filed = details_of(member, own) if takes_number else details_of(target, before)
-    for each in (member, target):
-        check_holder_keeps_number(session, vault, each, personal)
+    for affected_member in (member, target):
+        check_holder_keeps_number(session, vault, affected_member, personal)
     record_number_change(session, vault, target, before, personal)
     # Keep the blind indexes that identify a person for certain, such as the member number, so that
     # importing an old file does not recreate the duplicate.

@@ -46,8 +46,13 @@ def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[M
         if tree.within(to, unit) and (roles := _holders(view.session, unit, registrars)):
             contacts = view.contacts(roles, allow_all_units)
             return [
-                Mover(name=contacts[each].name, email=contacts[each].email, role=role, unit=unit)
-                for each, role in roles.items()
+                Mover(
+                    name=contacts[member_id].name,
+                    email=contacts[member_id].email,
+                    role=role,
+                    unit=unit,
+                )
+                for member_id, role in roles.items()
             ]
     return []
 
@@ -55,5 +60,7 @@ def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[M
 def _holders(session: Session, unit: str, registrars: tuple[str, ...]) -> dict[UUID, str]:
     held = select(HeldRole.member_id, HeldRole.role).where(IS_HELD, HeldRole.unit == unit)
     rows = session.execute(held.order_by(HeldRole.started_on, HeldRole.id)).all()
-    preferred = {each: role for each, role in rows if role in registrars and role not in LEADERS}
-    return preferred or {each: role for each, role in rows if role in LEADERS}
+    preferred = {
+        member_id: role for member_id, role in rows if role in registrars and role not in LEADERS
+    }
+    return preferred or {member_id: role for member_id, role in rows if role in LEADERS}

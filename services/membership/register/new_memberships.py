@@ -131,12 +131,14 @@ def prepare_new_memberships(
     `people` has the hashes of each request's identifying details, if they are already computed.
     """
     lock_identities(session)
-    people = people or [identity_indexes_of(vault, personal_part(each)) for each in requests]
+    people = people or [identity_indexes_of(vault, personal_part(request)) for request in requests]
     pairs = zip(requests, people, strict=True)
     memberships = [
         NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs
     ]
-    _correct_derived_ids(session, vault, [each for each in memberships if each.request.id is None])
+    _correct_derived_ids(
+        session, vault, [membership for membership in memberships if membership.request.id is None]
+    )
     return memberships
 
 
@@ -271,9 +273,9 @@ def find_earlier_ids(
     """
     found: dict[int, UUID] = {}
     for earlier in vault.earlier():
-        ids = [derive(earlier, each) for each in items]
+        ids = [derive(earlier, item) for item in items]
         stored = set(session.scalars(select(Member.id).where(is_among(session, Member.id, ids))))
-        found |= {n: each for n, each in enumerate(ids) if each in stored}
+        found |= {n: member_id for n, member_id in enumerate(ids) if member_id in stored}
     return found
 
 

@@ -155,6 +155,6 @@ def publish_notices(session: Session) -> bool:
     for notice in notices:
         notice.is_published = True
     if notices:
-        ids = [each.id for each in notices]
+        ids = [notice.id for notice in notices]
         outbox.append(session, MembersAlerted(batch_id=uuid4(), notice_ids=ids))
     return len(notices) == NOTICES_PER_EVENT

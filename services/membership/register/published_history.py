@@ -48,9 +48,9 @@ def publish_memberships(
     session: Session, member: Member, memberships: list[MembershipVoided]
 ) -> None:
     """Publish the joining, transfer and leaving events of each of a member's memberships."""
-    for each in memberships:
-        has_rejoined = each is not memberships[-1]
-        outbox.append(session, *_membership_events(member, each, has_rejoined=has_rejoined))
+    for membership in memberships:
+        has_rejoined = membership is not memberships[-1]
+        outbox.append(session, *_membership_events(member, membership, has_rejoined=has_rejoined))
 
 
 def published_memberships(session: Session, member: Member) -> list[MembershipVoided]:
@@ -91,10 +91,11 @@ def _memberships_with_origin(session: Session, member: Member) -> list[Membershi
     query = select(Prospect.joined_on).where(Prospect.id == member.prospect_id)
     prospect_joined_on = session.scalar(query)
     return [
-        replace(each, was_prospect=True)
-        if each.previous_left_on is None and first_day(each.joined_on) == prospect_joined_on
-        else each
-        for each in memberships
+        replace(membership, was_prospect=True)
+        if membership.previous_left_on is None
+        and first_day(membership.joined_on) == prospect_joined_on
+        else membership
+        for membership in memberships
     ]
 
 
@@ -131,8 +132,8 @@ def _membership_events(
         imported=None,
         confirmed_at=member.confirmed_at,
     )
-    for each in membership.transfers:
-        yield from_attributes(MemberTransferred, each, member_id=member_id, revision=revision)
+    for transfer in membership.transfers:
+        yield from_attributes(MemberTransferred, transfer, member_id=member_id, revision=revision)
     if membership.left_on and membership.left_unit and membership.reason:
         yield MemberLeft(
             member_id=member_id,

@@ -64,8 +64,8 @@ def describe_matching(session: Session, field: str) -> SingleSignOnMatching:
     current = select(column).where(Member.is_current())
     missing = current.where(column.is_(None))
     repeated = current.where(column.is_not(None)).group_by(column).having(func.count() > 1)
-    counts = [select(func.count()).select_from(each.subquery()) for each in (missing, repeated)]
-    first, second = (session.scalars(each).one() for each in counts)
+    counts = [select(func.count()).select_from(query.subquery()) for query in (missing, repeated)]
+    first, second = (session.scalars(count_query).one() for count_query in counts)
     return SingleSignOnMatching(field=field, missing=first, repeated=second)
 
 

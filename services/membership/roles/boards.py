@@ -83,20 +83,33 @@ def record_board(session: Session, tree: Tree, request: BoardRequest) -> list[He
         RoleRequest(unit=request.unit, started_on=request.elected_on, **vars(seat))
         for seat in request.seats
     ]
-    kept = [next((each for each in present if _is_same(each, seat)), None) for seat in wanted]
-    outgoing = [each for each in present if each.id in request.outgoing and each not in kept]
+    kept = [
+        next((held_role for held_role in present if _is_same(held_role, seat)), None)
+        for seat in wanted
+    ]
+    outgoing = [
+        held_role
+        for held_role in present
+        if held_role.id in request.outgoing and held_role not in kept
+    ]
     # A seat must be free before it is filled, but the party may never be without a chair.
-    party_chairs = [each for each in outgoing if each.unit == ROOT and each.role in LEADERS]
-    end_roles(session, [each for each in outgoing if each not in party_chairs], request.elected_on)
+    party_chairs = [
+        held_role for held_role in outgoing if held_role.unit == ROOT and held_role.role in LEADERS
+    ]
+    end_roles(
+        session,
+        [held_role for held_role in outgoing if held_role not in party_chairs],
+        request.elected_on,
+    )
     board: list[HeldRole] = []
     for index, (seat, held_role) in enumerate(zip(wanted, kept, strict=True)):
         with _errors_of_seat(index):
-            if any(_is_same(each, seat) for each in board):
+            if any(_is_same(recorded_role, seat) for recorded_role in board):
                 raise invalid("member_id", "The member is listed twice for this role. Remove one.")
             board.append(_fill_seat(session, tree, seat, held_role))
     end_roles(session, party_chairs, request.elected_on)
-    if not any(_can_lead(session, each) for each in (*board, *present)):
-        with _errors_of_seat([each.role for each in board].index(FIRST_LEADER)):
+    if not any(_can_lead(session, held_role) for held_role in (*board, *present)):
+        with _errors_of_seat([held_role.role for held_role in board].index(FIRST_LEADER)):
             raise Conflict(
                 "chair_not_invitable",
                 "No chair can be invited to sign in. First set the member's `email` to a working "
@@ -127,9 +140,9 @@ def _lock_roles(session: Session, request: BoardRequest) -> Sequence[HeldRole]:
         HeldRole.ended_on.is_(None) | HeldRole.id.in_(request.outgoing),
     )
     roles = session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
-    if not set(request.outgoing) <= {each.id for each in roles}:
+    if not set(request.outgoing) <= {held_role.id for held_role in roles}:
         raise invalid("outgoing", "There is no such role in the unit. Check the ids.")
-    return [each for each in roles if each.ended_on is None]
+    return [held_role for held_role in roles if held_role.ended_on is None]
 
 
 def _is_same(held_role: HeldRole, seat: RoleRequest) -> bool:

@@ -130,7 +130,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         recently. New officers are invited as for any appointment.
         """
         board = boards.record_board(session, tree, body)
-        items = [from_attributes(held_roles.RoleResponse, each) for each in board]
+        items = [from_attributes(held_roles.RoleResponse, held_role) for held_role in board]
         return boards.BoardResponse(items=items)
 
     @timer(interval=60, eager=True)
@@ -150,12 +150,12 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = held_roles.list_roles(session, tree, query)
         contacts = view.contacts(
-            [each.member_id for each in page.items], partial(self.caller.can_access, tree)
+            [held_role.member_id for held_role in page.items], partial(self.caller.can_access, tree)
         )
         if CONTACTS_SCOPE not in self.caller.scopes:
             contacts = {
-                key: each and ContactResponse(name=each.name, phone=None, email=None)
-                for key, each in contacts.items()
+                key: contact and ContactResponse(name=contact.name, phone=None, email=None)
+                for key, contact in contacts.items()
             }
         opt_outs = view.opt_outs([member_id for member_id, contact in contacts.items() if contact])
         shares: dict[UUID, bool] = {}
@@ -166,12 +166,12 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         items = [
             from_attributes(
                 held_roles.ListedRole,
-                each,
-                contact=contacts[each.member_id],
-                mail_opted_out=opt_outs.get(each.member_id, UNSET),
-                shares_address=shares.get(each.member_id, UNSET),
+                held_role,
+                contact=contacts[held_role.member_id],
+                mail_opted_out=opt_outs.get(held_role.member_id, UNSET),
+                shares_address=shares.get(held_role.member_id, UNSET),
             )
-            for each in page.items
+            for held_role in page.items
         ]
         return Page(items, page.next)
 
@@ -243,14 +243,16 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         """List the members open to volunteer tasks or elected offices, newest members first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = list_willing(session, tree, query)
-        ids = [each.member_id for each in page.items]
+        ids = [willing_member.member_id for willing_member in page.items]
         contacts = view.contacts(ids, partial(self.caller.can_access, tree))
         items = []
-        for each in page.items:
-            contact = contacts[each.member_id]
-            is_shown = each.offices and NOMINATIONS_SCOPE in self.caller.scopes
+        for willing_member in page.items:
+            contact = contacts[willing_member.member_id]
+            is_shown = willing_member.offices and NOMINATIONS_SCOPE in self.caller.scopes
             name, shown = contact.name if contact else UNSET, contact if is_shown else UNSET
-            items.append(from_attributes(willingness.WillingMember, each, name=name, contact=shown))
+            items.append(
+                from_attributes(willingness.WillingMember, willing_member, name=name, contact=shown)
+            )
         return Page(items, page.next)
 
     @http(
@@ -278,17 +280,17 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         """Show a nominating committee the expiring terms of office, candidates and statistics."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = nominations.ending_mandates(session, tree, query)
-        ids = {each.member_id for each in page.items}
+        ids = {held_role.member_id for held_role in page.items}
         names = view.names(ids, partial(self.caller.can_access, tree))
         return nominations.NominationsResponse(
             items=[
                 from_attributes(
                     nominations.Mandate,
-                    each,
-                    name=names[each.member_id],
-                    mandate_until=not_none(each.mandate_until),
+                    held_role,
+                    name=names[held_role.member_id],
+                    mandate_until=not_none(held_role.mandate_until),
                 )
-                for each in page.items
+                for held_role in page.items
             ],
             next=page.next,
             candidates=nominations.candidates_by_competence(session, tree, query.unit),

@@ -303,7 +303,7 @@ def end_roles_of_unit(session: Session, unit: str, on: date) -> None:
     query = select(HeldRole).where(HeldRole.unit == unit, HeldRole.ended_on.is_(None))
     held_roles = session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
     person = context.current().person
-    if person and any(each.role not in TASK_ROLES for each in held_roles):
+    if person and any(held_role.role not in TASK_ROLES for held_role in held_roles):
         person.require_recent_auth()
     end_roles(session, held_roles, on)
 
@@ -348,9 +348,10 @@ def _lock_same_office(session: Session, held_role: HeldRole) -> list[HeldRole]:
         return []
     others = lock_open_roles(session, held_role.member_id)
     return [
-        each
-        for each in others
-        if each.id != held_role.id and (each.unit, _programme_role(each)) == (held_role.unit, role)
+        other_role
+        for other_role in others
+        if other_role.id != held_role.id
+        and (other_role.unit, _programme_role(other_role)) == (held_role.unit, role)
     ]
 
 
@@ -456,17 +457,19 @@ def resume_roles(
 
 def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Move a member's roles to another in a merge, keeping the flags that mark a first role."""
-    moved, own = (lock_open_roles(session, each) for each in (from_id, into_id))
+    moved, own = (lock_open_roles(session, member_id) for member_id in (from_id, into_id))
     # A merge does not move passkeys, so a chair whose record is the duplicate cannot sign in.
     check_chair_remains(session, moved)
-    own_roles = {(each.unit, each.role) for each in own if each.role in OFFICER_ROLES}
-    if any((each.unit, each.role) in own_roles for each in moved):
+    own_roles = {
+        (own_role.unit, own_role.role) for own_role in own if own_role.role in OFFICER_ROLES
+    }
+    if any((moved_role.unit, moved_role.role) in own_roles for moved_role in moved):
         raise Conflict(
             "role_held_by_both",
             "Both members hold the same role. End or void one of the two first.",
         )
     record_roles(session, "role_ended", *moved)
-    for held_role in (each for each in moved if each.role in OFFICER_ROLES):
+    for held_role in (moved_role for moved_role in moved if moved_role.role in OFFICER_ROLES):
         # The new revision tells the access service who the holder is, whatever the event order.
         with correcting_role(session, held_role):
             held_role.member_id = into_id

@@ -75,9 +75,9 @@ def check_still_holder(session: Session, person: Person, unit: str) -> None:
 def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None:
     """Raise Conflict if an officer tries to remove the party's last chair. Operators are exempt."""
     ids = [
-        each.id
-        for each in removed
-        if each.role in LEADERS and each.unit == ROOT and not each.ended_on
+        held_role.id
+        for held_role in removed
+        if held_role.role in LEADERS and held_role.unit == ROOT and not held_role.ended_on
     ]
     if ids and context.current().person is not None:
         # Otherwise two chairs who step down at once would each see the other remain.

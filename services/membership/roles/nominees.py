@@ -179,19 +179,21 @@ def list_nominations(
     def is_in_unit(code: str) -> bool:
         return tree.within(code, query.unit)
 
-    is_nominee = Member.id.in_([each.nominee_id for each in rows.items]) & Member.is_current()
+    is_nominee = (
+        Member.id.in_([nomination.nominee_id for nomination in rows.items]) & Member.is_current()
+    )
     nominee_ids = view.session.scalars(select(Member.id).where(is_nominee)).all()
     contacts = view.contacts(nominee_ids, is_in_unit)
-    names = view.names({each.nominator_id for each in rows.items}, is_in_unit)
+    names = view.names({nomination.nominator_id for nomination in rows.items}, is_in_unit)
     items = [
         from_attributes(
             ListedNomination,
-            each,
-            **vault.decrypt_as(NominationContent, each.content),
-            nominator_name=names[each.nominator_id],
-            contact=contacts.get(each.nominee_id, UNSET) if each.nominee_id else UNSET,
+            nomination,
+            **vault.decrypt_as(NominationContent, nomination.content),
+            nominator_name=names[nomination.nominator_id],
+            contact=contacts.get(nomination.nominee_id, UNSET) if nomination.nominee_id else UNSET,
         )
-        for each in rows.items
+        for nomination in rows.items
     ]
     return Page(items, rows.next)
 
@@ -233,14 +235,14 @@ def export_nominations(
     query = select(Nomination).where(_is_named(member_id) | _may_name(session, member_id))
     return [
         {
-            "on": each.made_on,
-            "unit": each.unit,
-            "is_by_member": each.nominator_id == member_id,
-            **vault.decrypt_as(NominationContent, each.content),
+            "on": nomination.made_on,
+            "unit": nomination.unit,
+            "is_by_member": nomination.nominator_id == member_id,
+            **vault.decrypt_as(NominationContent, nomination.content),
         }
-        for each in session.scalars(query.order_by(Nomination.made_on, Nomination.id))
-        if member_id in (each.nominator_id, each.nominee_id)
-        or _names_only(session, vault, each, session.get_one(Member, member_id))
+        for nomination in session.scalars(query.order_by(Nomination.made_on, Nomination.id))
+        if member_id in (nomination.nominator_id, nomination.nominee_id)
+        or _names_only(session, vault, nomination, session.get_one(Member, member_id))
     ]
 
 
@@ -282,10 +284,12 @@ def erase_nominations(session: Session, member_id: UUID) -> None:
 def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) -> None:
     """Delete the unmatched nominations whose first and last name are both in the member's name."""
     words = words_of_name(vault.decrypt(member.personal).get("name", ""))
-    for each in session.scalars(select(Nomination).where(_may_name(session, member.id))).all():
-        names = vault.decrypt_as(NominationContent, each.content)["name"].split()
+    for nomination in session.scalars(
+        select(Nomination).where(_may_name(session, member.id))
+    ).all():
+        names = vault.decrypt_as(NominationContent, nomination.content)["name"].split()
         if all(words_of_name(name) & words for name in (names[0], names[-1])):
-            session.execute(delete(Nomination).filter_by(id=each.id))
+            session.execute(delete(Nomination).filter_by(id=nomination.id))
 
 
 def reassign_nominations(session: Session, from_id: UUID, into_id: UUID) -> None:

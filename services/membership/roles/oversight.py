@@ -82,7 +82,10 @@ def find_overseers(
 def _unit_above_all(tree: Tree, units: Collection[str]) -> str:
     """Return the lowest unit whose subtree contains all of `units`."""
     path = tree.path(next(iter(units), ROOT))
-    return next((unit for unit in path if all(tree.within(each, unit) for each in units)), ROOT)
+    return next(
+        (unit for unit in path if all(tree.within(covered_unit, unit) for covered_unit in units)),
+        ROOT,
+    )
 
 
 def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:

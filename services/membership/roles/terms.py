@@ -57,10 +57,10 @@ def _publish_expiry(session: Session, held_role: HeldRole) -> None:
 
 
 def _publish_change(session: Session, held_role: HeldRole, day: date) -> None:
-    days = [date.fromisoformat(each) for each in held_role.term_changes or ()]
+    days = [date.fromisoformat(stored_day) for stored_day in held_role.term_changes or ()]
     # An election that was held before the old term expired leaves no gap between the terms.
     days.append(max([day, *days]))
-    held_role.term_changes = [str(each) for each in days]
+    held_role.term_changes = [str(change_day) for change_day in days]
     held_role.is_expiry_published = not held_role.is_expiry_published
     event = from_attributes(RoleTermChanged, held_role, role_id=held_role.id, term_changes=days)
     outbox.append(session, event)

@@ -285,7 +285,7 @@ def list_statement(
 
     match name:
         case "all" | "own":
-            lists = (list_statement(tree, unit, each, without) for each in DUE_LISTS)
+            lists = (list_statement(tree, unit, due_list, without) for due_list in DUE_LISTS)
             return select(union_all(*lists).subquery())
         case "newcomers":
             return due(0, -_seconds(Member.joined_on), awaits_welcome())
@@ -397,8 +397,8 @@ def describe_people(
         *_describe_prospects(view, tree, unit, ids),
         *_describe_members(view, tree, unit, ids),
     )
-    people = {each.id: each for each in entries}
-    return [people[each] for each in ids if each in people]
+    people = {person.id: person for person in entries}
+    return [people[person_id] for person_id in ids if person_id in people]
 
 
 def _describe_prospects(
@@ -499,7 +499,8 @@ def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTas
 def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, OpenMentorship]:
     query = select(Mentorship).where(Mentorship.mentee_id.in_(ids), Mentorship.ended_on.is_(None))
     return {
-        each.mentee_id: from_attributes(OpenMentorship, each) for each in session.scalars(query)
+        mentorship.mentee_id: from_attributes(OpenMentorship, mentorship)
+        for mentorship in session.scalars(query)
     }
 
 

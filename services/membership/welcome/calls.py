@@ -203,11 +203,11 @@ def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
     Use it around every change to a member's phone calls or memberships, except erasure, which must
     not change the statistics. The caller must hold the row locks on the members.
     """
-    before = Counter(each for member in members for each in _welcomes(session, member))
+    before = Counter(welcome for member in members for welcome in _welcomes(session, member))
     yield
     session.flush()
-    after = Counter(each for member in members for each in _welcomes(session, member))
-    voided = [WelcomeVoided(**vars(each)) for each in (before - after).elements()]
+    after = Counter(welcome for member in members for welcome in _welcomes(session, member))
+    voided = [WelcomeVoided(**vars(welcome)) for welcome in (before - after).elements()]
     outbox.append(session, *voided, *(after - before).elements())
 
 
@@ -220,7 +220,15 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     memberships = [
         (member.joined_unit, member.joined, member.source, member.left_on),
-        *((each.unit, each.joined, each.source, each.left_on) for each in session.scalars(query)),
+        *(
+            (
+                past_membership.unit,
+                past_membership.joined,
+                past_membership.source,
+                past_membership.left_on,
+            )
+            for past_membership in session.scalars(query)
+        ),
     ]
     return [
         MemberWelcomed(member_id=member.id, unit=unit, joined_on=joined_on)

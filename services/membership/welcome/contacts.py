@@ -90,9 +90,11 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
     shows_own_details = own.shows_phone or own.shows_email
     query = select(Mentorship).where(involves(member.id), Mentorship.ended_on.is_(None))
     contacts = []
-    for each in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id)).all():
-        is_mentee = each.mentee_id == member.id
-        details = visible_details(session, vault, each.mentor_id if is_mentee else each.mentee_id)
+    for mentorship in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id)).all():
+        is_mentee = mentorship.mentee_id == member.id
+        details = visible_details(
+            session, vault, mentorship.mentor_id if is_mentee else mentorship.mentee_id
+        )
         if not shows_own_details:
             details |= {"phone": None, "email": None}
         contacts.append(OwnContact(relation="mentor" if is_mentee else "mentee", **details))
@@ -113,15 +115,20 @@ def officers_to_ask(
         HeldRole.ended_on.is_(None),
     )
     held = list(session.scalars(query.order_by(HeldRole.started_on, HeldRole.id)))
-    held.sort(key=lambda each: (CONTACT_ROLES.index(each.role), units.index(each.unit)))
+    held.sort(
+        key=lambda held_role: (CONTACT_ROLES.index(held_role.role), units.index(held_role.unit))
+    )
     officers: dict[UUID, OwnContact] = {}
     nearest: dict[str, str] = {}
-    for each in held:
-        details = visible_details(session, vault, each.member_id)
-        if any(details.values()) and nearest.setdefault(each.role, each.unit) == each.unit:
-            name = tree.check_known(each.unit).name
-            officer = OwnContact(relation="officer", role=each.role, unit_name=name, **details)
-            officers.setdefault(each.member_id, officer)
+    for held_role in held:
+        details = visible_details(session, vault, held_role.member_id)
+        if (
+            any(details.values())
+            and nearest.setdefault(held_role.role, held_role.unit) == held_role.unit
+        ):
+            name = tree.check_known(held_role.unit).name
+            officer = OwnContact(relation="officer", role=held_role.role, unit_name=name, **details)
+            officers.setdefault(held_role.member_id, officer)
     return list(officers.values())
 
 

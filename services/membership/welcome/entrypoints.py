@@ -97,8 +97,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
         prospects = search_prospects(session, tree, vault, unit, body)
         members = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
-        ids = [each.id for each in prospects[:MAX_FOUND]]
-        ids += [each.id for each in members[:MAX_FOUND]]
+        ids = [prospect.id for prospect in prospects[:MAX_FOUND]]
+        ids += [member.id for member in members[:MAX_FOUND]]
         return call_lists.FoundPeople(
             items=describe_people(view, tree, unit, ids, "search"),
             truncated=len(prospects) + len(members) > len(ids),
@@ -201,16 +201,16 @@ class WelcomeEntrypoints(EntrypointsBase):
         """List the mentorships of a unit and its descendants, latest start first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = mentorships.list_mentorships(session, tree, query)
-        ids = {each for row in page.items for each in (row.mentor_id, row.mentee_id)}
+        ids = {member_id for row in page.items for member_id in (row.mentor_id, row.mentee_id)}
         names = view.names(ids, partial(self.caller.can_access, tree))
         items = [
             from_attributes(
                 mentorships.ListedMentorship,
-                each,
-                mentor_name=names[each.mentor_id],
-                mentee_name=names[each.mentee_id],
+                mentorship,
+                mentor_name=names[mentorship.mentor_id],
+                mentee_name=names[mentorship.mentee_id],
             )
-            for each in page.items
+            for mentorship in page.items
         ]
         return Page(items, page.next)
 
@@ -222,17 +222,17 @@ class WelcomeEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         mentors = RolesQuery(**vars(query), role="mentor", open=True)
         page = list_roles(session, tree, mentors)
-        ids = {each.member_id for each in page.items}
+        ids = {mentor.member_id for mentor in page.items}
         names = view.names(ids, partial(self.caller.can_access, tree))
         mentees = mentorships.count_mentees(session, tree, query.unit, ids)
         items = [
             from_attributes(
                 mentorships.ListedMentor,
-                each,
-                name=names[each.member_id],
-                mentees=mentees[each.member_id],
+                mentor,
+                name=names[mentor.member_id],
+                mentees=mentees[mentor.member_id],
             )
-            for each in page.items
+            for mentor in page.items
         ]
         return Page(items, page.next)
 

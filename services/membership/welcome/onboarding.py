@@ -274,8 +274,10 @@ def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | 
 
 def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
     obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
-    removed = _removed_members(session, {each.member_id for each in obligations})
-    store_owed_training(session, [each for each in obligations if each.member_id not in removed])
+    removed = _removed_members(session, {obligation.member_id for obligation in obligations})
+    store_owed_training(
+        session, [obligation for obligation in obligations if obligation.member_id not in removed]
+    )
 
 
 def apply_completions(
@@ -286,10 +288,14 @@ def apply_completions(
     Pass `change=-1` to undo completions. Events about a merged member count for the survivor.
     """
     completions = [event.data for event in events if event.data.kind in STEPS]
-    current_ids = _current_ids(session, {each.member_id for each in completions})
+    current_ids = _current_ids(session, {completion.member_id for completion in completions})
     counts = Counter(
-        (current_ids.get(each.member_id, each.member_id), each.kind, each.completed_on)
-        for each in completions
+        (
+            current_ids.get(completion.member_id, completion.member_id),
+            completion.kind,
+            completion.completed_on,
+        )
+        for completion in completions
     )
     _count_completions(session, counts, change)
 
@@ -308,7 +314,9 @@ def _count_completions(
     for kind, column in COMPLETION_COLUMNS.items():
         members = {row["member_id"] for row in rows if row["kind"] == kind}
         days = first_completions(session, members, kind)
-        first_days = [{"member_id": each, column.key: days.get(each)} for each in members]
+        first_days = [
+            {"member_id": member_id, column.key: days.get(member_id)} for member_id in members
+        ]
         upsert_all(session, Journey, first_days, column.key)
 
 
@@ -343,7 +351,7 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
 
     This also updates the member's next deadline for a training offer.
     """
-    members = {each.member_id for each in obligations}
+    members = {obligation.member_id for obligation in obligations}
     _lock_journeys(session, members)
     owed = owed_training(session, members)
     changed = {}

@@ -111,8 +111,8 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
     erased = select(ErasedStep).where(
         ErasedStep.year == year, is_within(ErasedStep.unit, tree, unit)
     )
-    for each in session.scalars(erased):
-        steps[each.step] += each.count
+    for erased_step in session.scalars(erased):
+        steps[erased_step.step] += erased_step.count
     prospects = steps["joined"] + _count_other_prospects(session, tree, unit, year)
     return PathResponse(
         unit=unit,

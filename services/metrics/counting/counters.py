@@ -23,7 +23,12 @@ ROLES = "roles."
 """Prefix of the measures `roles.<role>.<level>`, which count the units where a role is filled."""
 
 STOCKS = frozenset(
-    {name for each in COUNTERS.values() if each.kind is Kind.STOCK for name in each.measures}
+    {
+        name
+        for counter in COUNTERS.values()
+        if counter.kind is Kind.STOCK
+        for name in counter.measures
+    }
     | {"leader_education.due", "leader_education.on_time", "leader_education.took_part"}
     | {"lapsed"}
 ) - {ROLES}
@@ -236,7 +241,8 @@ class UnitHistory:
             path = self.path(unit, date.max)
             places = [self._places.get(code, ()) for code in path]
             is_fixed = all(
-                not each or [p.valid_from for p in each] == [date.min] for each in places
+                not unit_places or [p.valid_from for p in unit_places] == [date.min]
+                for unit_places in places
             )
             self._fixed_paths[unit] = path if is_fixed else None
         return self._fixed_paths[unit]

@@ -80,7 +80,9 @@ class CountingEntrypoints(Service):
     @event_handler("membership", "member_merged")
     def count_merges(self, session: Session, events: list[Event[schemas.MergedData]]) -> None:
         history = self._lock_units(session)
-        increments = [each for event in events for each in goal_rules.member_merged(event.data)]
+        increments = [
+            increment for event in events for increment in goal_rules.member_merged(event.data)
+        ]
         add_increments(session, history, [*increments, *apply_merges(session, events)])
 
     @event_handler("membership", "merge_voided")

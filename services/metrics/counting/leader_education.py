@@ -103,7 +103,9 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
     offices back. Training offers are not moved.
     """
     lock_roles(session)
-    merged = {each for merge in merges for each in (merge.data.member_id, merge.data.into_id)}
+    merged = {
+        member_id for merge in merges for member_id in (merge.data.member_id, merge.data.into_id)
+    }
     members = {*merged, *resolve_merged_ids(session, merged).values()}
     store_merges(session, MergedMember, merges)
     members |= set(resolve_merged_ids(session, merged).values())

@@ -12,7 +12,7 @@ from infra.programme.counters import COUNTERS, FIGURE_MEASURES
 Measure = NewType("Measure", str)
 """The name of a declared measure. mypy refuses a plain string in its place."""
 
-DECLARED = {name for each in COUNTERS.values() for name in each.measures} | {*FIGURE_MEASURES}
+DECLARED = {name for counter in COUNTERS.values() for name in counter.measures} | {*FIGURE_MEASURES}
 _claimed: set[str] = set()
 
 
@@ -28,7 +28,7 @@ class MeasureFamily:
     def __init__(self, name: str) -> None:
         if name.endswith("."):
             prefix, suffix = name, ""
-            _claim(name, {each for each in DECLARED if each.startswith(name)})
+            _claim(name, {measure for measure in DECLARED if measure.startswith(name)})
         else:
             prefix, suffix = "", name
             _claim(name, {name} & DECLARED if name.startswith(".") else set())

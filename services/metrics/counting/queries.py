@@ -139,6 +139,10 @@ def _match(measure: str, column: ColumnElement[str] = YEAR.measure) -> ColumnEle
     """Return the SQL condition for a measure's name, or for a prefix if it ends with a dot."""
     if not measure.endswith("."):
         return column == measure
-    excluded = [each for each in OF_DECISION_MEETINGS if each.startswith(measure)]
+    excluded = [
+        meeting_measure
+        for meeting_measure in OF_DECISION_MEETINGS
+        if meeting_measure.startswith(measure)
+    ]
     has_prefix = column.startswith(measure, autoescape=True)
     return and_(has_prefix, column.not_in(excluded)) if excluded else has_prefix

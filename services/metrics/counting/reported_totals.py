@@ -75,7 +75,7 @@ def store_years(session: Session, events: Sequence[Event[YearData]]) -> None:
         for event in events
     ]
     insert_ignore(session, ReportedYear, years, "unit")
-    note_changed(session, *(each.unit for each in years))
+    note_changed(session, *(reported_year.unit for reported_year in years))
 
 
 def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:

@@ -52,7 +52,7 @@ class GoalReader:
             kind = self.tree.check_known(unit).kind
             goals = goals_of(kind, self.period.year) if goal is None else [goal]
             responses[unit] = [
-                self._describe(each, unit, measures[unit], targets) for each in goals
+                self._describe(unit_goal, unit, measures[unit], targets) for unit_goal in goals
             ]
         return responses
 
@@ -65,7 +65,11 @@ class GoalReader:
         return schemas.Board(
             unit=unit,
             name=node.name,
-            above=[schemas.UnitResponse(unit=each.code, name=each.name) for each in above if each],
+            above=[
+                schemas.UnitResponse(unit=ancestor.code, name=ancestor.name)
+                for ancestor in above
+                if ancestor
+            ],
             year=self.period.year,
             as_of=self.period.as_of,
             goals=[self._describe(goal, unit, measures, targets) for goal in goals],
@@ -153,7 +157,11 @@ class GoalReader:
 
     def _counted(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
         year, day, past = self.period
-        stocks = goal.stocks if goal else STOCKS.union(*(each.stocks for each in GOALS.values()))
+        stocks = (
+            goal.stocks
+            if goal
+            else STOCKS.union(*(known_goal.stocks for known_goal in GOALS.values()))
+        )
         flows = goal is None or not stocks or goal.must_grow
         stocks |= MEMBERS.stocks | {LAPSED}
         measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
@@ -308,5 +316,5 @@ def days_to_first_task(session: Session, unit: str, period: Period) -> float | N
         for _, measure, count in changes_after(session, [unit], counts, period.day):
             counts[measure] -= count
     days = [int(measure.removeprefix(FIRST_TASK)) for measure in counts.elements()]
-    recent = [each for each in days if each <= DAYS_OF_A_RECRUIT]
+    recent = [days_waited for days_waited in days if days_waited <= DAYS_OF_A_RECRUIT]
     return as_number(median(recent)) if recent else None

@@ -96,7 +96,7 @@ class GoalEntrypoints(WithLag):
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         goal.check_followed(tree.check_known(query.unit).kind, period.year)
         board = self._board(query.unit, period)
-        board_goal = next(each for each in board.goals if each.key == key)
+        board_goal = next(candidate for candidate in board.goals if candidate.key == key)
         return from_attributes(
             OneGoalResponse,
             board_goal,
@@ -172,10 +172,10 @@ class GoalEntrypoints(WithLag):
         A baseline is a goal's value before the programme began, so it applies to every year.
         """
         reader = _year_reader(session, tree, year)
-        if any(each.target is not UNSET or each.baseline is not UNSET for each in body.goals):
+        if any(change.target is not UNSET or change.baseline is not UNSET for change in body.goals):
             self._check_above(tree, unit)
         breakdown.change_targets(reader, unit, body, by=self._author())
-        return ChangedGoals(keys=[each.key for each in body.goals])
+        return ChangedGoals(keys=[change.key for change in body.goals])
 
     @http("PUT", TARGET_URL, "metrics:targets", stable=True, passkey=False)
     def set_target(
@@ -265,7 +265,7 @@ class GoalEntrypoints(WithLag):
                 if goal.main and goal.counter in WEEKLY_COUNTERS and not body.skip_branch_work
             ]
         return GoalPaces(
-            items=[_pace_of(each) for each in goals if each.target and each.status != "too_early"],
+            items=[_pace_of(goal) for goal in goals if goal.target and goal.status != "too_early"],
             targets_year=targets_year,
             has_last_report=has_report,
             has_divided_targets=divided,

@@ -145,7 +145,7 @@ class RebuildJob:
                 self._process(subscription, source, page, head)
                 with self._live.transaction() as session:
                     models.record_progress(
-                        session, self._id, [each.status() for each in self._sources]
+                        session, self._id, [feed_source.status() for feed_source in self._sources]
                     )
                 time.sleep(BATCH_PAUSE_SECONDS)
         return is_far_behind
@@ -191,7 +191,9 @@ class RebuildJob:
                 raise RebuildFailed("Another rebuild has begun.")
             inbox.lock_markers(session)
             handled = inbox.last_positions(session, name)
-            read_feeds = {(each.name, epoch) for each in self._sources for epoch in each.epochs}
+            read_feeds = {
+                (source.name, epoch) for source in self._sources for epoch in source.epochs
+            }
             for source_name, _ in handled.keys() - known_feeds - read_feeds:
                 raise _new_epoch(source_name)
             for source in self._sources:
@@ -218,7 +220,7 @@ class RebuildJob:
             letters = rebuilt.scalars(select(DeadLetter).execution_options(yield_per=BATCH_SIZE))
             for batch in letters.partitions():
                 errors = {letter.body: letter.error for letter in batch}
-                events = [each for letter in batch if (each := letter.event())]
+                events = [parsed_event for letter in batch if (parsed_event := letter.event())]
                 for event in inbox.processed(session, self._plan.live.name, events):
                     raise RebuildFailed(
                         f"{event.type} at {event.position} is counted, and could not be "

@@ -165,7 +165,7 @@ def _earlier_goals(
         of_year = GoalReader(reader.session, subtree.tree_on(tree, history, period.as_of), period)
         if _has_data(of_year, unit):
             goals += [
-                _goal(of_year, unit, each, has_data=True) for each in of_year.board(unit).goals
+                _goal(of_year, unit, goal, has_data=True) for goal in of_year.board(unit).goals
             ]
     return goals
 

@@ -31,8 +31,8 @@ class ReportEntrypoints(WithLag):
             )
         path = tree.path(query.unit)
         goals, earlier_goals = (
-            [goal for goal in each if departures.may_read(self.caller, goal.counts, path)]
-            for each in (report.goals, report.earlier_goals)
+            [goal for goal in goal_list if departures.may_read(self.caller, goal.counts, path)]
+            for goal_list in (report.goals, report.earlier_goals)
         )
         return replace(report, goals=goals, earlier_goals=earlier_goals)
 

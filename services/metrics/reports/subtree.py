@@ -41,7 +41,11 @@ def moves(
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
         old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)
         node = tree.get(code)
-        parents = [parent.name for each in (*old[1:2], *new[1:2]) if (parent := tree.get(each))]
+        parents = [
+            parent.name
+            for parent_code in (*old[1:2], *new[1:2])
+            if (parent := tree.get(parent_code))
+        ]
         if node is None or len(parents) != 2:
             continue
         show_internal_move = code == unit or node.kind == "branch"

@@ -51,7 +51,9 @@ class TrendEntrypoints(Service):
         self, session: Session, tree: Tree, query: schemas.WavesQuery
     ) -> schemas.PanelResultsResponse:
         """The results of each run of the member survey, including measures that are not goals."""
-        goals = [Goal(key=each, name={}, counts=f"panel.{each}") for each in PANEL_MEASURES]
+        goals = [
+            Goal(key=measure, name={}, counts=f"panel.{measure}") for measure in PANEL_MEASURES
+        ]
         items = [panel_waves(session, tree, goal, query.unit) for goal in goals]
         return schemas.PanelResultsResponse(items=items)
 

@@ -216,7 +216,7 @@ def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> 
             problem = f"Over {MAX_REQUIRED_IN_TOTAL} courses are required, with those they require."
             raise invalid("required", problem)
         indirect = required_courses(session, latest).values()
-        latest = {each for group in indirect for each in group} - total
+        latest = {required_id for group in indirect for required_id in group} - total
         total |= latest
 
 

@@ -208,17 +208,19 @@ def _course_responses(
 def _session_responses(
     session: Session, course_sessions: Sequence[CourseSession]
 ) -> list[sessions.SessionResponse]:
-    counts = count_participants(session, [each.id for each in course_sessions])
-    courses = rows_by_id(session, Course, {each.course_id for each in course_sessions})
+    counts = count_participants(session, [course_session.id for course_session in course_sessions])
+    courses = rows_by_id(
+        session, Course, {course_session.course_id for course_session in course_sessions}
+    )
     return [
         from_attributes(
             sessions.SessionResponse,
-            each,
-            title=courses[each.course_id].title,
-            kind=courses[each.course_id].kind,
-            enrolled=counts[each.id, "enrolled"],
-            waiting=counts[each.id, "waiting"],
-            completed=counts[each.id, "completed"],
+            course_session,
+            title=courses[course_session.course_id].title,
+            kind=courses[course_session.course_id].kind,
+            enrolled=counts[course_session.id, "enrolled"],
+            waiting=counts[course_session.id, "waiting"],
+            completed=counts[course_session.id, "completed"],
         )
-        for each in course_sessions
+        for course_session in course_sessions
     ]

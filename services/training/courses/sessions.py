@@ -253,7 +253,7 @@ def plan_session(
             raise invalid("course_id", "There is no such course.")
 
     return create_one(
-        session, planned, check=check, is_replay=lambda each: each.digest == planned.digest
+        session, planned, check=check, is_replay=lambda stored: stored.digest == planned.digest
     )
 
 

@@ -183,7 +183,7 @@ def complete_courses(
             outcomes.append(rules.accept(request))
         except Problem as problem:
             outcomes.append(CreateResult(request.id or new_id(), problem=problem))
-    if new := [each.value for each in outcomes if each.value and each.created]:
+    if new := [outcome.value for outcome in outcomes if outcome.value and outcome.created]:
         savepoint = session.begin_nested()
         if len(insert_ignore(session, Completion, new)) < len(new):
             # Another transaction has just taken one of the ids, which can change later outcomes.
@@ -191,10 +191,12 @@ def complete_courses(
             return complete_courses(session, can_access, requests)
         savepoint.commit()
         outbox.append(session, *map(rules.event_of, new))
-        members = dict.fromkeys(each.member_id for each in new)
-        owed = [each for member_id in members for each in rules.obligations[member_id]]
-        kinds = {rules.courses[each.course_id].kind for each in new}
-        recompute_obligations(session, [each for each in owed if each.kind in kinds], rules.states)
+        members = dict.fromkeys(completion.member_id for completion in new)
+        owed = [obligation for member_id in members for obligation in rules.obligations[member_id]]
+        kinds = {rules.courses[completion.course_id].kind for completion in new}
+        recompute_obligations(
+            session, [obligation for obligation in owed if obligation.kind in kinds], rules.states
+        )
         for course_session, member_id in rules.needless_enrolments(new):
             withdraw_enrolment(session, course_session, member_id)
     return outcomes
@@ -210,23 +212,27 @@ class _CompletionRules:
         requests: Sequence[SessionCompletionRequest],
     ) -> None:
         self.can_access = can_access
-        self.current_ids = lock_known_members(session, {each.member_id for each in requests})
+        self.current_ids = lock_known_members(session, {request.member_id for request in requests})
         members = set(self.current_ids.values())
-        is_requested = CourseSession.id.in_({each.session_id for each in requests})
+        is_requested = CourseSession.id.in_({request.session_id for request in requests})
         booked = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
         is_coming = CourseSession.id.in_(booked) & ~CourseSession.has_begun_now()
         query = select(CourseSession).where(is_requested | is_coming)
         locking = query.order_by(CourseSession.id).with_for_update()
         locked = session.scalars(locking.execution_options(populate_existing=True)).all()
-        self.course_sessions = {each.id: each for each in locked}
-        self.courses = rows_by_id(session, Course, {each.course_id for each in locked})
+        self.course_sessions = {course_session.id: course_session for course_session in locked}
+        self.courses = rows_by_id(
+            session, Course, {course_session.course_id for course_session in locked}
+        )
         self.required = required_courses(session, self.courses)
         self.obligations = lock_obligations(session, members)
         self.states = member_states(session, members)
         enrolments = enrolments_of_members(session, locked, members)
-        self.seats = {(each.session_id, each.member_id): each.state for each in enrolments}
+        self.seats = {
+            (enrolment.session_id, enrolment.member_id): enrolment.state for enrolment in enrolments
+        }
         self.used_ids = {
-            *rows_by_id(session, Completion, {each.id for each in requests if each.id})
+            *rows_by_id(session, Completion, {request.id for request in requests if request.id})
         }
 
     def accept(self, request: SessionCompletionRequest) -> CreateResult[Completion]:
@@ -269,7 +275,11 @@ class _CompletionRules:
 
     def needless_enrolments(self, new: list[Completion]) -> Iterator[tuple[CourseSession, UUID]]:
         """Yield the members' coming sessions of the courses and years that they just completed."""
-        coming = [each for each in self.course_sessions.values() if not each.has_begun]
+        coming = [
+            course_session
+            for course_session in self.course_sessions.values()
+            if not course_session.has_begun
+        ]
         for later, done in product(coming, new):
             is_same_year = later.last_day.year == done.completed_on.year
             is_booked = (later.id, done.member_id) in self.seats
@@ -329,8 +339,8 @@ def void_completion(
         outbox.append(session, event)
         booked = lock_sessions_of(session, [member_id])
         recompute_members(session, {member_id: None})
-        for each in booked:
-            refresh_seats(session, each)
+        for booked_session in booked:
+            refresh_seats(session, booked_session)
     return completion
 
 
@@ -340,7 +350,10 @@ def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> 
     A completion is not moved if the surviving member completed the same course in the same year.
     """
     completions = valid_completions(session, {*current_ids, *current_ids.values()})
-    completed = {(each.member_id, each.course_id, each.completed_on.year) for each in completions}
+    completed = {
+        (completion.member_id, completion.course_id, completion.completed_on.year)
+        for completion in completions
+    }
     for completion in completions:
         member_id = current_ids.get(completion.member_id, completion.member_id)
         key = member_id, completion.course_id, completion.completed_on.year

@@ -100,7 +100,9 @@ class EnrolmentEntrypoints(Service):
                 raise unknown_member(f"member_ids.{index}")
         enrolments = use_cases.enrol_members(session, course_session, members, states)
         return schemas.EnrolledResponse(
-            items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
+            items=[
+                from_attributes(schemas.EnrolmentResponse, enrolment) for enrolment in enrolments
+            ]
         )
 
     @http("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", stable=True)

@@ -101,7 +101,7 @@ def create_introduction(session: Session) -> None:
 
 
 def read_texts(session: Session) -> IntroductionResponse:
-    edits = {each.language: each.text for each in session.scalars(select(IntroductionText))}
+    edits = {edit.language: edit.text for edit in session.scalars(select(IntroductionText))}
     return IntroductionResponse(
         texts={language: edits.get(language, text) for language, text in _programme_texts().items()}
     )

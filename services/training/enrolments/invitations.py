@@ -101,10 +101,18 @@ def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
     statement = select_upcoming().where(is_offered, Course.kind == "member_education")
     sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
     upcoming = describe_upcoming(session, tree, unit, sessions)
-    for each in sorted(upcoming, key=lambda each: (each.km is None, each.km)):
-        if each.starts_on and each.free_seats != 0:
-            place = None if each.mode == "remote" else each.place or each.unit_name
-            return Seats(place=place, starts_on=each.starts_on, free=each.free_seats)
+    for course_session in sorted(
+        upcoming, key=lambda candidate: (candidate.km is None, candidate.km)
+    ):
+        if course_session.starts_on and course_session.free_seats != 0:
+            place = (
+                None
+                if course_session.mode == "remote"
+                else course_session.place or course_session.unit_name
+            )
+            return Seats(
+                place=place, starts_on=course_session.starts_on, free=course_session.free_seats
+            )
     return None
 
 
@@ -128,24 +136,30 @@ def describe_upcoming(
 ) -> list[UpcomingSession]:
     """Describe the course sessions that are not over, with their distance from the unit."""
     distances = _distances(tree, unit)
-    counts = count_participants(session, [each.id for each in course_sessions if each.capacity])
-    courses = rows_by_id(session, Course, {each.course_id for each in course_sessions})
+    counts = count_participants(
+        session,
+        [course_session.id for course_session in course_sessions if course_session.capacity],
+    )
+    courses = rows_by_id(
+        session, Course, {course_session.course_id for course_session in course_sessions}
+    )
     return [
         from_attributes(
             UpcomingSession,
-            each,
-            title=courses[each.course_id].title,
-            kind=courses[each.course_id].kind,
-            unit_name=tree.check_known(each.unit).name,
-            place=venue_of(tree, each),
-            starts_on=None if each.always_open else each.starts_on,
-            free_seats=each.capacity and max(0, each.capacity - counts[each.id, "enrolled"]),
+            course_session,
+            title=courses[course_session.course_id].title,
+            kind=courses[course_session.course_id].kind,
+            unit_name=tree.check_known(course_session.unit).name,
+            place=venue_of(tree, course_session),
+            starts_on=None if course_session.always_open else course_session.starts_on,
+            free_seats=course_session.capacity
+            and max(0, course_session.capacity - counts[course_session.id, "enrolled"]),
             km=None
-            if each.mode == "remote"
-            else distances.get(each.place or tree.branch_of(each.unit) or ""),
+            if course_session.mode == "remote"
+            else distances.get(course_session.place or tree.branch_of(course_session.unit) or ""),
         )
-        for each in course_sessions
-        if not each.is_over
+        for course_session in course_sessions
+        if not course_session.is_over
     ]
 
 
@@ -190,4 +204,8 @@ def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSessi
         .where(Course.kind == INTRODUCTION, Course.always_open, Course.unit.in_(path))
         .order_by(Course.id.desc())
     )
-    return min(session.scalars(query), key=lambda each: path.index(each.unit), default=None)
+    return min(
+        session.scalars(query),
+        key=lambda course_session: path.index(course_session.unit),
+        default=None,
+    )

@@ -103,34 +103,48 @@ def _own_sessions(
         | (is_dated & CourseSession.id.in_(states)),
     )
     rows = session.scalars(query.order_by(CourseSession.starts_on, CourseSession.id)).all()
-    links = {each.id: each.link for each in rows if states.get(each.id) == "enrolled"}
-    required = required_courses(session, {each.course_id for each in rows})
+    links = {
+        course_session.id: course_session.link
+        for course_session in rows
+        if states.get(course_session.id) == "enrolled"
+    }
+    required = required_courses(session, {course_session.course_id for course_session in rows})
     courses = rows_by_id(session, Course, set(required).union(*required.values()))
     return [
         from_attributes(
             OwnSession,
-            each,
-            description=courses[each.course_id].description,
-            link=links.get(each.id),
-            state=states.get(each.id),
+            course_session,
+            description=courses[course_session.course_id].description,
+            link=links.get(course_session.id),
+            state=states.get(course_session.id),
             required=[
-                courses[one].title for one in required[each.course_id] if one not in completed
+                courses[one].title
+                for one in required[course_session.course_id]
+                if one not in completed
             ],
         )
-        for each in describe_upcoming(session, tree, unit, rows)
+        for course_session in describe_upcoming(session, tree, unit, rows)
     ]
 
 
 def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
     """Suggest a session of the basic course: the member's own, or else the nearest available."""
 
-    def rank(each: OwnSession) -> tuple[bool, bool, bool, int]:
-        return each.state != "enrolled", each.state is None, each.km is None, each.km or 0
+    def rank(course_session: OwnSession) -> tuple[bool, bool, bool, int]:
+        return (
+            course_session.state != "enrolled",
+            course_session.state is None,
+            course_session.km is None,
+            course_session.km or 0,
+        )
 
     possible = [
-        each
-        for each in sessions
-        if each.kind == EDUCATION and (each.state or (each.free_seats != 0 and not each.required))
+        course_session
+        for course_session in sessions
+        if course_session.kind == EDUCATION
+        and (
+            course_session.state or (course_session.free_seats != 0 and not course_session.required)
+        )
     ]
     return min(possible, key=rank).id if possible else None
 

@@ -26,13 +26,13 @@ def list_enrolments(
     rows = page(session, enrolments, (Enrolment.number, Enrolment.id), query, ascending=True)
     completions = select(Completion.member_id, Completion.id).where(
         Completion.session_id == course_session.id,
-        Completion.member_id.in_([each.member_id for each in rows.items]),
+        Completion.member_id.in_([enrolment.member_id for enrolment in rows.items]),
         Completion.voided_at.is_(None),
     )
     ids: dict[UUID | None, UUID] = dict(session.execute(completions).all())
     items = [
-        from_attributes(ListedEnrolment, each, completion_id=ids.get(each.member_id))
-        for each in rows.items
+        from_attributes(ListedEnrolment, enrolment, completion_id=ids.get(enrolment.member_id))
+        for enrolment in rows.items
     ]
     return Page(items, rows.next)
 
@@ -51,8 +51,12 @@ def count_participants(
         .where(Completion.session_id.in_(session_ids), Completion.voided_at.is_(None))
         .group_by(Completion.session_id)
     )
-    counts = Counter({(each, state): count for each, state, count in session.execute(enrolments)})
-    counts.update({(each, "completed"): count for each, count in session.execute(completions)})
+    counts = Counter(
+        {(session_id, state): count for session_id, state, count in session.execute(enrolments)}
+    )
+    counts.update(
+        {(session_id, "completed"): count for session_id, count in session.execute(completions)}
+    )
     return counts
 
 
@@ -67,7 +71,7 @@ def enrolments_of_members(
 ) -> Sequence[Enrolment]:
     """Return these members' enrolments in these course sessions, in enrolment order."""
     query = select(Enrolment).where(
-        Enrolment.session_id.in_([each.id for each in course_sessions]),
+        Enrolment.session_id.in_([course_session.id for course_session in course_sessions]),
         is_among(session, Enrolment.member_id, members),
     )
     return session.scalars(query.order_by(Enrolment.session_id, Enrolment.number)).all()
@@ -115,4 +119,4 @@ def list_member_courses(session: Session, member_id: UUID) -> list[MemberCourse]
     rows = [(title, day, "completed") for title, day in session.execute(completions)]
     rows += [(title, day, state) for title, day, state in session.execute(enrolments)]
     courses = [MemberCourse(title=title, day=day, state=state) for title, day, state in rows]
-    return sorted(courses, key=lambda each: (each.day, each.title), reverse=True)
+    return sorted(courses, key=lambda course: (course.day, course.title), reverse=True)

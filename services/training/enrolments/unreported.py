@@ -45,7 +45,7 @@ def summarise_unreported(session: Session, unit: str) -> UnreportedSessions | No
     query = select(CourseSession).where(CourseSession.unit == unit, is_unreported())
     if not (waiting := session.scalars(query.order_by(CourseSession.id)).all()):
         return None
-    first = min(waiting, key=lambda each: each.last_day)
+    first = min(waiting, key=lambda course_session: course_session.last_day)
     return UnreportedSessions(
         count=len(waiting),
         first_on=first.last_day,

@@ -75,7 +75,8 @@ def enrol_members(
     """
     course_session.check_planned()
     enrolments = {
-        each.member_id: each for each in enrolments_of_members(session, [course_session], members)
+        stored_enrolment.member_id: stored_enrolment
+        for stored_enrolment in enrolments_of_members(session, [course_session], members)
     }
     # Remove duplicates, because two requested ids may resolve to the same member after a merge.
     new = [
@@ -113,10 +114,13 @@ def _publish_recorded(
     course_session.seat_changes += len(enrolments)
     events = (
         from_attributes(
-            EnrolmentRecorded, each, enrolment_id=each.id, waiting=each.state == "waiting"
+            EnrolmentRecorded,
+            enrolment,
+            enrolment_id=enrolment.id,
+            waiting=enrolment.state == "waiting",
         )
-        for each in enrolments
-        if each.member_id is not None
+        for enrolment in enrolments
+        if enrolment.member_id is not None
     )
     outbox.append(session, *events)
 
@@ -193,17 +197,22 @@ def fill_free_seats(
     for enrolment in enrolments:
         enrolment.state = "enrolled"
     # A restored seat keeps its offer, as if the member had never left.
-    unoffered = [each for each in enrolments if not (each in restored and each.offer_id)]
+    unoffered = [
+        enrolment for enrolment in enrolments if not (enrolment in restored and enrolment.offer_id)
+    ]
     _offer_places(session, course_session, unoffered)
-    seated = [each for each in enrolments if each not in restored]
+    seated = [enrolment for enrolment in enrolments if enrolment not in restored]
     course_session.seat_changes += len(seated)
     outbox.append(
         session,
         *(
             from_attributes(
-                SeatAssigned, each, enrolment_id=each.id, member_id=not_none(each.member_id)
+                SeatAssigned,
+                enrolment,
+                enrolment_id=enrolment.id,
+                member_id=not_none(enrolment.member_id),
             )
-            for each in seated
+            for enrolment in seated
         ),
     )
     _publish_recorded(session, course_session, restored)
@@ -221,14 +230,16 @@ def _next_in_line(session: Session, course_session: CourseSession) -> list[Enrol
     query = select(Enrolment).filter_by(session_id=course_session.id, state="waiting")
     query = query.where(Enrolment.member_id.is_not(None))
     waiting = session.scalars(query.order_by(Enrolment.number)).all()
-    states = member_states(session, [not_none(each.member_id) for each in waiting])
+    states = member_states(session, [not_none(enrolment.member_id) for enrolment in waiting])
     required = prerequisites_of(session, course_session)
 
     def can_use_seat(member: MemberState) -> bool:
         is_done = member.completion_in(course_session.course_id, course_session.last_day.year)
         return not is_done and member.completed_courses.issuperset(required)
 
-    return [each for each in waiting if can_use_seat(states[not_none(each.member_id)])][:free]
+    return [
+        enrolment for enrolment in waiting if can_use_seat(states[not_none(enrolment.member_id)])
+    ][:free]
 
 
 def update_participants(session: Session, course_session: CourseSession) -> None:
@@ -240,7 +251,7 @@ def update_participants(session: Session, course_session: CourseSession) -> None
     completions = select(Completion).filter_by(session_id=course_session.id, voided_at=None)
     completed = session.scalars(completions).all()
     first_day = course_session.starts_on if course_session.has_begun else date.max
-    if any(each.completed_on < first_day for each in completed):
+    if any(completion.completed_on < first_day for completion in completed):
         text = "A member completed the course before the new start. Void the completion first."
         raise Conflict("course_session_completed", text)
     if session.scalar(select(exists().where(is_void_offer(course_session)))):
@@ -249,8 +260,10 @@ def update_participants(session: Session, course_session: CourseSession) -> None
     of_session = select(Enrolment).filter_by(session_id=course_session.id)
     enrolments = session.scalars(of_session.where(Enrolment.state != "withdrawn")).all()
     # A member who left or was erased after the session kept their seat, but now it may be upcoming.
-    members = [each.member_id for each in enrolments if each.member_id]
-    gone = {None, *former_members(session, members)} - {each.member_id for each in completed}
+    members = [enrolment.member_id for enrolment in enrolments if enrolment.member_id]
+    gone = {None, *former_members(session, members)} - {
+        completion.member_id for completion in completed
+    }
     for enrolment in enrolments:
         if course_session.is_upcoming and enrolment.member_id in gone:
             enrolment.state = "withdrawn"
@@ -297,9 +310,9 @@ def _offer_places(
     Does nothing if the course session has already ended.
     """
     places = {
-        each.member_id: each
-        for each in enrolments
-        if each.state == "enrolled" and each.member_id is not None
+        enrolment.member_id: enrolment
+        for enrolment in enrolments
+        if enrolment.state == "enrolled" and enrolment.member_id is not None
     }
     if places and not course_session.is_over:
         for offers in in_chunks(offer_seats(session, places, course_session), ENROLMENTS_PER_PART):

@@ -148,7 +148,9 @@ def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]
 
 def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     """Undo mistaken merges, restoring each member's own obligations and records."""
-    causes = {each: void for void in voids for each in (void.data.member_id, void.data.into_id)}
+    causes = {
+        merged_id: void for void in voids for merged_id in (void.data.member_id, void.data.into_id)
+    }
     lock_members(session, causes)
     store_revisions(session, voids)
     for void in voids:

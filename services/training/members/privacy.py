@@ -120,9 +120,9 @@ def find_seats(session: Session, request: SeatsRequest) -> Seats:
         Enrolment.state.in_(["enrolled", "waiting"] if held.has_begun else ["enrolled"]),
     )
     members = [
-        each.member_id
-        for each in session.scalars(query)
-        if each.member_id is not None and _is_recent(held, each)
+        enrolment.member_id
+        for enrolment in session.scalars(query)
+        if enrolment.member_id is not None and _is_recent(held, enrolment)
     ]
     return Seats(unit=held.unit, members=members)
 

@@ -39,7 +39,10 @@ def release_and_store_seats(session: Session, members: Collection[UUID]) -> None
     before = session.execute(held).all()
     release_seats(session, members)
     after = set(session.execute(held)) if before else set()
-    rows = [{"enrolment_id": each.id, "member_id": each.member_id} for each in {*before} - after]
+    rows = [
+        {"enrolment_id": enrolment.id, "member_id": enrolment.member_id}
+        for enrolment in {*before} - after
+    ]
     insert_ignore(session, ReleasedPlace, rows, "enrolment_id")
 
 
@@ -53,17 +56,17 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
     enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
     if not enrolments:
         return
-    of_enrolments = CourseSession.id.in_({each.session_id for each in enrolments})
+    of_enrolments = CourseSession.id.in_({enrolment.session_id for enrolment in enrolments})
     query = select(CourseSession).where(of_enrolments).order_by(CourseSession.id)
     for course_session in session.scalars(query.with_for_update()).all():
         if course_session.status == "planned" and not course_session.is_over:
             restored = [
-                each
-                for each in enrolments
-                if (each.session_id, each.state) == (course_session.id, "withdrawn")
+                enrolment
+                for enrolment in enrolments
+                if (enrolment.session_id, enrolment.state) == (course_session.id, "withdrawn")
             ]
-            for each in restored:
-                each.state = "waiting"
+            for enrolment in restored:
+                enrolment.state = "waiting"
             fill_free_seats(session, course_session, restored)
     delete_released_seats(session, members)
 

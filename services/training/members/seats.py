@@ -46,7 +46,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
             by_person[enrolment.session_id, current_id].append(enrolment)
     freed = set()
     for (session_id, _), enrolments in by_person.items():
-        enrolments.sort(key=lambda each: (STATES.index(each.state), each.number))
+        enrolments.sort(key=lambda enrolment: (STATES.index(enrolment.state), enrolment.number))
         for duplicate in enrolments[1:]:
             duplicate.state_at_cancellation = duplicate.state
             duplicate.member_id, duplicate.state = None, "withdrawn"
@@ -74,7 +74,9 @@ def _withdraw(
     A member who already completed the course in that session stays enrolled.
     """
     open_sessions = {
-        each.id: each for each in course_sessions if not each.is_over and each.status == "planned"
+        candidate.id: candidate
+        for candidate in course_sessions
+        if not candidate.is_over and candidate.status == "planned"
     }
     freed = set()
     for enrolment in queries.enrolments_of_members(session, open_sessions.values(), members):

@@ -43,8 +43,8 @@ def store_mailed_offers(
     current_ids = resolve_merged_ids(session, members)
     lock_members(session, set(current_ids.values()) - members)
     offered = lock_offered_sessions(session, {event.data.session_id for event in events})
-    offers = [_offer(each.data, offered) for each in events if each.data.session_id in offered]
-    insert_ignore(session, Offer, [each for each in offers if each.kind in OBLIGATION_KINDS])
+    offers = [_offer(event.data, offered) for event in events if event.data.session_id in offered]
+    insert_ignore(session, Offer, [offer for offer in offers if offer.kind in OBLIGATION_KINDS])
     if bounced:
         ids = {event.data.offer_id for event in events}
         standing = update(Offer).where(Offer.id.in_(ids), Offer.withdrawn_at.is_(None))

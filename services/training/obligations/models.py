@@ -41,14 +41,20 @@ class MemberState(Member):
 
     @property
     def completed_courses(self) -> set[UUID]:
-        return {each.course_id for each in self.completions}
+        return {completion.course_id for completion in self.completions}
 
     def completion_days(self, kind: str) -> list[date]:
-        return sorted(each.completed_on for each, its in self.completions.items() if its == kind)
+        return sorted(
+            completion.completed_on for completion, its in self.completions.items() if its == kind
+        )
 
     def completion_in(self, course_id: UUID, year: int) -> Completion | None:
-        of_course = (each for each in self.completions if each.course_id == course_id)
-        return next((each for each in of_course if each.completed_on.year == year), None)
+        of_course = (
+            completion for completion in self.completions if completion.course_id == course_id
+        )
+        return next(
+            (completion for completion in of_course if completion.completed_on.year == year), None
+        )
 
 
 MemberStates = Mapping[UUID, MemberState]
@@ -192,9 +198,11 @@ class Obligation(Base):
         mailed invitation is used only if it is earlier, so that a mass mailing cannot make an offer
         look late.
         """
-        offers = [each for each in member.offers if each.kind == self.kind]
-        mailed = self._days(member, (each.offered_on for each in offers if not each.obligation_id))
-        recorded = self._days(member, (each.offered_on for each in offers if each.obligation_id))
+        offers = [offer for offer in member.offers if offer.kind == self.kind]
+        mailed = self._days(
+            member, (offer.offered_on for offer in offers if not offer.obligation_id)
+        )
+        recorded = self._days(member, (offer.offered_on for offer in offers if offer.obligation_id))
         recorded += self._days(member, member.completion_days(self.kind))
         return min(recorded[:1] + mailed, default=None)
 

@@ -106,9 +106,9 @@ def record_offers(
     An invalid request does not affect the others. An offer to a merged duplicate is recorded for
     the surviving member.
     """
-    current_ids = lock_known_members(session, {each.member_id for each in requests})
+    current_ids = lock_known_members(session, {request.member_id for request in requests})
     members = set(current_ids.values())
-    offered = lock_offered_sessions(session, {each.session_id for each in requests})
+    offered = lock_offered_sessions(session, {request.session_id for request in requests})
     obligations, states = _lock_unless_erased(session, members), member_states(session, members)
     chosen: dict[UUID, Obligation] = {}
 
@@ -123,10 +123,12 @@ def record_offers(
 
     def is_replay(offer: Offer, request: OfferRequest) -> bool:
         owed = _obligations_of_offer(offer, obligations[request.member_id])
-        return matches_request(offer, request) and any(can_access(each.unit) for each in owed)
+        return matches_request(offer, request) and any(
+            can_access(obligation.unit) for obligation in owed
+        )
 
     return create_all(
-        [replace(each, member_id=current_ids[each.member_id]) for each in requests],
+        [replace(request, member_id=current_ids[request.member_id]) for request in requests],
         check=check,
         insert=insert,
         stored=partial(rows_by_id, session, Offer),
@@ -154,9 +156,15 @@ def offer_seats(
     )
     stored: list[Offer] = []
     for part in in_chunks(obligations, OFFERS_PER_PART):
-        states = member_states(session, {each.member_id for each in part})
-        current = [each for each in part if not each.has_ended(states[each.member_id])]
-        offers = [_new_offer(each, seat(member_id=each.member_id)) for each in current]
+        states = member_states(session, {obligation.member_id for obligation in part})
+        current = [
+            obligation
+            for obligation in part
+            if not obligation.has_ended(states[obligation.member_id])
+        ]
+        offers = [
+            _new_offer(obligation, seat(member_id=obligation.member_id)) for obligation in current
+        ]
         stored += _insert(session, offers, current, states).values()
     return stored
 
@@ -188,8 +196,8 @@ def withdraw_offers(
     """Find a member's latest training obligation of `kind`, withdraw its offers and return it."""
     member_id = lock_known_members(session, [member_id])[member_id]
     obligations = _lock_unless_erased(session, {member_id})[member_id]
-    owed = [each for each in obligations if each.kind == kind]
-    if not owed or not any(can_access(each.unit) for each in obligations):
+    owed = [obligation for obligation in obligations if obligation.kind == kind]
+    if not owed or not any(can_access(obligation.unit) for obligation in obligations):
         # Both cases get the same error, so that other units learn nothing about the member.
         raise retry_if_stale(NotFound("This kind of training is not owed in the token's units."))
     latest = owed[-1]
@@ -244,7 +252,7 @@ def lock_offered_sessions(session: Session, ids: Collection[UUID]) -> OfferedSes
     """Return these sessions, and keep them from being moved or cancelled until the commit."""
     query = select(CourseSession, Course.kind).join(Course, Course.id == CourseSession.course_id)
     rows = session.execute(query.where(CourseSession.id.in_(ids))).all()
-    if dated := [each.id for each, _ in rows if not each.always_open]:
+    if dated := [course_session.id for course_session, _ in rows if not course_session.always_open]:
         locking = select(CourseSession).where(CourseSession.id.in_(dated))
         locking = locking.order_by(CourseSession.id).with_for_update(read=True)
         session.scalars(locking.execution_options(populate_existing=True)).all()
@@ -281,20 +289,20 @@ def _choose_obligation(
 
     Only obligations in units that the caller's token covers are considered.
     """
-    reachable = [each for each in obligations if can_access(each.unit)]
+    reachable = [obligation for obligation in obligations if can_access(obligation.unit)]
     if not reachable:
         text = "No training is owed to this member in the token's units. Check the id."
         raise unknown_reference("training_not_owed", text, "member_id")
-    of_kind = [each for each in reachable if each.kind == kind]
+    of_kind = [obligation for obligation in reachable if obligation.kind == kind]
     if not of_kind:
         text = "This kind of training is not owed to the member. `GET /obligations` lists what is."
         raise unknown_reference("training_not_owed", text, "session_id")
     opened_on = of_kind[0].opened_on
     check_not_before("offered_on", request.offered_on, opened_on, "the training became owed")
     current = [
-        each
-        for each in of_kind
-        if each.opened_on <= request.offered_on and not each.has_ended(state)
+        obligation
+        for obligation in of_kind
+        if obligation.opened_on <= request.offered_on and not obligation.has_ended(state)
     ]
     if not current:
         if kind == LEADERS:
@@ -311,10 +319,10 @@ def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> li
     Normally this is the obligation that the offer refers to. A mailed offer refers to none, and a
     member merge can break the reference. Obligations are then matched by kind of training.
     """
-    of_kind = [each for each in obligations if each.kind == offer.kind]
+    of_kind = [obligation for obligation in obligations if obligation.kind == offer.kind]
     if offer.obligation_id is None:
-        return [each for each in of_kind if each.opened_on <= offer.offered_on]
-    return [each for each in of_kind if each.id == offer.obligation_id] or of_kind
+        return [obligation for obligation in of_kind if obligation.opened_on <= offer.offered_on]
+    return [obligation for obligation in of_kind if obligation.id == offer.obligation_id] or of_kind
 
 
 def _new_offer(obligation: Obligation, request: OfferRequest) -> Offer:

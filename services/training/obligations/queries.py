@@ -95,7 +95,9 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
 def export_rows(session: Session, tree: Tree, query: ObligationsQuery) -> Page[list[Any]]:
     """Like `list_obligations`, but returns rows with the values of `EXPORT_COLUMNS`."""
     obligations = list_obligations(session, tree, query)
-    rows = [[getattr(each, name) for name in EXPORT_COLUMNS] for each in obligations.items]
+    rows = [
+        [getattr(obligation, name) for name in EXPORT_COLUMNS] for obligation in obligations.items
+    ]
     return Page(rows, obligations.next)
 
 
@@ -122,9 +124,12 @@ def describe_obligations(
     units = dict(session.execute(query).all())
     return [
         from_attributes(
-            ObligationResponse, each, obligation_id=each.id, completed_in=units.get(each.id)
+            ObligationResponse,
+            obligation,
+            obligation_id=obligation.id,
+            completed_in=units.get(obligation.id),
         )
-        for each in obligations
+        for obligation in obligations
     ]
 
 

@@ -58,7 +58,7 @@ def recompute_members(session: Session, causes: Causes) -> None:
     """Recompute the obligations to offer these members training, and publish what changed."""
     # Lock before reading the members' state, so that changes committed during the wait are seen.
     owed = lock_obligations(session, causes)
-    obligations = [each for group in owed.values() for each in group]
+    obligations = [obligation for group in owed.values() for obligation in group]
     recompute_obligations(session, obligations, member_states(session, owed), causes)
 
 
@@ -125,7 +125,11 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
     insert_ignore(session, MembershipStart, rows, "event_id")
     _insert(
         session,
-        [(each, start) for start in starts for each in _obligations_of_new_membership(start)],
+        [
+            (obligation, start)
+            for start in starts
+            for obligation in _obligations_of_new_membership(start)
+        ],
     )
     if corrected := [start for start in starts if start.data.revision]:
         _renew_obligations(session, corrected)
@@ -141,13 +145,17 @@ def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData
     obligations = lock_obligations(session, causes)
     for start in starts:
         data = start.data
-        for each in obligations[data.member_id]:
-            same_membership = (each.opened_on, each.previous_left_on) == (
+        for obligation in obligations[data.member_id]:
+            same_membership = (obligation.opened_on, obligation.previous_left_on) == (
                 data.joined_on,
                 data.previous_left_on,
             )
-            if same_membership and each.kind != LEADERS and each.revision < data.revision:
-                each.revision, each.opened_in = data.revision, data.unit
+            if (
+                same_membership
+                and obligation.kind != LEADERS
+                and obligation.revision < data.revision
+            ):
+                obligation.revision, obligation.opened_in = data.revision, data.unit
     session.flush()
     recompute_members(session, causes)
 
@@ -187,21 +195,25 @@ def open_introductions(
     check_not_future("joined_before", request.joined_before)
     query = _memberships_without_introduction(tree, request)
     starts = session.scalars(query.order_by(MembershipStart.member_id).limit(limit)).all()
-    lock_members(session, {each.member_id for each in starts})
+    lock_members(session, {start.member_id for start in starts})
     introductions = [
         _new_obligation(
-            each.member_id,
-            each.unit,
+            start.member_id,
+            start.unit,
             INTRODUCTION,
-            each.joined_on,
-            each.previous_left_on,
+            start.joined_on,
+            start.previous_left_on,
             clock.add_months(today, MONTHS[INTRODUCTION]),
-            each.revision,
+            start.revision,
         )
-        for each in starts
+        for start in starts
     ]
-    new = _insert(session, [(each, None) for each in introductions])
-    opened = [each for each in introductions if each.id in new and each.status == "open"]
+    new = _insert(session, [(introduction, None) for introduction in introductions])
+    opened = [
+        introduction
+        for introduction in introductions
+        if introduction.id in new and introduction.status == "open"
+    ]
     return BatchResult(len(starts), len(opened))
 
 

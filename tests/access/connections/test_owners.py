@@ -82,7 +82,7 @@ def pass_grace_period(session: Session) -> None:
 def notices(session: Session) -> list[tuple[str, set[UUID]]]:
     """Return each published change that is mailed to somebody, with the recipients."""
     bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id))
-    events = [json.loads(each)["data"] for each in bodies]
+    events = [json.loads(body)["data"] for body in bodies]
     return [(e["change"], set(map(UUID, e["chair_ids"]))) for e in events if e.get("chair_ids")]
 
 
@@ -101,7 +101,9 @@ def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
 
     new = replace_secret(session, other.caller, "fees")
     owner.step_down()
-    assert [ask(session, client_secret=each)["status"] for each in (secret, new)] == [401, 200]
+    assert [
+        ask(session, client_secret=client_secret)["status"] for client_secret in (secret, new)
+    ] == [401, 200]
     assert count_suspended(session) == 1
     assert notices(session) == [
         ("created", {other.id}),

@@ -57,8 +57,8 @@ def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
     embedded.settle()
 
     entries = ok(embedded.call("GET", "membership", "/audit?unit=SE"))["items"]
-    own = [each for each in entries if each["connection"] == connection["name"]]
-    assert sorted((each["kind"], each["actor"]["name"]) for each in own) == [
+    own = [entry for entry in entries if entry["connection"] == connection["name"]]
+    assert sorted((entry["kind"], entry["actor"]["name"]) for entry in own) == [
         ("connection_created", "Olga Ord"),
         ("connection_revoked", "Olga Ord"),
         ("connection_secret_replaced", "Olga Ord"),
@@ -67,5 +67,9 @@ def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
 
 def test_connection_scopes_open_every_stable_operation() -> None:
     routes = [route for name in SERVICES for _, route in list_routes(service_class(name))]
-    included = {each for scope in CONNECTION_SCOPES for each in INCLUDED_SCOPES.get(scope, ())}
+    included = {
+        included_scope
+        for scope in CONNECTION_SCOPES
+        for included_scope in INCLUDED_SCOPES.get(scope, ())
+    }
     assert {route.scope for route in routes if route.stable} <= {*CONNECTION_SCOPES, *included}

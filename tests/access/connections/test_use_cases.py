@@ -114,7 +114,7 @@ def test_each_change_takes_effect_and_is_published_once(session: Session) -> Non
     with pytest.raises(NotFound):
         revoke_connection(session, MANAGER, "fees")
     bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id))
-    changes = [json.loads(each)["data"].get("change", "tokens") for each in bodies]
+    changes = [json.loads(body)["data"].get("change", "tokens") for body in bodies]
     assert changes == ["created", "changed", "secret_replaced", "tokens", "revoked", "tokens"]
 
 

@@ -24,7 +24,9 @@ TREE = Tree([Node(code, code, "branch", None, None, True, date.min) for _, code 
 
 def ready(session: Session, tree: Tree, progress: float) -> list[tuple[str, str]]:
     return [
-        (each.role, each.unit) for each in list_demo_roles(session, tree, progress) if each.is_ready
+        (demo_role.role, demo_role.unit)
+        for demo_role in list_demo_roles(session, tree, progress)
+        if demo_role.is_ready
     ]
 
 
@@ -42,7 +44,7 @@ def test_volunteer_link_expires_in_the_evening(hour: int, day: int) -> None:
 
 def test_roles_are_listed_before_units_exist(session: Session) -> None:
     roles = list_demo_roles(session, Tree([]), 0)
-    assert [(each.unit_name, each.is_ready) for each in roles] == [(None, False)] * len(DEMO_ROLES)
+    assert [(role.unit_name, role.is_ready) for role in roles] == [(None, False)] * len(DEMO_ROLES)
 
 
 def test_only_held_roles_are_ready_before_completion(session: Session) -> None:
@@ -79,7 +81,7 @@ def test_new_role_ends_earlier_sessions(embedded: System, device: Device) -> Non
 def test_demo_takes_batches_only_from_its_player(embedded: System) -> None:
     tokens = (embedded.token(), embedded.token(subject=DEMO_CALLER))
     responses = [
-        embedded.call("POST", "membership", "/members/batch", {"items": [{}]}, each)
-        for each in tokens
+        embedded.call("POST", "membership", "/members/batch", {"items": [{}]}, token)
+        for token in tokens
     ]
-    assert [each.status_code for each in responses] == [403, 200]
+    assert [response.status_code for response in responses] == [403, 200]

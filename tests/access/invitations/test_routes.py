@@ -26,7 +26,7 @@ def test_appointment_mails_invitation_that_works_once(system: System) -> None:
     ]
     with ThreadPoolExecutor(4) as pool:
         responses = pool.map(lambda body: member.post("/access/invitations/accept", body), bodies)
-    assert sorted(each.status_code for each in responses) == [200, 404, 404, 404]
+    assert sorted(response.status_code for response in responses) == [200, 404, 404, 404]
     assert (member.session()["unit"], member.holder_state()) == ("1280", "passkey")
 
 
@@ -91,7 +91,7 @@ def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> No
     response = chair.call("POST", "access", "/invitations", {"member_id": officer.member_id})
     assert set(ok(response)) == {"member_id", "unit", "expires_at"}
     refused = (officer.post("/access/me/token"), officer.use_passkey(), officer.open(link["token"]))
-    assert [each.status_code for each in refused] == [401, 404, 409]
+    assert [refusal.status_code for refusal in refused] == [401, 404, 409]
     ok(officer.accept())
     assert officer.session()["unit"] == "1280"
 

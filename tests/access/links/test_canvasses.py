@@ -88,9 +88,9 @@ def test_member_joins_only_shared_canvasses_of_own_branch(
     others += [revoked, new_link(unit=BRANCH)]
 
     listed = {
-        each["link_id"] for each in ok(member.call("GET", "access", "/me/canvasses"))["items"]
+        canvass["link_id"] for canvass in ok(member.call("GET", "access", "/me/canvasses"))["items"]
     }
-    assert listed & {each["id"] for each in (own, *others)} == {own["id"]}
+    assert listed & {link["id"] for link in (own, *others)} == {own["id"]}
     assert {member.join_canvass(link).status_code for link in others} == {404}
     ok(member.join_canvass(own))
     phone = member.token()

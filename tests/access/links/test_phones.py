@@ -138,7 +138,7 @@ def test_revoking_one_device_does_not_affect_others(
     other.open(link["token"])
     subject = device.token()["subject"]
     devices = embedded.call("GET", "access", f"/sessions?link_id={link['id']}").json()["items"]
-    (lost,) = [each for each in devices if each["subject"] == subject]
+    (lost,) = [listed_device for listed_device in devices if listed_device["subject"] == subject]
     code = device.post("/access/codes").json()["code"]
     assert embedded.call("POST", "access", f"/sessions/{lost['id']}/revoke", {}).ok
     assert device.post("/access/token").headers["Clear-Site-Data"] == '"storage"'

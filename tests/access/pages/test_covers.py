@@ -30,7 +30,7 @@ def test_every_kind_has_a_small_svg_in_every_layout(embedded: System, kind: str)
 
 def test_preview_is_drawn_only_in_the_partys_colour(embedded: System) -> None:
     colours = (DEFAULT_COLOUR, "#123456")
-    own, other = (fetch(embedded, covers.preview_url(each, "unit", "1280")) for each in colours)
+    own, other = (fetch(embedded, covers.preview_url(colour, "unit", "1280")) for colour in colours)
     assert own.content == other.content
     image = Image.open(BytesIO(own.content))
     assert (image.format, image.size) == ("PNG", (1200, 630))

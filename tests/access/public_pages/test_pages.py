@@ -88,7 +88,9 @@ def test_unknown_and_non_public_things_get_the_same_page(embedded: System) -> No
     closed = plan(embedded, "Internt", open=False, closed_reason="Bara för medlemmar")
     mistake = plan(embedded, "Felplanerat")
     ok(embedded.call("POST", "campaign", f"/activities/{mistake}/cancel", {"reason": "mistake"}))
-    paths = [f"/mot-oss/{BRANCH}/{each}" for each in (closed, mistake, uuid4(), "cut")]
+    paths = [
+        f"/mot-oss/{BRANCH}/{activity_id}" for activity_id in (closed, mistake, uuid4(), "cut")
+    ]
     paths += [f"/upprop/{uuid4()}", "/upprop/cut", "/mot-oss/9999"]
     pages = [fetch(embedded, path) for path in paths]
     assert {(page.status_code, page.text) for page in pages} == {(404, pages[0].text)}
@@ -166,7 +168,7 @@ def test_branch_loads_few_photographs_at_first(embedded: System) -> None:
     main = fetch(embedded, f"/mot-oss/{unit}").text.partition("</main>")[0]
     unfolded = re.sub(r"(?s)<details.*?</details>", "", main)
     # With the cover, the logo, the font, the scripts and the page itself, five make 15 requests.
-    assert [each.count("small.jpg") for each in (main, unfolded)] == [10, 5]
+    assert [markup.count("small.jpg") for markup in (main, unfolded)] == [10, 5]
     assert main.count('loading="lazy"') >= 10
 
 
@@ -207,8 +209,11 @@ def test_milestone_is_always_ahead() -> None:
 
 def test_languages_have_the_same_texts_and_placeholders() -> None:
     first, *others = (
-        {key: set(re.findall(r"\{\w+\}", str(text))) for key, text in each["public_pages"].items()}
-        for each in CATALOGUES.values()
+        {
+            key: set(re.findall(r"\{\w+\}", str(text)))
+            for key, text in catalogue["public_pages"].items()
+        }
+        for catalogue in CATALOGUES.values()
     )
     assert others == [first]
 
@@ -227,7 +232,7 @@ def test_spellings_of_a_url_share_one_cache_key() -> None:
         ("meet", ("one", str(key)), ("other", key.hex.upper())),
         ("petition", (str(key), ""), (f"-{key}", "anything")),
     ):
-        assert len({choose_page(tree, address, *each) for each in spellings}) == 1
+        assert len({choose_page(tree, address, *spelling) for spelling in spellings}) == 1
 
 
 def test_path_cannot_hide_a_page_from_the_gateway(embedded: System) -> None:
@@ -258,7 +263,7 @@ def test_pages_that_were_taken_down_cannot_be_put_back(embedded: System) -> None
             embedded.call("PUT", service, f"{path}/picture", upload_body()),
             embedded.call("POST", service, f"{path}/{undo[0]}", undo[1]),
         ]
-        assert {each.status_code for each in attempts} == {409}
+        assert {attempt.status_code for attempt in attempts} == {409}
         assert embedded.call("GET", service, f"{path}/picture/small.jpg").status_code == 404
         shown = fetch(embedded, f"{page}?lang=en")
         assert (preview_of(shown)["title"], text in shown.text) == ("Removed", False)
@@ -272,4 +277,4 @@ def test_author_cannot_imitate_a_takedown(embedded: System) -> None:
         embedded.call("PATCH", "membership", petition, {"title": "Borttaget"}),
         embedded.call("POST", "membership", f"{petition}/updates", {"text": "Borttaget"}),
     ]
-    assert {each.status_code for each in attempts} == {422}
+    assert {attempt.status_code for attempt in attempts} == {422}

@@ -39,7 +39,7 @@ def test_person_sees_and_ends_only_own_sessions(embedded: System, device: Device
     phone, current = ok(chair.call("GET", "access", "/me/sessions"))["items"]
     assert (phone["device"], current["is_current"]) == ("Firefox, Android", True)
     path = f"/me/sessions/{phone['id']}/end"
-    assert [each.call("POST", "access", path, {}).status_code for each in (other, chair)] == [
+    assert [caller.call("POST", "access", path, {}).status_code for caller in (other, chair)] == [
         404,
         200,
     ]

@@ -103,7 +103,9 @@ class Provider:
 
     def _signed_anew(self, token: dict[str, Any]) -> Response:
         claims = jwt.decode(token["id_token"], options={"verify_signature": False})
-        changed = {name: each for name, each in (claims | self.claims).items() if each is not None}
+        changed = {
+            name: claim for name, claim in (claims | self.claims).items() if claim is not None
+        }
         algorithm = "HS256" if isinstance(self.key, str) else "RS256"
         token["id_token"] = jwt.encode(changed, self.key, algorithm, headers={"kid": "test"})
         return _as_json(token)

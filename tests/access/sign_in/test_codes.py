@@ -39,7 +39,7 @@ def test_pasted_address_and_code_sign_in(embedded: System) -> None:
 def test_earlier_code_works_after_asking_again(embedded: System) -> None:
     member = Member(embedded)
     codes = [member.new_code() for _ in range(3)]
-    assert [member.verify_code(codes[each]).status_code for each in (1, 0, 2)] == [200] * 3
+    assert [member.verify_code(codes[index]).status_code for index in (1, 0, 2)] == [200] * 3
 
 
 def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
@@ -47,7 +47,7 @@ def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
     code = member.new_code()
     with ThreadPoolExecutor(5) as pool:
         responses = list(pool.map(lambda _: member.verify_code(code_other_than(code)), range(5)))
-    assert [each.status_code for each in responses] == [422] * 5
+    assert [response.status_code for response in responses] == [422] * 5
     assert member.verify_code(code).status_code == 422
 
 
@@ -58,9 +58,18 @@ def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
         device = Device(embedded)
         responses = [device.request_code(email), device.verify_code("0" * 12)]
         responses += [device.request_code(email) for _ in range(5)]
-        assert [each.status_code for each in responses] == [200, 422, 200, 200, 200, 200, 429]
+        assert [response.status_code for response in responses] == [
+            200,
+            422,
+            200,
+            200,
+            200,
+            200,
+            429,
+        ]
         return [
-            (each.text if each.status_code != 429 else "", set(each.headers)) for each in responses
+            (response.text if response.status_code != 429 else "", set(response.headers))
+            for response in responses
         ]
 
     assert responses(unknown) == responses(member.email)
@@ -81,7 +90,9 @@ def test_strangers_guesses_reveal_and_spoil_no_code(embedded: System, device: De
     member = Member(embedded)
     code = member.new_code()
     tries = [member.email] * 8 + [f"{uuid4().hex}@example.se"]
-    assert len({device.verify_code(code_other_than(code), email=each).text for each in tries}) == 1
+    assert (
+        len({device.verify_code(code_other_than(code), email=email).text for email in tries}) == 1
+    )
     assert member.verify_code(code).ok
 
 
@@ -97,7 +108,7 @@ def test_limit_of_an_address_shows_also_for_an_unknown_one(embedded: System) -> 
 
 def test_one_client_cannot_try_many_addresses(device: Device) -> None:
     responses = [device.request_code(f"{uuid4().hex}@example.se") for _ in range(61)]
-    assert [each.status_code for each in responses] == [200] * 60 + [429]
+    assert [response.status_code for response in responses] == [200] * 60 + [429]
     assert 0 < int(responses[-1].headers["Retry-After"]) <= 600
 
 
@@ -106,7 +117,7 @@ def test_shared_address_requires_choice_of_member(embedded: System) -> None:
     bo = Member(embedded, name="Bo Ek", email=anna.email)
     code = anna.new_code()
     choice = ok(anna.verify_code(code))
-    assert {each["name"] for each in choice["people"]} == {"Anna Ek", "Bo Ek"}
+    assert {person["name"] for person in choice["people"]} == {"Anna Ek", "Bo Ek"}
     assert anna.post("/access/me/token").status_code == 401
     assert list(anna.verify_code(code, member_id=stranger.member_id).json()["errors"]) == [
         "member_id"

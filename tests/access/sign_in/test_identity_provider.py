@@ -223,10 +223,10 @@ def test_unresponsive_provider_does_not_block_other_requests(system: ProviderSys
         devices = [Device(system) for _ in range(MAX_CONCURRENT_CALLS + 5)]
         waiting = [pool.submit(device.post, "/access/sign-in/begin") for device in devices]
         eventually(lambda: len(asked) == MAX_CONCURRENT_CALLS, "all places are taken")
-        eventually(lambda: sum(each.done() for each in waiting) == 5, "the others are refused")
+        eventually(lambda: sum(future.done() for future in waiting) == 5, "the others are refused")
         assert system.call("GET", "access", "/canvass-links").ok
-        assert not all(each.done() for each in waiting)
-        assert {each.result().status_code for each in waiting} == {503}
+        assert not all(future.done() for future in waiting)
+        assert {future.result().status_code for future in waiting} == {503}
         silence.set()
     system.provider.reset()
     begin(Device(system))

@@ -34,7 +34,7 @@ class Feed(list[Entry]):
         self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
     ) -> Page:
         assert epoch == "one"
-        entries = [each for each in self if each.position > after][:3]
+        entries = [entry for entry in self if entry.position > after][:3]
         return Page(entries, after + len(entries), len(self), "one", 0)
 
 

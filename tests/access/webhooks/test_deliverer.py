@@ -80,7 +80,7 @@ def test_restored_feed_sends_nothing_from_before_the_webhook_unless_replayed(
     deliverer = deliverer_of(database, *entries)
     while deliverer.deliver(FEED):
         pass
-    assert [each["position"] for each in site.events] == [2, 3]
+    assert [delivery["position"] for delivery in site.events] == [2, 3]
     with database.transaction() as session:
         request = ReplayRequest(source="campaign", after=0)
         use_cases.replay(session, session.get_one(Webhook, "atlas"), request)
@@ -93,7 +93,7 @@ def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Dat
     deliverer = deliverer_of(database, *feed)
     while deliverer.deliver(FEED):
         pass
-    assert [each["position"] for each in site.events] == [1, 3, 4, 5]
+    assert [delivery["position"] for delivery in site.events] == [1, 3, 4, 5]
     assert site.events[0] == json.loads(feed[0].body)
     assert site.host == f"127.0.0.1:{site.server_port}"
     assert place(database).position == 5
@@ -108,12 +108,12 @@ def test_suspended_webhook_gets_nothing_and_loses_nothing(site: Site, database: 
     site.on_request = lambda: set_suspension(clock.now())
     assert not deliverer.deliver(FEED)
     assert not deliverer.deliver(FEED)
-    assert [each["position"] for each in site.events] == [1]
+    assert [delivery["position"] for delivery in site.events] == [1]
 
     site.on_request = lambda: None
     set_suspension(None)
     assert deliverer.deliver(FEED)
-    assert [each["position"] for each in site.events] == [1, 2, 3]
+    assert [delivery["position"] for delivery in site.events] == [1, 2, 3]
 
 
 def test_failed_delivery_is_retried_with_backoff_then_stopped(
@@ -177,7 +177,7 @@ def test_second_replica_waits_while_first_one_sends(site: Site, database: Databa
     results = []
     site.on_request = lambda: results.append(second.deliver(FEED))
     assert first.deliver(FEED)
-    assert (results, [each["position"] for each in site.events]) == ([False, False], [1, 2])
+    assert (results, [delivery["position"] for delivery in site.events]) == ([False, False], [1, 2])
 
 
 def test_replica_with_stale_page_sends_nothing(site: Site, database: Database) -> None:

@@ -104,7 +104,9 @@ def test_change_keeps_positions_and_never_shows_secret(embedded: System, path: s
 def test_revoked_connection_leaves_no_webhook(embedded: System, path: str) -> None:
     ok(embedded.call("POST", "access", path, HOOK))
     ok(embedded.call("DELETE", "access", path.removesuffix("/webhook")))
-    names = [each["name"] for each in ok(embedded.call("GET", "access", "/webhooks"))["items"]]
+    names = [
+        webhook["name"] for webhook in ok(embedded.call("GET", "access", "/webhooks"))["items"]
+    ]
     assert path.split("/")[2] not in names
 
 

@@ -54,9 +54,9 @@ def accepts(site: Site, database: Database, secret: str, key: str = DATA_KEY) ->
 def test_both_secrets_verify_until_overlap_is_ended(site: Site, database: Database) -> None:
     second = rotate(database)
     assert second != SECRET
-    assert [accepts(site, database, each) for each in (SECRET, second)] == [True, True]
+    assert [accepts(site, database, secret) for secret in (SECRET, second)] == [True, True]
     third = rotate(database, 0)
-    verified = [accepts(site, database, each) for each in (SECRET, second, third)]
+    verified = [accepts(site, database, secret) for secret in (SECRET, second, third)]
     assert verified == [False, False, True]
 
 
@@ -66,7 +66,7 @@ def test_overlap_survives_rotation_of_data_key(
     second, key = rotate(database), Fernet.generate_key().decode()
     copy_empty_file("membership", tmp_path / "membership.db")
     in_process.samtal(["rotate-keys"], tmp_path, {"SAMTAL_DATA_KEY": f"{key},{DATA_KEY}"})
-    assert [accepts(site, database, each, key) for each in (SECRET, second)] == [True, True]
+    assert [accepts(site, database, secret, key) for secret in (SECRET, second)] == [True, True]
     with pytest.raises(Unavailable, match="Add its key to SAMTAL_DATA_KEY"):
         rotate(database)
 

@@ -70,7 +70,7 @@ def test_guest_who_joins_has_attended_but_stays_a_guest(session: Session) -> Non
     void_attendance(session, after)
 
     voided = [data for name, data in published_events(session) if name == "attendance_voided"]
-    assert [each["member_id"] for each in voided] == [str(ANNA)] * 2
+    assert [event["member_id"] for event in voided] == [str(ANNA)] * 2
 
 
 def test_activity_can_be_held_without_attendees(session: Session) -> None:

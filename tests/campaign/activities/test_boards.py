@@ -123,10 +123,15 @@ def test_board_meeting_is_hidden_from_officers_above(embedded: System) -> None:
     embedded.settle()
     path = f"/activities/{meeting_id}"
 
-    for each in ("/activities?unit=1262", "/activities.csv?unit=1262", path, f"{path}/summary"):
-        assert "Hemligt" in own.call("GET", "campaign", each).text
-        assert "Hemligt" not in above.call("GET", "campaign", each).text
-        assert "Hemligt" not in embedded.call("GET", "campaign", each).text
+    for read_path in (
+        "/activities?unit=1262",
+        "/activities.csv?unit=1262",
+        path,
+        f"{path}/summary",
+    ):
+        assert "Hemligt" in own.call("GET", "campaign", read_path).text
+        assert "Hemligt" not in above.call("GET", "campaign", read_path).text
+        assert "Hemligt" not in embedded.call("GET", "campaign", read_path).text
     assert "Hemligt" in own.call("GET", "campaign", "/me/activities").text
     assert "Hemligt" not in own.call("GET", "campaign", "/units/1262/calendar.ics").text
     invitation = {"unit": "1262", "kind": "activity", "about_id": meeting_id}
@@ -138,7 +143,7 @@ def test_board_meeting_is_hidden_from_officers_above(embedded: System) -> None:
         above.call("POST", "campaign", "/activities", body),
         own.call("POST", "mail", "/invitations", invitation),
     ]
-    assert [each.status_code for each in refusals] == [404, 404, 404, 404, 422, 422]
+    assert [refusal.status_code for refusal in refusals] == [404, 404, 404, 404, 422, 422]
     assert "Only the board" in refusals[-1].text
 
 

@@ -145,7 +145,7 @@ def test_raising_signup_limit_admits_people_from_waiting_list(
     signups = [sign_up(session, activity) for _ in range(4)]
 
     def now() -> list[str]:
-        return [session.get_one(Signup, each.id).status for each in signups]
+        return [session.get_one(Signup, signup.id).status for signup in signups]
 
     apply_change(session, activity, capacity=2)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]

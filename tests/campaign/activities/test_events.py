@@ -31,7 +31,7 @@ LINK = "https://example.se/mote"
 
 def recorded(session: Session) -> list[tuple[str, bool]]:
     events = published_data(session, "signup_recorded")
-    return [(each.get("member_id") or each["prospect_id"], each["waiting"]) for each in events]
+    return [(event.get("member_id") or event["prospect_id"], event["waiting"]) for event in events]
 
 
 def test_new_signups_are_published_but_replays_are_not(session: Session) -> None:
@@ -59,7 +59,9 @@ WAYS_TO_FREE_A_SEAT: dict[str, Callable[[Session, Activity, Signup], object]] = 
 @pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
 def test_every_seat_from_the_waiting_list_is_published(session: Session, way: str) -> None:
     activity = make_activity(session, capacity=2)
-    seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
+    seat, _, waiting = (
+        sign_up(session, activity, member_id=member_id) for member_id in (ANNA, CILLA, BO)
+    )
     WAYS_TO_FREE_A_SEAT[way](session, activity, seat)
     assert published_data(session, "seat_assigned") == [
         {"activity_id": str(activity.id), "signup_id": str(waiting.id), "member_id": str(BO)}
@@ -67,13 +69,15 @@ def test_every_seat_from_the_waiting_list_is_published(session: Session, way: st
 
 
 def released(session: Session) -> list[UUID]:
-    return [UUID(each["member_id"]) for each in published_data(session, "seat_released")]
+    return [UUID(event["member_id"]) for event in published_data(session, "seat_released")]
 
 
 @pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
 def test_only_a_lost_seat_is_published_as_released(session: Session, way: str) -> None:
     activity = make_activity(session, capacity=2)
-    seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
+    seat, _, waiting = (
+        sign_up(session, activity, member_id=member_id) for member_id in (ANNA, CILLA, BO)
+    )
     signups.cancel_signup(session, activity, waiting.id)
     for _ in range(2):
         WAYS_TO_FREE_A_SEAT[way](session, activity, seat)
@@ -99,8 +103,8 @@ def test_voided_merge_releases_the_merged_members_seat_once(session: Session) ->
 
 def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None:
     activity, prospect_id = make_activity(session, capacity=1), uuid4()
-    for each in (BO, ANNA):
-        sign_up(session, activity, member_id=each)
+    for member_id in (BO, ANNA):
+        sign_up(session, activity, member_id=member_id)
     signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())
     transfer_prospect_signups(session, prospect_id, ANNA)
     assert released(session) == [ANNA]
@@ -108,8 +112,8 @@ def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None
 
 def test_leaver_stays_a_participant_of_a_cancelled_activity(session: Session) -> None:
     activity = make_activity(session)
-    for each in (ANNA, BO):
-        sign_up(session, activity, member_id=each)
+    for member_id in (ANNA, BO):
+        sign_up(session, activity, member_id=member_id)
     release_signups(session, [BO])
     use_cases.cancel_activity(session, activity, "weather")
     release_signups(session, [ANNA])
@@ -149,4 +153,4 @@ def test_restored_activity_is_published_as_moved(session: Session) -> None:
     use_cases.cancel_activity(session, activity, "weather")
     for _ in range(2):
         use_cases.restore_activity(session, activity)
-    assert [each["version"] for each in published_data(session, "activity_moved")] == [3]
+    assert [event["version"] for event in published_data(session, "activity_moved")] == [3]

@@ -55,7 +55,7 @@ def led_by_anna(session: Session, *, is_public: bool = False, **changes: Any) ->
 
 def sheet(session: Session, activity: Activity, leader_id: UUID = ANNA) -> list[UUID]:
     request = SheetRequest(activity_id=activity.id, leader_id=leader_id)
-    return [each.id for each in get_sheet(session, request).entries]
+    return [entry.id for entry in get_sheet(session, request).entries]
 
 
 def is_named(session: Session, activity: Activity, **reader: Any) -> bool:
@@ -87,7 +87,7 @@ def test_other_units_need_an_offer_and_a_public_office(session: Session) -> None
     leaders.set_offer(session, ANNA, offer)
     assert make_activity(session, unit="0180", leader_id=ANNA).leader_answer == "asked"
     assert published_names(session)[-1] == "leader_asked"
-    assert [len(leaders.list_offers(session, each)) for each in ("skola", "arbete")] == [1, 0]
+    assert [len(leaders.list_offers(session, topic)) for topic in ("skola", "arbete")] == [1, 0]
 
     deliver(session, "ended", end)
     with pytest.raises(Invalid):
@@ -117,7 +117,7 @@ def test_name_needs_acceptance_and_in_public_agreement(session: Session) -> None
         led_by_anna(session, is_public=True),
         led_by_anna(session, is_public=True, **past_times()),
     )
-    counts = [sum(is_named(session, each, **one) for one in readers) for each in activities]
+    counts = [sum(is_named(session, activity, **one) for one in readers) for activity in activities]
     assert counts == [1, 2, 3, 4, 1]
 
 
@@ -190,5 +190,7 @@ def test_old_sheet_does_not_overwrite_the_officers_report(session: Session) -> N
 
 def test_leader_gets_the_participants_mail(session: Session) -> None:
     asked, accepted = make_activity(session, leader_id=ANNA), led_by_anna(session)
-    seated = [mail_lookups.participants_of(session, each).seated for each in (asked, accepted)]
+    seated = [
+        mail_lookups.participants_of(session, activity).seated for activity in (asked, accepted)
+    ]
     assert seated == [[], [ANNA]]

@@ -30,7 +30,7 @@ def test_member_sees_activities_of_own_units_and_own_signups(session: Session) -
     make_activity(session, title="over", **past_times())
     sign_up(session, ANNA, make_activity(session, title="far away", unit="0180"))
 
-    titles = {each.title for each in activities(session, ANNA)}
+    titles = {activity.title for activity in activities(session, ANNA)}
     assert titles == {"own", "district", "association", "far away"}
 
 
@@ -42,13 +42,17 @@ def test_member_is_leader_only_after_accepting(session: Session) -> None:
     ):
         activity = make_activity(session, title=title)
         activity.leader_id, activity.leader_answer = leader_id, answer
-    assert [each.title for each in activities(session, ANNA) if each.is_leader] == ["own"]
+    assert [
+        listed_activity.title
+        for listed_activity in activities(session, ANNA)
+        if listed_activity.is_leader
+    ] == ["own"]
 
 
 def test_only_open_activities_have_a_page_to_share(session: Session) -> None:
     closed = make_activity(session, **CLOSED)
-    local, district = (make_activity(session, unit=each) for each in ("1280-rosengard", "skane"))
-    assert {each.id: each.public_path for each in activities(session, ANNA)} == {
+    local, district = (make_activity(session, unit=unit) for unit in ("1280-rosengard", "skane"))
+    assert {activity.id: activity.public_path for activity in activities(session, ANNA)} == {
         closed.id: None,
         local.id: f"/mot-oss/1280/{local.id}",
         district.id: f"/mot-oss/skane/{district.id}",
@@ -63,16 +67,16 @@ def test_closed_activity_of_another_unit_is_not_found(session: Session) -> None:
 def test_link_needs_a_seat(session: Session) -> None:
     activity = make_activity(session, mode="remote", link=LINK, capacity=1)
     assert activities(session, ANNA)[0].link is None
-    first, *_ = (sign_up(session, each, activity) for each in (ANNA, BO, CILLA))
-    seen = [activities(session, each)[0] for each in (ANNA, BO, CILLA)]
-    assert [(each.link, each.waiting_position) for each in seen] == [
+    first, *_ = (sign_up(session, member_id, activity) for member_id in (ANNA, BO, CILLA))
+    seen = [activities(session, member_id)[0] for member_id in (ANNA, BO, CILLA)]
+    assert [(seen_activity.link, seen_activity.waiting_position) for seen_activity in seen] == [
         (LINK, None),
         (None, 1),
         (None, 2),
     ]
 
     own_activities.cancel_signup(session, member(session, ANNA), first.id)
-    assert [activities(session, each)[0].link for each in (ANNA, BO)] == [None, LINK]
+    assert [activities(session, member_id)[0].link for member_id in (ANNA, BO)] == [None, LINK]
 
 
 def test_cancelled_activity_stays_only_for_those_signed_up(session: Session) -> None:
@@ -80,7 +84,7 @@ def test_cancelled_activity_stays_only_for_those_signed_up(session: Session) -> 
     sign_up(session, ANNA, activity)
     activity.status = "cancelled"
 
-    assert [each.is_cancelled for each in activities(session, ANNA)] == [True]
+    assert [listed_activity.is_cancelled for listed_activity in activities(session, ANNA)] == [True]
     assert activities(session, BO) == []
 
 

@@ -37,7 +37,7 @@ def test_picture_is_uploaded_described_replaced_and_removed(campaign: Client) ->
     path = create_planned_activity(campaign)
     first = upload(campaign, path)
     files = [visit(campaign, first[name]).content for name in ("url", "small_url")]
-    assert [Image.open(BytesIO(each)).size for each in files] == [(1200, 630), (600, 315)]
+    assert [Image.open(BytesIO(file)).size for file in files] == [(1200, 630), (600, 315)]
 
     assert upload(campaign, path, {"alt": "En tom buss"}) == {**first, "alt": "En tom buss"}
     second = upload(campaign, path, upload_body(plain_file("blue")))
@@ -70,7 +70,9 @@ def test_non_public_activity_and_its_picture_look_like_unknown_ones(
     upload(campaign, f"/activities/{activity_id}")
     assert campaign.call(method, f"/activities/{activity_id}{action}", change)[0] == 200
     for path in ("/activities/open/{}", "/activities/{}/picture/large.jpg"):
-        known, unknown = (visit(campaign, path.format(each)) for each in (activity_id, uuid4()))
+        known, unknown = (
+            visit(campaign, path.format(requested_id)) for requested_id in (activity_id, uuid4())
+        )
         assert known.status_code == (200 if is_public else 404)
         assert (known.content == unknown.content) != is_public
 
@@ -78,9 +80,9 @@ def test_non_public_activity_and_its_picture_look_like_unknown_ones(
 def test_series_shares_a_picture_until_a_year_after_its_last_date(session: Session) -> None:
     first, last, single = (make_activity(session) for _ in range(3))
     first.series_id = last.series_id = first.id
-    for each in (first, single):
-        store_picture(session, each.picture_owner, "En buss", b"large", b"small")
-        each.held_on = clock.today() - timedelta(days=366)
+    for activity in (first, single):
+        store_picture(session, activity.picture_owner, "En buss", b"large", b"small")
+        activity.held_on = clock.today() - timedelta(days=366)
     assert last.picture_owner.key == first.picture_owner.key
     for days, kept in ((365, [first.id]), (366, [])):
         last.held_on = clock.today() - timedelta(days=days)

@@ -83,8 +83,8 @@ def test_activities_are_listed_in_date_order(campaign: Client) -> None:
     items = campaign.get("/activities?unit=skane&kind=petition")[1]["items"]
     from_tomorrow = campaign.get(f"/activities?kind=petition&from={TOMORROW}")[1]["items"]
 
-    assert [f"/activities/{each['id']}" for each in items] == [early, late]
-    assert [f"/activities/{each['id']}" for each in from_tomorrow] == [late]
+    assert [f"/activities/{activity['id']}" for activity in items] == [early, late]
+    assert [f"/activities/{activity['id']}" for activity in from_tomorrow] == [late]
 
 
 @pytest.mark.parametrize(
@@ -189,7 +189,7 @@ def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> Non
     of_another = campaign.post(signups, {"member_id": str(BO)}, token=campaign.token(unit="ssu"))
     address = f"{campaign.url}/activities/open?unit=1280"
     page = campaign.process.http.get(address, timeout=60).json()
-    (listed,) = [each for each in page["items"] if path.endswith(each["id"])]
+    (listed,) = [activity for activity in page["items"] if path.endswith(activity["id"])]
 
     assert campaign.get(path, token=token)[0] == 200
     assert (signed_up[0], again[0], cancelled[0], of_another[0]) == (201, 409, 200, 422)

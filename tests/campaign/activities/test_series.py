@@ -55,7 +55,10 @@ def plan(session: Session, request: SeriesRequest) -> list[Activity]:
 
 
 def shown(dates: list[Activity]) -> list[str]:
-    pairs = [[at.astimezone(TIME_ZONE) for at in (each.starts_at, each.ends_at)] for each in dates]
+    pairs = [
+        [at.astimezone(TIME_ZONE) for at in (activity.starts_at, activity.ends_at)]
+        for activity in dates
+    ]
     return [f"{start:%d %H:%M}-{end:%H:%M}" for start, end in pairs]
 
 
@@ -73,7 +76,7 @@ def test_series_keeps_local_times_across_summer_time(
 ) -> None:
     dates = plan(session, tuesdays(count=2, **times(start, end)))
     assert shown(dates) == expected
-    assert [each.all_day for each in dates] == [start.endswith("00:00")] * 2
+    assert [activity.all_day for activity in dates] == [start.endswith("00:00")] * 2
 
 
 def test_intervals_keep_weekday_and_week_of_month() -> None:
@@ -108,8 +111,13 @@ def test_moved_date_keeps_its_time_when_series_changes(session: Session) -> None
     change_series(session, tree, dates[0], change)
 
     assert shown(dates) == ["15 19:00-21:00", "21 18:00-20:00", "29 19:00-21:00", "05 19:00-21:00"]
-    assert [each.place for each in dates] == ["Biblioteket", "Biblioteket", "Parken", "Biblioteket"]
-    assert {(each.title, each.leader_id) for each in dates} == {("Ny", ANNA)}
+    assert [activity.place for activity in dates] == [
+        "Biblioteket",
+        "Biblioteket",
+        "Parken",
+        "Biblioteket",
+    ]
+    assert {(activity.title, activity.leader_id) for activity in dates} == {("Ny", ANNA)}
 
 
 def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> None:
@@ -134,7 +142,7 @@ def test_later_dates_get_the_new_weekday_of_a_moved_date(
     again = ActivityChange(**times(f"2026-10-{day} 19:00", f"2026-10-{day} 21:00"))
     change_series(session, tree, dates[1], again)
 
-    assert shown(dates[1:]) == [f"{each} 19:00-21:00" for each in (day, *later)]
+    assert shown(dates[1:]) == [f"{expected_day} 19:00-21:00" for expected_day in (day, *later)]
 
 
 @pytest.mark.parametrize(
@@ -150,14 +158,14 @@ def test_moved_monthly_series_follows_the_new_week_of_the_month(
     moved = ActivityChange(**times(f"2026-10-{day} 19:00", f"2026-10-{day} 21:00"))
     change_series(session, load_tree(session), dates[0], moved)
 
-    assert [f"{each.held_on:%m-%d}" for each in dates[1:]] == [later[0], "12-01", later[1]]
+    assert [f"{activity.held_on:%m-%d}" for activity in dates[1:]] == [later[0], "12-01", later[1]]
 
 
 def test_cancelling_series_spares_earlier_and_cancelled_dates(session: Session) -> None:
     dates = plan(session, tuesdays())
     cancel_activity(session, dates[2], "weather")
     cancel_series(session, dates[1], "too_few")
-    assert [each.cancel_reason for each in dates] == [None, "too_few", "weather", "too_few"]
+    assert [activity.cancel_reason for activity in dates] == [None, "too_few", "weather", "too_few"]
 
 
 def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> None:
@@ -167,7 +175,7 @@ def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> Non
 
     cancel_series(session, first, "other")
 
-    assert {each.status for each in later} == {"planned"}
+    assert {activity.status for activity in later} == {"planned"}
 
 
 def sign_up(session: Session, member_id: UUID, first: Activity, *, series: bool = True) -> Signup:
@@ -177,11 +185,16 @@ def sign_up(session: Session, member_id: UUID, first: Activity, *, series: bool 
 
 def announced(session: Session, name: str, dates: list[Activity]) -> list[list[int]]:
     """Return the numbers of the dates in each message that the events of this name give."""
-    ids, events = [str(each.id) for each in dates], published_data(session, name)
+    ids, events = [str(activity.id) for activity in dates], published_data(session, name)
     groups = [
-        (each["activity_id"], each.get("activity_ids", [each["activity_id"]])) for each in events
+        (event["activity_id"], event.get("activity_ids", [event["activity_id"]]))
+        for event in events
     ]
-    return [[ids.index(each) for each in group] for own, group in groups if own == group[0]]
+    return [
+        [ids.index(activity_id) for activity_id in group]
+        for own, group in groups
+        if own == group[0]
+    ]
 
 
 def test_series_signup_is_one_announcement_with_seats_first(session: Session) -> None:
@@ -200,7 +213,10 @@ def test_series_withdrawal_and_departure_are_one_announcement_each(session: Sess
     own_activities.cancel_signup(session, member(session, ANNA), third.id, series=True)
     release_signups(session, [ANNA])
     for name in ("seat_released", "seat_assigned"):
-        assert [sorted(each) for each in announced(session, name, dates)] == [[2, 3], [0, 1]]
+        assert [sorted(announcement) for announcement in announced(session, name, dates)] == [
+            [2, 3],
+            [0, 1],
+        ]
 
 
 def test_outsiders_get_only_the_open_dates_of_a_series(session: Session) -> None:
@@ -221,8 +237,10 @@ def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_l
     ]
     for step in reversed(steps) if is_late else steps:
         step()
-    assert [participants_of(session, each).seated for each in dates] == [[]] * 4
-    assert [len(each) for each in announced(session, "seat_released", dates)] == [4] * (not is_late)
+    assert [participants_of(session, activity).seated for activity in dates] == [[]] * 4
+    assert [len(announcement) for announcement in announced(session, "seat_released", dates)] == [
+        4
+    ] * (not is_late)
 
 
 def test_guest_withdraws_from_later_dates_and_signs_up_again(session: Session) -> None:

@@ -98,7 +98,7 @@ def test_version_increases_only_when_adaptation_changes(
     session: Session, only_entry: AnnualPlanEntry
 ) -> None:
     changes: list[dict[str, Any]] = [{"links": []}, {"links": []}, {"dropped": True}, {}]
-    versions = [adapt(session, only_entry, "1280", **each).version for each in changes]
+    versions = [adapt(session, only_entry, "1280", **change).version for change in changes]
     assert versions == [1, 1, 2, 3]
     assert resolved_entry(session, only_entry, "1280").dropped is False
 

@@ -103,7 +103,7 @@ def test_token_gives_access_to_one_calendar_until_revoked(campaign: Client) -> N
     revoke = f"/calendars/{body['id']}/revoke"
     revoked = [campaign.send("POST", revoke, {}) for _ in range(2)]
 
-    assert [each.status_code for each in revoked] == [200, 200]
+    assert [response.status_code for response in revoked] == [200, 200]
     assert revoked[0].json() == revoked[1].json()
     assert ask(campaign, path).status_code == 401
 

@@ -90,7 +90,7 @@ def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) 
     found = entries_by_title(session, "1280")
 
     assert set(found) == {"1280", "skane", "SE", "Inställt", "Hållet"}
-    assert {title for title, each in found.items() if each.cancelled} == {"Inställt"}
+    assert {title for title, event in found.items() if event.cancelled} == {"Inställt"}
     assert found["skane"].about == "Skane"
 
 

@@ -48,7 +48,8 @@ def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> Non
     changes = (EntryChange(withdrawn=True), EntryChange(title="Ny"), EntryChange(withdrawn=False))
 
     states = [
-        bool(change_entry(session, annual_plan, entry.id, each).withdrawn_at) for each in changes
+        bool(change_entry(session, annual_plan, entry.id, change).withdrawn_at)
+        for change in changes
     ]
 
     assert (states, entry.title) == ([True, True, False], "Ny")

@@ -154,7 +154,7 @@ def test_entries_can_be_added_and_withdrawn_after_publishing(session: Session) -
     again = withdraw_entry(session, plan.id, first.id).withdrawn_at
 
     assert withdrawn == again is not None
-    assert [each.id for each in entries_of_annual_plan(session, plan.id)] == [added.id, first.id]
+    assert [entry.id for entry in entries_of_annual_plan(session, plan.id)] == [added.id, first.id]
 
 
 def test_entry_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -151,7 +151,7 @@ def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
         (shown,) = plan_for_unit(session, unit_tree, plan, "1280")
         assert (shown.held, shown.kind) == (1, "theme_meeting")
         assert {created.title, "Skolan på torget"} <= {
-            each.title for each in calendar_entries(session, unit_tree, "1280")
+            entry.title for entry in calendar_entries(session, unit_tree, "1280")
         }
         listed = list_templates(session, unit_tree, templates)
         assert listed.next is not None

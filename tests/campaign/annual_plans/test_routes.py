@@ -149,7 +149,7 @@ def test_annual_plan_can_be_published_once_it_has_entries(campaign: Client) -> N
 def test_only_the_owner_unpublishes_an_annual_plan(campaign: Client) -> None:
     def seen_by_branch() -> set[str]:
         annual_plans = campaign.get("/annual-plans?unit=0180", unit="0180")[1]["items"]
-        return {f"/annual-plans/{each['id']}" for each in annual_plans}
+        return {f"/annual-plans/{listed_plan['id']}" for listed_plan in annual_plans}
 
     path, _, _ = publish_new_annual_plan(campaign)
     assert path in seen_by_branch()
@@ -267,7 +267,7 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Clien
 
     def counts() -> list[int]:
         lists = ("/templates?limit=500", "/annual-plans?limit=500")
-        return [len(campaign.get(each)[1]["items"]) for each in lists]
+        return [len(campaign.get(list_path)[1]["items"]) for list_path in lists]
 
     before = counts()
     for method, to, good, bad in sent:

@@ -206,7 +206,7 @@ def test_takedown_overwrites_texts_and_keeps_grades(session: Session, part: str)
 
     take_down(session, template, part)
 
-    assert [(each.text, each.grade) for each in reviews] == [(REMOVED, 2), ("Förtal", 2)]
+    assert [(review.text, review.grade) for review in reviews] == [(REMOVED, 2), ("Förtal", 2)]
     assert get_version(session, other.id, 1).title != REMOVED
-    for each in (get_version(session, template.id, number) for number in (1, 2)):
-        assert (each.title == each.material == REMOVED) == (part == "all")
+    for version in (get_version(session, template.id, number) for number in (1, 2)):
+        assert (version.title == version.material == REMOVED) == (part == "all")

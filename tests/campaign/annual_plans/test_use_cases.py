@@ -132,7 +132,7 @@ def test_list_hides_draft_annual_plans_of_other_units(
     def seen(unit: str, drafts_of: list[str] | None) -> set[str]:
         query = UnitPageQuery(unit=unit, limit=100, cursor=None)
         page = list_annual_plans(session, unit_tree_of(session), query, drafts_of)
-        return {each.title for each in page.items}
+        return {annual_plan.title for annual_plan in page.items}
 
     assert seen("SE", None) == {national.title, "Skåne"}
     assert seen("skane", ["skane", "1280"]) == {"Skåne"}

@@ -170,7 +170,7 @@ def test_releasing_area_early_is_idempotent(
 
     assert new
     assert (released.ended_at, released.end_reason) == (NOW + HOUR, "released")
-    assert [(each.ended_at, new) for each, new in replays] == [(NOW + HOUR, False)] * 2
+    assert [(replayed.ended_at, new) for replayed, new in replays] == [(NOW + HOUR, False)] * 2
     ((_, told),) = published_events(database, "area_released")
     assert told == {
         "area_id": str(area_id),
@@ -264,8 +264,8 @@ def test_assignments_of_erased_member_are_released_and_anonymised(
     assert active_assignment(database, other.area_id).assignee == str(OTHER)
     assert published_names(database) == ["area_released"]
     with database.read_only() as session:
-        for each in (first, second):
-            stored = session.get_one(AreaAssignment, each.id)
+        for assignment in (first, second):
+            stored = session.get_one(AreaAssignment, assignment.id)
             assert (stored.assignee, stored.end_reason) == ("forgotten", "released")
 
 

@@ -143,7 +143,10 @@ def test_doors_are_corrected_after_visits_without_changing_the_counts(
     area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
     assign(database, area_id)
     outcomes = {"2.1.1": "conversation", "2.1.3": "return_later"}
-    log_batch(database, *(visit_request(area_id, *each, hours=0) for each in outcomes.items()))
+    log_batch(
+        database,
+        *(visit_request(area_id, *door_outcome, hours=0) for door_outcome in outcomes.items()),
+    )
     release(database, area_id)
     corrected = [replace(TWO[0], floors=3), replace(TWO[1], doors=2)]
 

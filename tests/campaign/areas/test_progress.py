@@ -57,9 +57,9 @@ def test_progress_is_summed_over_unit_and_its_descendants(database: Database) ->
         areas = [
             make_area_with_doors(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")
         ]
-        for each in areas:
-            make_past_assignment(session, each)
-    log_batch(database, *(visit_request(each, "a", "conversation") for each in areas[1:]))
+        for area_id in areas:
+            make_past_assignment(session, area_id)
+    log_batch(database, *(visit_request(area_id, "a", "conversation") for area_id in areas[1:]))
 
     def done(doors: int, share: float) -> list[RoundResponse]:
         return [
@@ -82,6 +82,6 @@ def test_progress_is_summed_over_unit_and_its_descendants(database: Database) ->
             done=0,
             uncounted=0,
             door_count=total,
-            doors_left=total - sum(each.doors for each in rounds),
+            doors_left=total - sum(round_total.doors for round_total in rounds),
             rounds=rounds,
         )

@@ -21,7 +21,7 @@ def list_ids(database: Database, **changes: Any) -> tuple[list[UUID], str | None
     query = replace(AreasQuery(unit="SE", status=None, limit=100, cursor=None), **changes)
     with database.read_only() as session:
         result = list_areas(session, units.load_tree(session), query)
-    return [each.id for each in result.items], result.next
+    return [area.id for area in result.items], result.next
 
 
 def test_areas_are_filtered_by_unit_and_sorted_oldest_first(
@@ -75,6 +75,6 @@ def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> 
         query = AreasQuery(unit="1280", status=None, limit=100, cursor=None)
         result = list_areas(session, tree, query).items
 
-    holders = [each.assignment.assignee for each in result if each.assignment]
+    holders = [area.assignment.assignee for area in result if area.assignment]
     assert sorted(holders) == ["volontär 1", "volontär 3", "volontär 5"]
     assert len(statements) == 2

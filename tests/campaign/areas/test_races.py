@@ -89,14 +89,14 @@ def test_exactly_one_concurrent_request_gets_the_area(any_database: Database) ->
         requests = [three_hour_assignment(assignee=f"v-{number}") for number in range(CROWD)]
 
         result = run_concurrently(
-            [partial(assign, any_database, area_id, **each) for each in requests]
+            [partial(assign, any_database, area_id, **request) for request in requests]
         )
 
-        lost = [each for each in result if isinstance(each, Problem)]
-        ((won, new),) = [each for each in result if not isinstance(each, Problem)]
+        lost = [outcome for outcome in result if isinstance(outcome, Problem)]
+        ((won, new),) = [outcome for outcome in result if not isinstance(outcome, Problem)]
         assert (len(lost), new) == (CROWD - 1, True)
-        assert {type(each) for each in lost} == {Conflict}
-        assert {each.detail for each in lost} == {assigned_conflict(won).detail}
+        assert {type(problem) for problem in lost} == {Conflict}
+        assert {problem.detail for problem in lost} == {assigned_conflict(won).detail}
         assert active_assignment(any_database, area_id).id == won.id
     assert len(published_events(any_database, "area_assigned")) == TIMES
 
@@ -117,7 +117,7 @@ def test_concurrent_hand_out_requests_assign_each_area_once(any_database: Databa
         [lambda: hand_out(any_database, **three_hour_assignment()) for _ in range(60)]
     )
 
-    assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
+    assigned_ids = [outcome[0].area_id for outcome in result if not isinstance(outcome, Problem)]
     assert len(assigned_ids) == len(ids)
     assert set(assigned_ids) == ids
 
@@ -130,10 +130,10 @@ def test_area_is_not_handed_out_twice_via_activity_and_unit(any_database: Databa
     requests = [three_hour_assignment(activity_id=canvass), three_hour_assignment()] * 20
 
     result = run_concurrently(
-        [partial(hand_out, any_database, **{**each, "id": uuid4()}) for each in requests]
+        [partial(hand_out, any_database, **{**request, "id": uuid4()}) for request in requests]
     )
 
-    assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
+    assigned_ids = [outcome[0].area_id for outcome in result if not isinstance(outcome, Problem)]
     assert len(assigned_ids) == len(ids)
     assert set(assigned_ids) == set(ids)
 
@@ -154,13 +154,13 @@ def test_concurrent_requests_cannot_create_overlapping_areas(any_database: Datab
     squares = [square(shift / 100) for shift in range(20)]
 
     result = run_concurrently(
-        [partial(submit_area, any_database, polygon=each) for each in squares]
+        [partial(submit_area, any_database, polygon=polygon) for polygon in squares]
     )
 
-    lost = [each for each in result if isinstance(each, Problem)]
+    lost = [outcome for outcome in result if isinstance(outcome, Problem)]
     assert len(lost) == 19
-    assert {type(each) for each in lost} == {Invalid}
-    assert {tuple(each.errors) for each in lost} == {("polygon",)}
+    assert {type(problem) for problem in lost} == {Invalid}
+    assert {tuple(problem.errors) for problem in lost} == {("polygon",)}
 
 
 def test_adjacent_areas_can_be_created_concurrently(any_database: Database) -> None:
@@ -272,5 +272,5 @@ def test_concurrent_requests_cannot_reuse_id_for_different_areas(postgresql: Dat
 
     result = run_concurrently([partial(assign, postgresql, area_id, **request) for area_id in ids])
 
-    assert sorted(isinstance(each, Conflict) for each in result) == [False, True]
+    assert sorted(isinstance(outcome, Conflict) for outcome in result) == [False, True]
     assert len(published_events(postgresql, "area_assigned")) == 1

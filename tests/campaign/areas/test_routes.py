@@ -108,7 +108,7 @@ def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
     assert campaign.post(f"{path}/reopen", {}) == (200, {**area, "status": "free"})
     second = hand_out()[1]
     history = campaign.read(f"{path}/assignments")["items"]
-    reasons = [(each["id"], each["release_reason"]) for each in history]
+    reasons = [(assignment["id"], assignment["release_reason"]) for assignment in history]
     assert reasons == [(second["id"], None), (first["id"], "unfinished")]
     campaign.post(f"{path}/tallies", {"on": str(clock.today()), **tally, "no_answer": 35})
     assert count_areas() == [0, 1, 0, 0]

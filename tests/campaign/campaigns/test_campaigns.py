@@ -174,7 +174,9 @@ def test_campaign_and_workplace_tables_are_not_queried_unnecessarily(
 ) -> None:
     statements: list[str] = []
     event.listen(
-        session.get_bind(), "before_cursor_execute", lambda *each: statements.append(each[2])
+        session.get_bind(),
+        "before_cursor_execute",
+        lambda *arguments: statements.append(arguments[2]),
     )
     log_conversations(
         session, load_tree(session), [todays_report(logged_by="v-1") for _ in range(3)]
@@ -189,7 +191,7 @@ def test_campaign_and_workplace_tables_are_not_queried_unnecessarily(
 def list_ids(session: Session, unit: str, method: str | None = None) -> list[UUID]:
     """Return the ids of the rows that the list query returns."""
     query = CampaignsQuery(unit=unit, method=method, limit=100, cursor=None)
-    return [each.id for each in list_campaigns(session, load_tree(session), query).items]
+    return [campaign.id for campaign in list_campaigns(session, load_tree(session), query).items]
 
 
 def test_list_includes_campaigns_of_ancestor_and_descendant_units(

@@ -20,7 +20,8 @@ def test_default_guide_can_be_replaced(database: Database) -> None:
             replace_guide(session, "unknown", request)
     with database.read_only() as session:
         guides = {
-            each.word: each for each in list_guides(session, Paging(limit=500, cursor=None)).items
+            guide.word: guide
+            for guide in list_guides(session, Paging(limit=500, cursor=None)).items
         }
 
     assert set(guides) == {*PROGRAMME.roles, *GUIDED_TASKS, *CAMPAIGN_METHODS}

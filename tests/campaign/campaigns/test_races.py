@@ -120,10 +120,10 @@ def test_concurrent_batches_in_opposite_order_do_not_deadlock(
 ) -> None:
     with postgresql.transaction() as session:
         keys = [make_campaign(session) for _ in range(3)]
-    each = [(key, unit) for key in keys for unit in ("1280", "1281", "0180")]
+    campaign_units = [(key, unit) for key in keys for unit in ("1280", "1281", "0180")]
 
     def send(turn: int) -> None:
-        order = each if turn % 2 else each[::-1]
+        order = campaign_units if turn % 2 else campaign_units[::-1]
         reports = [todays_report(campaign_id=key, unit=unit, logged_by="a") for key, unit in order]
         with postgresql.transaction() as session:
             log_conversations(session, load_tree(session), reports)

@@ -37,16 +37,18 @@ def result_of(ballots: Sequence[Sequence[str]]) -> StatementResult:
 
 
 def shares_of(result: StatementResult, index: int) -> StatementShares:
-    return next(each for each in result.shares if each.statement_id.int == index)
+    return next(share for share in result.shares if share.statement_id.int == index)
 
 
 def indexes(ids: Iterable[UUID]) -> list[int]:
-    return [each.int for each in ids]
+    return [statement_id.int for statement_id in ids]
 
 
 def camps(larger: Sequence[str], smaller: Sequence[str]) -> list[str]:
     """Mix two camps that disagree on statements 0 to 5. The arguments are their other answers."""
-    ballots = ["aaaddd" + each for each in larger] + ["dddaaa" + each for each in smaller]
+    ballots = ["aaaddd" + answers for answers in larger] + [
+        "dddaaa" + answers for answers in smaller
+    ]
     first, *middle, last = ballots
     Random(1).shuffle(middle)
     return [first, last, *middle]
@@ -62,7 +64,7 @@ def test_ranking_finds_eight_of_the_ten_statements_of_polis(name: str, seed: int
 
     result = result_of(ballots)
 
-    ten = {expected["statement_ids"][each.statement_id.int] for each in result.shares[:10]}
+    ten = {expected["statement_ids"][share.statement_id.int] for share in result.shares[:10]}
     assert len(ten & {*expected["ten_most_uniting"]}) >= 8
     # No ballot is outside the groups, so subtracting them from the total leaves nobody.
     assert sum(result.group_sizes or ()) == len(ballots)
@@ -77,7 +79,7 @@ def test_separately_shuffled_columns_show_no_groups(name: str, seed: int) -> Non
     result = result_of(list(zip(*columns, strict=True)))
 
     assert result.group_sizes is None
-    assert {each.group_agree for each in result.shares} == {None}
+    assert {share.group_agree for share in result.shares} == {None}
 
 
 @pytest.mark.parametrize(
@@ -129,7 +131,9 @@ def test_short_ballots_can_show_groups_but_not_by_chance() -> None:
         for ballot in rng.sample(real, 100):
             seen = [index for index, letter in enumerate(ballot) if letter != "."]
             kept = rng.sample(seen, min(rng.randint(7, 15), len(seen)))
-            ballots.append([each if index in kept else "." for index, each in enumerate(ballot)])
+            ballots.append(
+                [letter if index in kept else "." for index, letter in enumerate(ballot)]
+            )
         found += result_of(ballots).group_sizes is not None
         columns = [rng.sample(column, 100) for column in zip(*ballots, strict=True)]
         assert result_of(list(zip(*columns, strict=True))).group_sizes is None

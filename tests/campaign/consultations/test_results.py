@@ -56,7 +56,7 @@ def list_ids(session: Session, unit: str, status: str | None = None) -> list[Any
     """Return the ids of the rows that the list query returns."""
     query = ConsultationsQuery(unit=unit, status=status, limit=100, cursor=None)
     page = list_consultations(session, units.load_tree(session), query)
-    return [each.id for each in page.items]
+    return [consultation.id for consultation in page.items]
 
 
 def close(session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch) -> None:

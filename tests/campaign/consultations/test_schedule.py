@@ -103,7 +103,7 @@ def test_early_close_publishes_once_and_ends_answering(session: Session) -> None
 
     assert (consultation.status, consultation.closes_at) == ("closed", NOW)
     assert advance_all(session) == 0
-    assert [each["answers"] for each in published_data(session, "consultation_closed")] == [6]
+    assert [event["answers"] for event in published_data(session, "consultation_closed")] == [6]
     assert make_consultation(session, id=consultation.id) is consultation
     with pytest.raises(Conflict, match="closed"):
         make_answers(session, consultation.id, "0001", [1])
@@ -125,7 +125,7 @@ def test_local_flag_separates_consultations_of_units_below(session: Session) -> 
     def askers(local: bool | None) -> set[str]:
         query = ConsultationsQuery(unit="norr", local=local)
         listed = list_consultations(session, units.load_tree(session), query)
-        return {each.unit for each in listed.items}
+        return {consultation.unit for consultation in listed.items}
 
     assert (askers(True), askers(False)) == ({"0001"}, {"SE", "norr"})
     assert askers(None) == {"SE", "norr", "0001"}

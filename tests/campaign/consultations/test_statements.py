@@ -92,7 +92,11 @@ def test_draft_opens_with_three_statements_which_are_then_fixed(
         open_draft(session, tree, draft, TIMES)
 
     (question,) = own_questions(session, tree)
-    assert [each.text for each in question.statements] == ["Fler bussar.", third.text, "Fler tåg."]
+    assert [statement.text for statement in question.statements] == [
+        "Fler bussar.",
+        third.text,
+        "Fler tåg.",
+    ]
     assert (question.statements[2].origin_unit_name, question.min_answers) == ("0001", 3)
     for change in (
         lambda: drafts.add_statement(session, draft, "För sent."),
@@ -277,7 +281,7 @@ def test_volunteer_gets_the_latest_answer_for_their_unit(session: Session, tree:
         consultation.answered_on = date(NOW.year, NOW.month, day)
 
     latest = [board_answers.latest_board_answer(session, tree, unit) for unit in ("0001", "0003")]
-    assert [each and each.text for each in latest] == ["Från norr.", "Från SE."]
+    assert [answer and answer.text for answer in latest] == ["Från norr.", "Från SE."]
 
 
 def test_member_sees_a_result_until_30_days_after_the_answer(

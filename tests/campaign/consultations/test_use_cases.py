@@ -194,9 +194,9 @@ def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Sessio
     consultation, member_id, into_id = make_consultation(session), next_member(), next_member()
     make_answer(session, consultation.id, member_id=member_id)
     merge_members(session, member_id, into_id)
-    for each in (member_id, into_id):
+    for respondent_id in (member_id, into_id):
         with pytest.raises(Conflict):
-            make_answer(session, consultation.id, member_id=each, option=1)
+            make_answer(session, consultation.id, member_id=respondent_id, option=1)
 
     void_merge(session, member_id, revision=1)
     with pytest.raises(Conflict):
@@ -267,7 +267,7 @@ def test_unit_recorded_at_the_opening_decides_who_may_answer(session: Session) -
 
     members = [CurrentMember(member_id, unit, NOW) for member_id, unit, _ in moves]
     tree = units.load_tree(session)
-    assert [len(list_own_questions(session, tree, each)) for each in members] == [1, 0, 1]
+    assert [len(list_own_questions(session, tree, member)) for member in members] == [1, 0, 1]
     for member_id in (moved_out, earlier):
         make_answer(session, asked.id, member_id=member_id)
     with pytest.raises(Forbidden, match="when it opened"):
@@ -282,7 +282,7 @@ def test_moving_a_unit_does_not_change_who_may_answer(session: Session) -> None:
     members = [CurrentMember(next_member(unit), unit, NOW) for unit in ("0001", "0002")]
     tree = units.load_tree(session)
 
-    assert [len(list_own_questions(session, tree, each)) for each in members] == [1, 0]
+    assert [len(list_own_questions(session, tree, member)) for member in members] == [1, 0]
     make_answer(session, asked.id, member_id=members[0].id)
     with pytest.raises(Forbidden, match="when it opened"):
         make_answer(session, asked.id, member_id=members[1].id)

@@ -148,9 +148,9 @@ def test_totals_match_reports_after_random_replays_and_voids(
         void_conversation(session, key, None)
 
     expected: Counter[UUID] = Counter()
-    for each in sent:
-        if each.campaign_id is not None and each.id not in voided:
-            expected[each.campaign_id] += each.count
+    for report in sent:
+        if report.campaign_id is not None and report.id not in voided:
+            expected[report.campaign_id] += report.count
     assert {key: progress(session, key).conversations for key in keys} == dict(expected)
 
 

@@ -103,9 +103,9 @@ class Model:
     def sums(self) -> Sums:
         """Return the conversation totals, excluding voided reports."""
         totals: Sums = Counter()
-        for each in self.kept.values():
-            if not each.void:
-                totals[each.said.unit, each.said.held_on.year] += each.said.count
+        for report in self.kept.values():
+            if not report.void:
+                totals[report.said.unit, report.said.held_on.year] += report.said.count
         return totals
 
 
@@ -147,14 +147,14 @@ class Telephones(RuleBasedStateMachine):
     @rule(said=st.lists(REPORTS, max_size=6), data=st.data())
     def sync(self, said: list[ConversationRequest], data: st.DataObject) -> None:
         """Log a shuffled batch of new reports and replays, like a phone that was offline."""
-        before = [each.said for each in self.model.kept.values()]
+        before = [report.said for report in self.model.kept.values()]
         again = data.draw(st.lists(st.sampled_from(before), max_size=4)) if before else []
         sent = data.draw(st.permutations(said + again))
         with self.session.begin_nested():
             outcomes = log_conversations(self.session, self.tree, sent)
-        for each, outcome in zip(sent, outcomes, strict=True):
+        for request, outcome in zip(sent, outcomes, strict=True):
             status = "refused" if outcome.problem else "created" if outcome.created else "exists"
-            assert status == self.model.log(each)
+            assert status == self.model.log(request)
 
     @precondition(lambda self: self.model.kept)
     @rule(data=st.data(), reason=REASONS)
@@ -170,11 +170,11 @@ class Telephones(RuleBasedStateMachine):
         """Correct a report, with a replacement whose id may already be in use."""
         self.correct_with(self.any_of(data).said.id, said)
 
-    @precondition(lambda self: any(each.corrects for each in self.model.kept.values()))
+    @precondition(lambda self: any(report.corrects for report in self.model.kept.values()))
     @rule(data=st.data())
     def correct_again(self, data: st.DataObject) -> None:
         """Replay an earlier correction."""
-        sent = [each for each in self.model.kept.values() if each.corrects]
+        sent = [report for report in self.model.kept.values() if report.corrects]
         again = data.draw(st.sampled_from(sent))
         assert again.corrects is not None
         self.correct_with(again.corrects, again.said)
@@ -183,7 +183,7 @@ class Telephones(RuleBasedStateMachine):
     @rule(data=st.data())
     def correct_with_what_was_sent(self, data: st.DataObject) -> None:
         """Correct a report, using an already stored report as the replacement."""
-        corrections = [each for each in self.model.kept.values() if each.corrects]
+        corrections = [report for report in self.model.kept.values() if report.corrects]
         sent = data.draw(st.sampled_from(corrections)) if corrections else self.any_of(data)
         self.correct_with(self.any_of(data).said.id, sent.said)
 

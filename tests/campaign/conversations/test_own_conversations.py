@@ -22,8 +22,8 @@ from tests.campaign.factories import organisation
 
 TODAY = date(2026, 6, 1)
 ANNA, BO = (
-    CurrentMember(each, "1280", organisation.CONFIRMED_AT)
-    for each in (organisation.ANNA, organisation.BO)
+    CurrentMember(member_id, "1280", organisation.CONFIRMED_AT)
+    for member_id in (organisation.ANNA, organisation.BO)
 )
 
 pytestmark = pytest.mark.frozen(today=TODAY)

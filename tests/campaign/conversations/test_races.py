@@ -40,7 +40,7 @@ def events_of(database: Database, *ids: Any) -> list[str]:
     """Return the names of the events published for these report ids."""
     with database.read_only() as session:
         events = published_events(session)
-    wanted = {str(each) for each in ids}
+    wanted = {str(report_id) for report_id in ids}
     return [name for name, data in events if data["conversation_id"] in wanted]
 
 

@@ -186,7 +186,7 @@ def test_unknown_topic_is_reported_as_dropped(campaign: Client) -> None:
     _, batch = campaign.post("/conversations/batch", {"items": [early, body(), {}]})
 
     assert (status, response["dropped_topics"]) == (201, ["badhus"])
-    results = [(each["status"], each.get("dropped_topics")) for each in batch["results"]]
+    results = [(result["status"], result.get("dropped_topics")) for result in batch["results"]]
     assert results == [("exists", ["badhus"]), ("created", None), ("rejected", None)]
     added = campaign.post("/topics", {"words": ["badhus", "skola"]})
     again = campaign.post("/topics", {"words": ["skola", "badhus"]})

@@ -157,8 +157,8 @@ def test_original_report_is_replaced_by_its_correction(session: Session, tree: T
     assert (new, corrected.corrects, corrected.count) == (True, wrong.id, 3)
     assert reload(session, wrong).void_reason == "mistake"
     events = [
-        (name, each["unit"], each["held_on"], each["count"])
-        for name, each in published_events(session)
+        (name, event["unit"], event["held_on"], event["count"])
+        for name, event in published_events(session)
     ]
     assert events == [
         ("conversation_logged", "1280", "2024-12-31", 30),
@@ -189,7 +189,7 @@ def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
 
     assert correct_conversation(session, tree, first.id, second)[1] is False
     signs = {"conversation_logged": 1, "conversation_voided": -1}
-    assert sum(signs[name] * each["count"] for name, each in published_events(session)) == 3
+    assert sum(signs[name] * event["count"] for name, event in published_events(session)) == 3
 
 
 def test_report_cannot_be_corrected_twice(session: Session, tree: Tree) -> None:
@@ -282,5 +282,5 @@ def test_reports_logged_after_merge_use_target_member_id(session: Session, tree:
     other = make_conversation(session, logged_by="volunteer 7")
 
     assert new
-    loggers = [reload(session, each).logged_by for each in (right, late, other)]
+    loggers = [reload(session, report).logged_by for report in (right, late, other)]
     assert loggers == [str(into), str(into), "volunteer 7"]

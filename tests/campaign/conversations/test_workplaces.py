@@ -59,7 +59,7 @@ def workplace_names(
     """Return the workplace names from all pages of the list."""
     query = UnitPageQuery(unit=unit, limit=limit, cursor=cursor)
     page = list_workplaces(session, load_tree(session), query)
-    names = [each.name for each in page.items]
+    names = [workplace.name for workplace in page.items]
     return names if page.next is None else names + workplace_names(session, unit, limit, page.next)
 
 

@@ -46,7 +46,7 @@ def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         silent = list_inactive_branches(session, tree, campaign, "skane", 1)
         malmo = campaign_progress(session, tree, campaign, "1280")
-        return malmo.conversations, [each.unit for each in silent]
+        return malmo.conversations, [silent_unit.unit for silent_unit in silent]
 
 
 def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_id: UUID) -> None:

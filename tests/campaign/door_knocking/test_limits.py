@@ -130,8 +130,8 @@ def test_concurrent_requests_cannot_exceed_limits(system: System) -> None:
     with ThreadPoolExecutor(12) as pool:
         reports = list(pool.map(phone.post, ["/conversations"] * 12, map(phone.report, [200] * 12)))
         areas = list(pool.map(lambda _: phone.hand_out(), range(6)))
-    assert sorted(each.status_code for each in reports) == [201] + [422] * 11
-    assert sorted(each.status_code for each in areas) == [201] * 2 + [409] * 4
+    assert sorted(response.status_code for response in reports) == [201] + [422] * 11
+    assert sorted(response.status_code for response in areas) == [201] * 2 + [409] * 4
 
 
 def test_replays_do_not_count_towards_the_limit(phone: Phone) -> None:

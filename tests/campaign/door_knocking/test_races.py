@@ -119,7 +119,9 @@ def test_concurrent_visits_with_same_id_store_only_one(
     request = visit_request(one, "a", "conversation")
     both = [replace(request, area_id=area_id) for area_id in (one, other)]
 
-    results = run_concurrently([partial(try_to_log, postgresql, each) for each in both])
+    results = run_concurrently(
+        [partial(try_to_log, postgresql, rival_request) for rival_request in both]
+    )
 
     assert sorted(results) == [False, True]
     assert sorted(len(round_totals(postgresql, area_id)) for area_id in (one, other)) == [0, 1]

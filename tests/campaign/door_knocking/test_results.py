@@ -80,7 +80,10 @@ def test_topics_appear_and_leave_only_at_midnight(
 ) -> None:
     def topics_on(days_later: int) -> list[tuple[str, int]]:
         monkeypatch.setattr(clock, "now", lambda: START + 10 * HOUR + days_later * DAY)
-        return [(each.topic, each.conversations) for each in results(database).topics]
+        return [
+            (topic_count.topic, topic_count.conversations)
+            for topic_count in results(database).topics
+        ]
 
     request = play_canvass(database)
     assert topics_on(0) == []
@@ -90,7 +93,7 @@ def test_topics_appear_and_leave_only_at_midnight(
     with database.transaction() as session:
         void_in_area(session, area.id, request)
 
-    assert [each.logged_by for each in results(database).reporters] == [None, "b"]
+    assert [reporter.logged_by for reporter in results(database).reporters] == [None, "b"]
     assert topics_on(1) == [("vård", 5), ("skola", 1)]
     assert topics_on(2) == [("vård", 5)]
 

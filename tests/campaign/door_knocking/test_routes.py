@@ -58,8 +58,10 @@ def sample(areas: dict[str, str]) -> Sample:
             make_past_assignment(session, in_stockholm)
             areas[name] = str(in_stockholm)
         # A recent assignment keeps the retention job from deleting the visits during a test.
-        for each in areas.values():
-            make_past_assignment(session, UUID(each), clock.now() - 10 * DAY, assignee="recent")
+        for assigned_id in areas.values():
+            make_past_assignment(
+                session, UUID(assigned_id), clock.now() - 10 * DAY, assignee="recent"
+            )
         with pytest.MonkeyPatch.context() as earlier:
             earlier.setattr(clock, "now", lambda: START + DAY)
             submit_visits(
@@ -91,7 +93,7 @@ def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str,
 
     first_door = campaign.get(f"{path}/next?limit=1")[1]
     assert (doors["truncated"], first_door["truncated"]) == (False, True)
-    statuses = [each["status"] for each in (first, again, other, spoken, twice)]
+    statuses = [result["status"] for result in (first, again, other, spoken, twice)]
     assert statuses == ["created", "exists", "rejected", "created", "rejected"]
     assert (set(other["errors"]), set(twice["errors"])) == ({"id"}, {"door"})
     assert datetime.fromisoformat(doors["doors"][1]["visited_at"]) == START
@@ -117,7 +119,7 @@ def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, 
 
     results = answer["results"]
     assert (status, answer["created"], answer["exists"], answer["rejected"]) == (200, 2, 1, 4)
-    assert [set(each.get("errors", {})) for each in results] == [
+    assert [set(result.get("errors", {})) for result in results] == [
         set(),
         {"visited_at"},
         set(),
@@ -152,7 +154,7 @@ def test_visits_can_be_voided_individually_or_by_device(
     assert [door["door"] for door in doors["doors"]] == ["a"]
     counts = {"tallies": 0, "conversations": 0}
     assert rest == [(200, {"visits": 1, **counts}), (200, {"visits": 0, **counts})]
-    assert [each["doors"] for each in progress["rounds"]] == [0]
+    assert [round_total["doors"] for round_total in progress["rounds"]] == [0]
     assert campaign.post(f"/visits/{NOBODY}/void", undo)[0] == 404
     assert campaign.post(f"/tallies/{NOBODY}/void", undo)[0] == 404
     for path, body in ((f"/visits/{one['id']}/void", undo), ("/conversations/void", device)):
@@ -272,4 +274,4 @@ def test_visit_topics_are_never_shown_in_responses_or_events(
     assert (logged["status"], again["status"], voided[0]) == ("created", "exists", 200)
     assert [text for text in shown if "klimat" in text] == []
     assert logged["dropped_topics"] == ["okänt"]
-    assert [each["dropped_topics"] for each in batch["results"]] == [["okänt"], sent["topics"]]
+    assert [result["dropped_topics"] for result in batch["results"]] == [["okänt"], sent["topics"]]

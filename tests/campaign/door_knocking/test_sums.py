@@ -103,10 +103,14 @@ class Canvass:
             outcomes[round_number, door].add(outcome)
         totals = []
         for number in range(1, self.round + 1):
-            doors = [each for (of_round, _), each in outcomes.items() if of_round == number]
-            reached = sum(each != {"no_answer"} for each in doors)
+            doors = [
+                door_outcomes
+                for (of_round, _), door_outcomes in outcomes.items()
+                if of_round == number
+            ]
+            reached = sum(door_outcomes != {"no_answer"} for door_outcomes in doors)
             totals.append((number, len(doors), reached, sum("conversation" in e for e in doors)))
-        return [each for each in totals if each[1]]
+        return [round_total for round_total in totals if round_total[1]]
 
 
 @pytest.mark.property_test
@@ -126,9 +130,13 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
             (canvass.repeat if action == "repeat" else canvass.void)(number)
 
     expected = canvass.expected()
-    spoken = sum(each[-1] for each in expected)
+    spoken = sum(round_total[-1] for round_total in expected)
     in_campaign, goal = conversation_totals(shared_database, canvass.campaign_id)
-    assert [each for each in round_totals(shared_database, canvass.area_id) if each[1]] == expected
+    assert [
+        round_total
+        for round_total in round_totals(shared_database, canvass.area_id)
+        if round_total[1]
+    ] == expected
     assert (in_campaign, goal - goal_before) == (spoken, spoken)
     visited = {door for number, door, _ in canvass.valid.values() if number == canvass.round}
     assert door_states(shared_database, canvass.area_id).keys() - visited <= {

@@ -73,7 +73,7 @@ def test_voiding_visit_reverts_totals_and_door_state(database: Database, campaig
     assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
     assert conversation_totals(database, campaign_id) == (1, 1)
     voided = [data for name, data in published_events(database) if name == "visits_voided"]
-    assert [(each["conversation"], each["return_later"]) for each in voided] == [(1, 0), (0, 1)]
+    assert [(event["conversation"], event["return_later"]) for event in voided] == [(1, 0), (0, 1)]
 
 
 def test_visit_is_voided_together_with_its_conversation(
@@ -160,14 +160,16 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
         with database.transaction() as session:
             tree = units.load_tree(session)
             area_ids = list_areas_of_device(session, tree, request)
-            voided = sum((void_in_area(session, each, request) for each in area_ids), Counter())
+            voided = sum(
+                (void_in_area(session, area_id, request) for area_id in area_ids), Counter()
+            )
             return voided, void_conversations(session, tree, request, 50)
 
     assert void_all(date(2026, 3, 1)) == (Counter(), 0)
     assert void_all(date(2026, 3, 2)) == (Counter(visits=1, tallies=1), 1)
     assert void_all(date(2026, 3, 2)) == (Counter(), 0)
     assert conversation_totals(database, campaign_id) == (3, 3)
-    assert [round_totals(database, each) for each in (visited, counted, other)] == [
+    assert [round_totals(database, area_id) for area_id in (visited, counted, other)] == [
         [(1, 0, 0, 0)],
         [(1, 0, 0, 0)],
         [(1, 1, 1, 1)],

@@ -38,7 +38,7 @@ UNITS = (
 
 
 MEMBERS = {
-    code: [UUID(int=1000 * number + each) for each in range(1, 400)]
+    code: [UUID(int=1000 * number + offset) for offset in range(1, 400)]
     for number, (code, _, _) in enumerate(UNITS, start=1)
 }
 """The ids of the sample members, by unit."""
@@ -103,8 +103,8 @@ def ballot_of(consultation: Consultation, letters: str) -> list[StatementAnswer]
     answers: Row = {"a": "agree", "d": "disagree", "p": "pass"}
     pairs = zip(consultation.statements, letters, strict=True)
     return [
-        StatementAnswer(statement_id=each.id, answer=answers[letter])
-        for each, letter in pairs
+        StatementAnswer(statement_id=statement.id, answer=answers[letter])
+        for statement, letter in pairs
         if letter != "."
     ]
 

@@ -57,6 +57,6 @@ def unit_registered(code: str, kind: str, parent: str | None, **changes: Any) ->
 def add_members(session: Session, *members: UUID, unit: str = "1280") -> None:
     """Store members in a unit, as if their `member_joined` events had been handled."""
     values = {"since": date(2020, 1, 1), "unit": unit, "recorded_at": CONFIRMED_AT}
-    rows = [{"member_id": each, "event_id": uuid4(), **values} for each in members]
+    rows = [{"member_id": member_id, "event_id": uuid4(), **values} for member_id in members]
     insert_ignore(session, MemberUnit, rows, "event_id")
-    store_confirmations(session, [(each, CONFIRMED_AT) for each in members])
+    store_confirmations(session, [(member_id, CONFIRMED_AT) for member_id in members])

@@ -120,7 +120,7 @@ def visit_request(
 
 def submit_visits(session: Session, requests: Sequence[VisitRequest]) -> list[CreateResult[Visit]]:
     """Lock the areas and log the visits, as the route does."""
-    areas = area_summaries(session, {each.area_id for each in requests}, lock=True)
+    areas = area_summaries(session, {request.area_id for request in requests}, lock=True)
     return log_visits(session, units.load_tree(session), areas, requests)
 
 
@@ -132,7 +132,10 @@ def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
     """
     with database.transaction() as session:
         outcomes = submit_visits(session, requests)
-    return [each.created if each.problem is None else set(each.problem.errors) for each in outcomes]
+    return [
+        outcome.created if outcome.problem is None else set(outcome.problem.errors)
+        for outcome in outcomes
+    ]
 
 
 def door_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
@@ -156,7 +159,10 @@ def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
     """Return (round, doors, reached, conversations) for each round."""
     with database.read_only() as session:
         items = rounds_of_area(session, area_id)
-    return [(each.round, each.doors, each.reached, each.conversations) for each in items]
+    return [
+        (round_total.round, round_total.doors, round_total.reached, round_total.conversations)
+        for round_total in items
+    ]
 
 
 def published_visit_counts(

@@ -27,5 +27,5 @@ LEFT = event("member_left", left_on=DAY)
 
 
 def deliver(session: Session, *events: Event[JoinedData | LeftData]) -> None:
-    for each in events:
-        apply_membership_changes(session, [each])
+    for member_event in events:
+        apply_membership_changes(session, [member_event])

@@ -86,7 +86,7 @@ def test_duplicate_signup_is_cancelled_when_members_are_merged(session: Session)
     merge_members(session, ANNA, BO)
 
     session.refresh(second)
-    assert [each.status for each in (first, second, waiting)] == [
+    assert [signup.status for signup in (first, second, waiting)] == [
         "signed_up",
         "cancelled",
         "signed_up",

@@ -39,11 +39,11 @@ DEPARTURE_VOIDED = event("member_joined", revision=1)
 def three_signups(session: Session) -> list[Signup]:
     """Return three sign-ups: Anna has the only place, and Bo and Cilla are waiting."""
     activity = make_activity(session, capacity=1)
-    return [sign_up(session, activity, member_id=each) for each in (ANNA, BO, CILLA)]
+    return [sign_up(session, activity, member_id=member_id) for member_id in (ANNA, BO, CILLA)]
 
 
 def statuses(signups: list[Signup]) -> list[str]:
-    return [each.status for each in signups]
+    return [signup.status for signup in signups]
 
 
 def test_departure_delivered_twice_does_not_free_two_seats(
@@ -75,7 +75,7 @@ def test_signup_made_as_prospect_is_cancelled_when_member_leaves(
 def test_prospect_who_becomes_member_keeps_only_one_signup(session: Session) -> None:
     activity, prospect_id = make_activity(session, capacity=2), uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
-    line += [sign_up(session, activity, member_id=each) for each in (ANNA, BO)]
+    line += [sign_up(session, activity, member_id=member_id) for member_id in (ANNA, BO)]
 
     deliver(session, event("member_joined", prospect_id=prospect_id))
 

@@ -87,7 +87,9 @@ def test_reported_doors_stay_and_queued_visits_go_to_the_successor(database: Dat
     void_visit(database, visit.id)
     events = published_events(database)
     for name, units in (("logged", ["1280", "1280", "1281"]), ("voided", ["1280", "1280"])):
-        assert [data["unit"] for each, data in events if each == f"visits_{name}"] == units
+        assert [
+            data["unit"] for event_name, data in events if event_name == f"visits_{name}"
+        ] == units
 
 
 def test_successor_gets_the_election_districts_that_it_lacks(session: Session) -> None:

@@ -67,7 +67,7 @@ def open_and_announce(session: Session, draft: Consultation) -> None:
 
 
 def alerted(session: Session) -> list[list[str]]:
-    return [each["proposal_ids"] for each in published_data(session, "proposal_authors_alerted")]
+    return [alert["proposal_ids"] for alert in published_data(session, "proposal_authors_alerted")]
 
 
 @pytest.mark.parametrize(("is_declined", "status"), [(False, "answered"), (True, "declined")])
@@ -78,7 +78,9 @@ def test_answer_is_final_and_announced_once(
 
     assert [answer(session, written, heard, is_declined=is_declined) for _ in range(2)] == [2, 2]
 
-    assert [(each.status, each.answer) for each in own_proposals(session)] == [(status, "Därför.")]
+    assert [(proposal.status, proposal.answer) for proposal in own_proposals(session)] == [
+        (status, "Därför.")
+    ]
     assert (listed_proposals(session), len(listed_proposals(session, view="handled"))) == ([], 2)
     assert alerted(session) == [[str(written)]]
     assert len(published_data(session, "proposal_answered")) == 2
@@ -117,7 +119,9 @@ def test_unit_above_gives_the_outcome_of_a_passed_proposal(session: Session) -> 
     with pytest.raises(Forbidden):
         pass_up(session, proposal_id, to="SE")
     answer(session, proposal_id, by="skane")
-    assert [each.status for each in listed_proposals(session, view="handled")] == ["answered"]
+    assert [proposal.status for proposal in listed_proposals(session, view="handled")] == [
+        "answered"
+    ]
 
 
 def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) -> None:
@@ -126,11 +130,14 @@ def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) 
     join(session, second, to=first)
 
     [original] = listed_proposals(session)
-    assert {each.id for each in original.duplicates} == {second, third}
+    assert {duplicate.id for duplicate in original.duplicates} == {second, third}
     assert queries.summarise_inboxes(session, ["1280", "SE"])["1280"].count == 1
     join(session, third, to=None)
     assert answer(session, first) == 2
-    assert ([each.id for each in listed_proposals(session)], own_proposals(session)[0].status) == (
+    assert (
+        [proposal.id for proposal in listed_proposals(session)],
+        own_proposals(session)[0].status,
+    ) == (
         [third],
         "answered",
     )
@@ -140,7 +147,7 @@ def test_duplicate_returns_when_its_original_is_deleted(session: Session, tree: 
     original, duplicate = propose_at_door(session), propose(session)
     join(session, duplicate, to=original)
     outcomes.delete_proposals(session, tree, officer(), [original])
-    assert [each.id for each in listed_proposals(session)] == [duplicate]
+    assert [proposal.id for proposal in listed_proposals(session)] == [duplicate]
 
 
 def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Session) -> None:
@@ -153,7 +160,7 @@ def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Sess
 
     [seen] = listed_proposals(session, view="handled")
     assert (seen.status, seen.duplicates, seen.wording) == ("included", [], None)
-    assert {each.wording for each in listed_proposals(session, "skane")} == {"Utkast."}
+    assert {proposal.wording for proposal in listed_proposals(session, "skane")} == {"Utkast."}
 
 
 def test_included_proposals_become_statements_with_their_origin(session: Session) -> None:
@@ -170,11 +177,13 @@ def test_included_proposals_become_statements_with_their_origin(session: Session
     for _ in range(2):
         include(session, draft, heard, written)
 
-    assert [(each.text, each.origin, each.origin_unit) for each in draft.statements] == [
+    assert [
+        (statement.text, statement.origin, statement.origin_unit) for statement in draft.statements
+    ] == [
         ("Senare bussar.", "doors", "1280"),
         ("Mindre klasser.", "member", None),
     ]
-    assert {each.status for each in listed_proposals(session)} == {"included"}
+    assert {proposal.status for proposal in listed_proposals(session)} == {"included"}
     with pytest.raises(Conflict):
         submissions.delete_own(session, CIPHER, ANNA, written)
 
@@ -196,7 +205,7 @@ def test_proposal_waits_again_when_its_statement_is_removed(session: Session) ->
     proposal_id, draft = propose(session), new_draft(session)
     include(session, draft, proposal_id)
     drafts.remove_statement(draft, draft.statements[0].id)
-    assert [each.status for each in listed_proposals(session)] == ["waiting"]
+    assert [proposal.status for proposal in listed_proposals(session)] == ["waiting"]
 
 
 def test_equal_proposals_share_a_statement_and_are_owed_until_it_opens(session: Session) -> None:
@@ -227,7 +236,7 @@ def test_untouched_draft_is_deleted_and_returns_its_proposals(
     assert count_deleted(179) == 0
     include(session, draft, propose(session))
     assert [count_deleted(days) for days in (181, 359, 360)] == [1, 0, 1]
-    assert [each.status for each in listed_proposals(session)] == ["waiting"]
+    assert [proposal.status for proposal in listed_proposals(session)] == ["waiting"]
 
 
 def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) -> None:
@@ -236,7 +245,7 @@ def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) 
     open_and_announce(session, draft)
 
     outcomes.release_proposals(session, draft)
-    assert [(each.status, each.handled_on) for each in own_proposals(session)] == [
+    assert [(proposal.status, proposal.handled_on) for proposal in own_proposals(session)] == [
         ("waiting", None)
     ]
     answer(session, proposal_id)
@@ -248,7 +257,7 @@ def test_merged_unit_hands_over_its_proposals_also_from_drafts(session: Session)
     propose_at_door(session, unit="1281")
     include(session, new_draft(session, "1281"), propose_at_door(session, unit="1281"))
     hand_over(session, UnitMergeData(code="1281", into="1280", merged_on=clock.today()))
-    assert [each.unit for each in listed_proposals(session)] == ["1280"] * 2
+    assert [proposal.unit for proposal in listed_proposals(session)] == ["1280"] * 2
 
 
 def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: Tree) -> None:
@@ -262,8 +271,8 @@ def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: 
     without_1281 = Tree(replace(node, open=node.code != "1281") for node in tree)
     outcomes.pass_up_from_closed_units(session, without_1281)
 
-    assert {each.id for each in listed_proposals(session, "skane")} == {waiting, drafted}
-    assert [each.id for each in listed_proposals(session)] == [ours]
+    assert {proposal.id for proposal in listed_proposals(session, "skane")} == {waiting, drafted}
+    assert [proposal.id for proposal in listed_proposals(session)] == [ours]
 
 
 def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database) -> None:
@@ -279,7 +288,7 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
     assert isinstance(late.exception(), Forbidden)
     with postgresql.transaction() as session:
         assert session.get_one(Consultation, draft_id).statements == []
-        assert [(each.status, each.to_unit) for each in own_proposals(session)] == [
+        assert [(proposal.status, proposal.to_unit) for proposal in own_proposals(session)] == [
             ("waiting", "skane")
         ]
         erase_authors(session, CIPHER, [ANNA])
@@ -300,4 +309,4 @@ def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -
 
     _, is_new = submissions.receive_from_doors(session, tree, heard)
     assert not is_new
-    assert [each.topic for each in listed_proposals(session)] == ["skola"]
+    assert [listed_proposal.topic for listed_proposal in listed_proposals(session)] == ["skola"]

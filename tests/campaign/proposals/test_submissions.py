@@ -80,7 +80,7 @@ def test_stored_rows_do_not_show_a_shared_or_an_erased_author(session: Session) 
 
     for column in (Proposal.author, Proposal.author_index):
         values = set(session.scalars(select(column)))
-        assert (len(values), len({len(each) for each in values})) == (4, 1)
+        assert (len(values), len({len(stored_value) for stored_value in values})) == (4, 1)
 
 
 def test_member_finds_proposals_from_earlier_weeks(
@@ -92,7 +92,7 @@ def test_member_finds_proposals_from_earlier_weeks(
     monkeypatch.setattr(clock, "now", lambda: later)
 
     ids = {first, third, propose(session)}
-    assert {each.id for each in own_proposals(session)} == ids
+    assert {proposal.id for proposal in own_proposals(session)} == ids
 
 
 def test_inbox_can_be_limited_to_a_topic(session: Session, tree: Tree) -> None:
@@ -139,7 +139,10 @@ def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree)
     submissions.receive_from_meeting(session, tree, meeting, REQUEST)
     meeting.board_only = True
     submissions.receive_from_meeting(session, tree, meeting, replace(REQUEST, retry_id=uuid4()))
-    assert {each.meeting_on for each in listed_proposals(session)} == {meeting.held_on, None}
+    assert {proposal.meeting_on for proposal in listed_proposals(session)} == {
+        meeting.held_on,
+        None,
+    }
 
     meeting.leader_id, meeting.leader_answer = ANNA, "asked"
     with pytest.raises(NotFound):
@@ -172,7 +175,7 @@ def test_erasure_removes_only_the_author(
                 session, [Mock(data=Mock(member_id=ANNA, into_id=BO, revision=0))]
             )
 
-    assert {read_author(CIPHER, each) for each in session.scalars(select(Proposal.author))} == {
+    assert {read_author(CIPHER, author) for author in session.scalars(select(Proposal.author))} == {
         NOBODY
     }
     assert (own_proposals(session), own_proposals(session, BO)) == ([], [])
@@ -211,7 +214,7 @@ def test_proposals_expire(session: Session) -> None:
 
     submissions.delete_expired(session)
 
-    assert [each.id for each in listed_proposals(session)] == [kept]
+    assert [proposal.id for proposal in listed_proposals(session)] == [kept]
 
 
 def test_statement_expires_with_its_proposal(
@@ -233,4 +236,8 @@ def test_statement_is_taken_down_with_its_proposals(session: Session) -> None:
     propose(session, statements[0].text)
     propose(session, "Kvar.")
     take_down_statements(session, "1280", statements)
-    assert sorted(each.text for each in own_proposals(session)) == [REMOVED, REMOVED, "Kvar."]
+    assert sorted(proposal.text for proposal in own_proposals(session)) == [
+        REMOVED,
+        REMOVED,
+        "Kvar.",
+    ]

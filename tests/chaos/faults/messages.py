@@ -114,7 +114,7 @@ def _turned(node: RabbitNode) -> bool:
             channel.auto_decode = False
             waiting = channel.queue_declare(QUEUE, passive=True).message_count
             held = [found for _ in range(waiting) if (found := channel.basic_get(QUEUE))]
-            again = [("", QUEUE, each.body, each.properties) for each in reversed(held)]
+            again = [("", QUEUE, message.body, message.properties) for message in reversed(held)]
             _confirmed(connection, again)
             if held:
                 channel.basic_ack(held[-1].delivery_tag, multiple=True)

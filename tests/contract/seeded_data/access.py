@@ -128,7 +128,7 @@ def person_of(member: Member) -> Person:
 
 
 def _send_cookies(path: str, browser: Device) -> None:
-    cookies = "; ".join(f"{each.name}={each.value}" for each in browser.http.cookies)
+    cookies = "; ".join(f"{cookie.name}={cookie.value}" for cookie in browser.http.cookies)
     HEADERS[f"access POST {path}"] = {"Cookie": cookies}
 
 

@@ -158,7 +158,7 @@ class CampaignFactory(Factory):
         self.write("POST", f"/host-offers/{self.host_offer()}/answer", {"answer": "accepted"})
         op = self.api.operation("campaign GET /me/led-activities")
         led = self.api.send(op, query={"limit": "500"}).json()["items"]
-        return str([each for each in led if each["is_hosted"]][-1]["id"])
+        return str([activity for activity in led if activity["is_hosted"]][-1]["id"])
 
     def leader_offer(self) -> None:
         """Give a new member a public office, and let them offer to lead activities."""

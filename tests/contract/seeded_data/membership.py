@@ -144,7 +144,7 @@ class MembershipFactory(Factory):
 
         def joins() -> list[dict[str, Any]]:
             events = self.api.feed("membership", head)
-            return [each for each in events if each["type"] == "membership.member_joined.v1"]
+            return [event for event in events if event["type"] == "membership.member_joined.v1"]
 
         eventually(joins, "the join in the feed")
         [joined] = joins()
@@ -202,7 +202,7 @@ class MembershipFactory(Factory):
         """Wait until no job works on an import."""
         op = self.api.operation("membership GET /imports")
         eventually(
-            lambda: all(each["status"] not in BUSY for each in self.api.listed(op)),
+            lambda: all(import_run["status"] not in BUSY for import_run in self.api.listed(op)),
             "imports rest",
             WAIT_SECONDS,
         )
@@ -227,7 +227,7 @@ class MembershipFactory(Factory):
         """Let the officer take a new task, and return the role's id."""
         op, task_id = self.api.operation("membership POST /me/tasks"), self.task()
         held = self.api.send(op, body={"task_id": task_id}).json()["held"]
-        return str(next(each["id"] for each in held if each["task_id"] == task_id))
+        return str(next(role["id"] for role in held if role["task_id"] == task_id))
 
     def held_role(self) -> str:
         """Give an elected office to `seeded.member_id` and return the role's id."""
@@ -352,7 +352,7 @@ def _board(seeded: SeededData) -> Body:
     chair = {"member_id": member_id, "role": "chair"}
     auditor = {"member_id": member_id, "role": "elected_office"}
     auditor |= {"title": letters_only(), "sphere": "party"}
-    seats = [{**each, "mandate_until": str(TOMORROW)} for each in (auditor, chair)]
+    seats = [{**seat, "mandate_until": str(TOMORROW)} for seat in (auditor, chair)]
     return {"unit": seeded.home, "elected_on": str(LONG_AGO), "seats": seats, "outgoing": []}
 
 

@@ -55,7 +55,7 @@ def test_folder_of_release_candidate_is_refused_and_gets_no_new_file(tmp_path: P
     (tmp_path / "secrets.json").write_text(json.dumps({"token_key": "x" * 48, "data_keys": []}))
     with pytest.raises(ConfigError, match="is from a release candidate"):
         config.load()
-    assert [each.name for each in tmp_path.iterdir()] == ["secrets.json"]
+    assert [file.name for file in tmp_path.iterdir()] == ["secrets.json"]
 
 
 def test_each_service_has_own_database_in_real_mode(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -97,19 +97,19 @@ def test_changed_partition_size_applies_only_to_new_partitions(
 def test_positions_have_no_gaps_when_assigned_concurrently_across_partitions(
     database: Database,
 ) -> None:
-    each = 400
+    per_producer = 400
 
     def produce(name: int) -> None:
-        for start in range(0, each, 5):
-            append(database, *range(name * each + start, name * each + start + 5))
+        for start in range(0, per_producer, 5):
+            append(database, *range(name * per_producer + start, name * per_producer + start + 5))
             sequence(database, limit=7)
 
     assert in_threads(*(lambda name=name: produce(name) for name in range(4))) == []
     while sequence(database):
         pass
     found = positions_and_numbers(database)
-    assert [position for position, _ in found] == list(range(1, 4 * each + 1))
-    assert sorted(number for _, number in found) == list(range(4 * each))
+    assert [position for position, _ in found] == list(range(1, 4 * per_producer + 1))
+    assert sorted(number for _, number in found) == list(range(4 * per_producer))
 
 
 @on_postgresql

@@ -58,8 +58,12 @@ def test_only_a_refusal_makes_the_guilty_event_a_dead_letter(database: Database)
             handle_messages(subscription, bodies)
         schedule_retry(database)
         subscription.retry()
-        letters = [each for each in stored_dead_letters(database) if each.subscription == code]
-        found = handled, [(each.body, each.attempts) for each in letters]
+        letters = [
+            dead_letter
+            for dead_letter in stored_dead_letters(database)
+            if dead_letter.subscription == code
+        ]
+        found = handled, [(dead_letter.body, dead_letter.attempts) for dead_letter in letters]
         assert found == (([], []) if code in OUTAGES else ([1, 3], [(bodies[1], 2)])), code
 
 
@@ -71,7 +75,7 @@ def test_timeout_in_the_queue_for_a_row_is_an_outage(doing: str) -> None:
 
 def test_full_disk_is_listed_until_a_change_is_stored(database: Database) -> None:
     def listed() -> list[bool]:
-        return [each.is_lasting for each in outages.list_current("idle", database.shortage)]
+        return [outage.is_lasting for outage in outages.list_current("idle", database.shortage)]
 
     with pytest.raises(OperationalError), database.transaction() as session:
         fail(session, "53400")

@@ -283,10 +283,10 @@ def test_readable_removal_is_kept_however_it_is_selected(
     selections = [Selection(ids=[letter.id]), Selection(type=TYPE), Selection()]
     with database.transaction() as session:
         outcomes = [
-            dead_letters.discard(session, "sub", each, fake_subscriber.subscription.read)
-            for each in selections
+            dead_letters.discard(session, "sub", selection, fake_subscriber.subscription.read)
+            for selection in selections
         ]
-    assert [(each.discarded, each.kept) for each in outcomes] == [(0, 1), (1, 1), (1, 1)]
+    assert [(outcome.discarded, outcome.kept) for outcome in outcomes] == [(0, 1), (1, 1), (1, 1)]
     fake_subscriber.poison.clear()
     schedule_retry(database)
     fake_subscriber.subscription.retry()

@@ -121,7 +121,9 @@ def outcome(load: Any, data: Any) -> Any:
     return {name: (value, type(value)) for name, value in vars(loaded).items()}
 
 
-@pytest.mark.parametrize("cls", SCHEMAS, ids=lambda each: f"{each.__module__}.{each.__name__}")
+@pytest.mark.parametrize(
+    "cls", SCHEMAS, ids=lambda data_class: f"{data_class.__module__}.{data_class.__name__}"
+)
 @max_examples(100)
 @given(source=st.data())
 def test_fast_schema_behaves_like_plain_marshmallow_schema(

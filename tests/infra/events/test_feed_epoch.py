@@ -111,7 +111,7 @@ def test_reader_resumes_from_an_epoch_whose_events_were_all_lost(database: Datab
     empty = begin_epoch(database)
     begin_epoch(database)
     published(database, 3)
-    assert [each.position for each in LocalFeed(database).read(9, 10, epoch=empty).entries] == [3]
+    assert [entry.position for entry in LocalFeed(database).read(9, 10, epoch=empty).entries] == [3]
 
 
 def test_lost_events_are_reported_until_acknowledged_even_if_they_arrive_late(
@@ -137,7 +137,7 @@ def test_lost_events_are_reported_until_acknowledged_even_if_they_arrive_late(
     with database.transaction() as session:
         losses.acknowledge(session, [loss])
     assert deliver() == []
-    assert [each.count for each in deliver(2)] == [3]
+    assert [new_loss.count for new_loss in deliver(2)] == [3]
 
 
 def test_sqlite_file_that_is_copied_back_begins_an_epoch(tmp_path: Path) -> None:

@@ -163,9 +163,9 @@ def test_event_that_crashes_the_process_becomes_a_dead_letter(
     find_and_repair(start(fake_subscriber))
 
     assert fake_subscriber.handled == [1, 3]
-    assert [(each.body, each.exhausted) for each in stored_dead_letters(database)] == [
-        (culprit, True)
-    ]
+    assert [
+        (dead_letter.body, dead_letter.exhausted) for dead_letter in stored_dead_letters(database)
+    ] == [(culprit, True)]
 
 
 def test_loop_outlives_a_database_that_is_not_migrated(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -22,7 +22,7 @@ def converted(file: bytes) -> Image.Image:
 
 
 def rough_colour(image: Image.Image, x: int, y: int) -> list[int]:
-    return [round(each / 255) for each in image.crop((x, y, x + 1, y + 1)).tobytes()]
+    return [round(channel / 255) for channel in image.crop((x, y, x + 1, y + 1)).tobytes()]
 
 
 def png_that_claims(width: int, height: int) -> bytes:
@@ -42,7 +42,7 @@ def test_picture_is_turned_upright_and_loses_all_metadata(file_format: str) -> N
 
     files = convert_image(as_file(sideways, file_format, exif=exif, **others), SIZES)
 
-    large, small = (Image.open(BytesIO(each)) for each in files)
+    large, small = (Image.open(BytesIO(file)) for file in files)
     assert [large.size, small.size] == SIZES
     assert (rough_colour(large, 10, 10), rough_colour(large, 110, 10)) == ([0, 0, 1], [1, 0, 0])
     assert all(name.startswith(("jfif", "progressi")) for name in large.info)

@@ -32,4 +32,4 @@ def test_only_failed_polls_are_logged_and_traced(tmp_path: Path) -> None:
         for span in json.loads(spans.read_text(encoding="utf-8"))
         if span["kind"] == "SERVER"
     ]
-    assert [each for each in statuses if each[1] != 503] == [("GET /events", 401)]
+    assert [status for status in statuses if status[1] != 503] == [("GET /events", 401)]

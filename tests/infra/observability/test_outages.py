@@ -153,7 +153,7 @@ def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
     outages.calls("access", "mail").failed(REFUSED)
     clock.return_value += outages.EXPIRY_SECONDS - 1
     outages.database("campaign").failed(full, "request")
-    assert [each.down for each in outages.list_current("access")] == ["mail"]
+    assert [listed_outage.down for listed_outage in outages.list_current("access")] == ["mail"]
     clock.return_value += 1
     assert outages.list_current("access") == []
     [outage] = outages.list_current("campaign")
@@ -164,9 +164,9 @@ def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
 def test_outage_is_lasting_once_its_failures_span_some_time(clock: Mock) -> None:
     outages.database("mail").failed(LOCKED, "request")
     clock.return_value += outages.LASTING_SECONDS
-    assert [each.is_lasting for each in outages.list_current("mail")] == [False]
+    assert [outage.is_lasting for outage in outages.list_current("mail")] == [False]
     outages.database("mail").failed(LOCKED, "request")
-    assert [each.is_lasting for each in outages.list_current("mail")] == [True]
+    assert [outage.is_lasting for outage in outages.list_current("mail")] == [True]
 
 
 def test_each_new_cause_is_named_once(lines: Lines) -> None:

@@ -75,7 +75,7 @@ def test_refused_request_is_logged_with_its_reason(
     path = "/members?limit=Gunvor&Gunvor=1"
     response = embedded.call("GET", "membership", path, token=embedded.token(scope))
     log = embedded.running["membership"].log.read_text(encoding="utf-8").splitlines()
-    [text] = [each for each in log if response.headers["X-Request-Id"] in each]
+    [text] = [log_line for log_line in log if response.headers["X-Request-Id"] in log_line]
     line = json.loads(text)
     assert {
         name: line[name] for name in line.keys() & {"code", "missing_scope", "fields"}

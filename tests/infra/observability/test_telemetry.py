@@ -14,7 +14,7 @@ from tests.support.process import eventually
 
 def scraped(system: System, service: str) -> dict[str, Metric]:
     response = requests.get(system.url(service) + "/prometheus", timeout=90)
-    return {each.name: each for each in text_string_to_metric_families(response.text)}
+    return {family.name: family for family in text_string_to_metric_families(response.text)}
 
 
 def value(system: System, at: str, name: str, /, **labels: str) -> float:
@@ -34,7 +34,7 @@ def test_exposed_prometheus_metrics_are_exactly_those_documented(
 ) -> None:
     found = {name for name in scraped(system, service) if name.startswith("samtal_")}
     goals = {"samtal_goal_value", "samtal_goal_target"}
-    documented = {each.name for each in metrics()}
+    documented = {metric.name for metric in metrics()}
     assert found <= documented
     assert documented - found <= (set() if service == "metrics" else goals)
 

@@ -39,7 +39,7 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     holder = tokens.caller(f"Bearer {token}")
     assert (holder.subject, holder.unit) == ("kim", "skane")
     included = ("read", "calendar", "write", "report", "activities")
-    assert holder.scopes == {f"campaign:{each}" for each in included}
+    assert holder.scopes == {f"campaign:{permission}" for permission in included}
 
 
 def test_system_token_names_no_person_or_resource() -> None:

@@ -75,7 +75,7 @@ def leave(mail: MailSystem, person: Person, reason: str) -> None:
 
 
 def is_rising(messages: Sequence[Received]) -> bool:
-    numbers = [int(entry(each, "SEQUENCE")) for each in messages]
+    numbers = [int(entry(message, "SEQUENCE")) for message in messages]
     return numbers == sorted(set(numbers))
 
 
@@ -86,14 +86,16 @@ def wait_for_messages(mail: MailSystem, person: Person, count: int) -> list[Rece
 
 def files_of(message: Received, name: str) -> list[str]:
     """Return a property of each attached calendar."""
-    text = "".join(each.get_content() for each in message.email.iter_attachments())
+    text = "".join(attachment.get_content() for attachment in message.email.iter_attachments())
     return re.findall(rf"^{name}:(.*?)\r?$", text, re.MULTILINE)
 
 
 def obligation_status(mail: MailSystem, person: Person, kind: str = "member_education") -> str:
     path = f"/obligations?unit={UNIT}&kind={kind}&limit=500"
     obligations = mail.call("GET", "training", path).json()["items"]
-    return next(each["status"] for each in obligations if each["member_id"] == person.id)
+    return next(
+        obligation["status"] for obligation in obligations if obligation["member_id"] == person.id
+    )
 
 
 @pytest.mark.parametrize("plan", [plan_activity, plan_course])
@@ -103,35 +105,37 @@ def test_participants_are_notified_of_seat_move_and_cancellation(
     occasion, people = plan(mail), [mail.join(UNIT) for _ in range(3)]
     first, second, third = people
     mail.settle()
-    give_up, *_ = [sign_up(mail, occasion, each) for each in people]
+    give_up, *_ = [sign_up(mail, occasion, person) for person in people]
 
     confirmation = mail.wait_for_mail(first, "Du är anmäld")
-    assert all(each in confirmation.text for each in ("Var: Aulan", LINK, AGENDA))
+    assert all(text in confirmation.text for text in ("Var: Aulan", LINK, AGENDA))
     assert LINK in entry(confirmation, "DESCRIPTION")
     assert mail.wait_for_mail(second, "Du står i kö").calendar is None
 
     mail.post(occasion.service, give_up)
     seat = mail.wait_for_mail(second, "Du har fått en plats")
     assert mail.call("PATCH", occasion.service, occasion.path, {occasion.place_field: "Ladan"}).ok
-    moved, still_waiting = (mail.wait_for_mail(each, "Ändrat") for each in (second, third))
+    moved, still_waiting = (mail.wait_for_mail(person, "Ändrat") for person in (second, third))
     assert entry(moved, "LOCATION") == "Ladan"
     assert "Du står i kö" in still_waiting.text
     assert (LINK in still_waiting.text, still_waiting.calendar) == (False, None)
 
     mail.post(occasion.service, f"{occasion.path}/cancel", {"reason": "weather"})
-    cancelled, _ = (mail.wait_for_mail(each, "Inställt") for each in (second, third))
+    cancelled, _ = (mail.wait_for_mail(person, "Inställt") for person in (second, third))
     story = (seat, moved, cancelled)
-    assert {entry(each, "UID") for each in story} == {entry(confirmation, "UID")}
+    assert {entry(message, "UID") for message in story} == {entry(confirmation, "UID")}
     assert is_rising(story)
-    assert [entry(each, "METHOD") for each in story] == ["REQUEST", "REQUEST", "CANCEL"]
-    assert [len(mail.smtp.received(each.email)) for each in (first, second)] == [2, 4]
+    assert [entry(message, "METHOD") for message in story] == ["REQUEST", "REQUEST", "CANCEL"]
+    assert [len(mail.smtp.received(person.email)) for person in (first, second)] == [2, 4]
 
 
 @pytest.mark.parametrize("plan", [plan_activity, plan_course])
 def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> None:
     occasion, (person, waiter) = plan(mail), (mail.join(UNIT) for _ in range(2))
     mail.settle()
-    give_up, stop_waiting = (sign_up(mail, occasion, each) for each in (person, waiter))
+    give_up, stop_waiting = (
+        sign_up(mail, occasion, participant) for participant in (person, waiter)
+    )
     mail.wait_for_mail(waiter, "Du står i kö")
     mail.post(occasion.service, stop_waiting)
     for _ in range(2):
@@ -142,10 +146,10 @@ def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> No
     leave(mail, person, "own_request")
 
     story = wait_for_messages(mail, person, 4)
-    assert [entry(each, "METHOD") for each in story] == ["REQUEST", "CANCEL"] * 2
+    assert [entry(message, "METHOD") for message in story] == ["REQUEST", "CANCEL"] * 2
     assert is_rising(story)
-    assert len({entry(each, "UID") for each in story}) == 1
-    assert not any(each in released.text + released.calendar for each in (LINK, AGENDA))
+    assert len({entry(message, "UID") for message in story}) == 1
+    assert not any(text in released.text + released.calendar for text in (LINK, AGENDA))
     assert len(mail.smtp.received(waiter.email)) == 1
 
 
@@ -166,7 +170,7 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
     body = {"kind": "theme_meeting", "title": "Cirkel", "place": "Aulan", "count": 8}
     first = mail.post("campaign", "/activities/series", hybrid_evening() | body | {"every": "week"})
     dates = mail.call("GET", "campaign", f"/activities?series_id={first['id']}").json()["items"]
-    paths, member = [f"/activities/{each['id']}" for each in dates], mail.join(UNIT)
+    paths, member = [f"/activities/{activity['id']}" for activity in dates], mail.join(UNIT)
     assert mail.call("PATCH", "campaign", paths[7], {"place": "Parken"}).ok
     body = {"kind": "activity", "about_id": first["id"], "unit": UNIT, "member_ids": [member.id]}
     mail.post("mail", "/invitations", body)
@@ -190,8 +194,8 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
 
     mail.settle()
     confirmation, moved, cancelled = mail.smtp.received(person.email)
-    uids = [f"{each['id']}@activity.samtal" for each in dates]
-    assert [files_of(each, "UID") for each in (confirmation, moved)] == [uids, uids[1:7]]
+    uids = [f"{activity['id']}@activity.samtal" for activity in dates]
+    assert [files_of(message, "UID") for message in (confirmation, moved)] == [uids, uids[1:7]]
     assert files_of(moved, "LOCATION") == ["Ladan"] * 6
     assert (files_of(cancelled, "UID"), files_of(cancelled, "METHOD")) == (uids[2:], ["CANCEL"] * 6)
 
@@ -212,16 +216,16 @@ def test_prospect_from_public_page_gets_a_confirmation(mail: MailSystem) -> None
 
 def test_course_invitation_is_an_offer_only_once_sent(mail: MailSystem) -> None:
     joined_on = str(clock.today() - timedelta(days=60))
-    people = [mail.join(UNIT, each, joined_on=joined_on) for each in ("", "blocked")]
+    people = [mail.join(UNIT, prefix, joined_on=joined_on) for prefix in ("", "blocked")]
     body = {"kind": "course", "about_id": plan_course(mail).id, "unit": UNIT}
-    body["member_ids"] = [each.id for each in people]
+    body["member_ids"] = [person.id for person in people]
 
     outcomes = mail.result(mail.post("mail", "/invitations", body)["id"])
     mail.settle()
 
     assert {state for state, _ in outcomes} == {"sent", "failed"}
     assert AGENDA in mail.wait_for_mail(people[0], "Inbjudan till kurs: Grundkurs").text
-    assert [obligation_status(mail, each) for each in people] == ["met", "open"]
+    assert [obligation_status(mail, person) for person in people] == ["met", "open"]
 
 
 def test_welcome_counts_as_offer_of_the_introduction(mail: MailSystem) -> None:

@@ -33,5 +33,5 @@ def test_course_reminder_is_sent_once_while_campaign_is_down(
         ]
         prepare_messages(mail_harness.database, mail_harness.lookups)
         mail_harness.send()
-    assert [each.subject for each in smtp.received(seated.email)] == ["Påminnelse: Skolan"]
+    assert [mail.subject for mail in smtp.received(seated.email)] == ["Påminnelse: Skolan"]
     assert not smtp.received(waiting.email)

@@ -24,18 +24,18 @@ class Series:
             activity(uid=str(number), starts_at=start, ends_at=start + timedelta(hours=1))
             for number, start in enumerate(starts)
         ]
-        ids, by_id = [self.person.person_id], {each.id: each for each in self.dates}
+        ids, by_id = [self.person.person_id], {occasion.id: occasion for occasion in self.dates}
         people = [([], ids), (ids, []), ([], [])]
         lists = {
-            each: Participants(seated=seated, waiting=waiting)
-            for each, (seated, waiting) in zip(by_id, people, strict=True)
+            occasion_id: Participants(seated=seated, waiting=waiting)
+            for occasion_id, (seated, waiting) in zip(by_id, people, strict=True)
         }
         mail_harness.lookups.occasion = lambda _, occasion_id: by_id[occasion_id]
         mail_harness.lookups.participants = lambda _, occasion_id: lists[occasion_id]
 
     def message(self, kind: str, *numbers: int) -> Message:
         ids = [self.dates[number].id for number in numbers]
-        about = {"about_id": ids[0], "about_ids": [str(each) for each in ids]}
+        about = {"about_id": ids[0], "about_ids": [str(occasion_id) for occasion_id in ids]}
         return new_message(id=uuid4(), kind=kind, source="campaign", **about)
 
     def read(self, kind: str, *numbers: int) -> Content | None:
@@ -58,12 +58,12 @@ def series(mail_harness: MailHarness) -> Series:
 def test_message_lists_own_dates_and_marks_the_waits(series: Series, kind: str) -> None:
     content = series.read(kind, 1, 2, 0)
     assert ["(i kö)" in line for line in content.values["dates"].splitlines()] == [True, False]
-    assert [each.uid for each in content.calendars] == ["1"]
+    assert [calendar.uid for calendar in content.calendars] == ["1"]
 
 
 def test_release_skips_a_seat_that_the_person_has_again(series: Series) -> None:
     entries = series.read("released", 0, 1, 2).calendars
-    assert [(each.uid, each.cancelled) for each in entries] == [("0", True), ("2", True)]
+    assert [(entry.uid, entry.cancelled) for entry in entries] == [("0", True), ("2", True)]
     assert series.read("released", 1) is None
 
 
@@ -78,4 +78,6 @@ def test_later_move_supersedes_only_a_message_that_it_covers(
             session.add(message)
         prepare_messages(database, series.mail_harness.lookups)
     with database.read_only() as session:
-        assert [each for each, _ in count_deliveries(session, [first_id])[first_id]] == [state]
+        assert [
+            counted_state for counted_state, _ in count_deliveries(session, [first_id])[first_id]
+        ] == [state]

@@ -38,7 +38,7 @@ INVITATION = {
 
 def secrets(mail_harness: MailHarness) -> list[bytes]:
     with mail_harness.database.read_only() as session:
-        return [each for each in session.scalars(select(Delivery.secret)) if each]
+        return [secret for secret in session.scalars(select(Delivery.secret)) if secret]
 
 
 def test_code_is_sent_once_and_then_deleted(mail_harness: MailHarness, smtp: SmtpServer) -> None:
@@ -68,7 +68,7 @@ def test_invitation_names_role_unit_and_link(mail_harness: MailHarness, smtp: Sm
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
     assert "https://samtal.party.example/start#i=TOKEN" in mail.text
-    assert all(each.roles.keys() >= {*OFFICER_ROLES} for each in PHRASES.values())
+    assert all(phrases.roles.keys() >= {*OFFICER_ROLES} for phrases in PHRASES.values())
 
 
 def test_secret_is_suppressed_after_address_change(

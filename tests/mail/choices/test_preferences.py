@@ -13,7 +13,7 @@ def test_only_changed_choices_about_mailings_are_published(session: Session) -> 
     for wanted in (True, False, False, True):
         save_choices(session, person_id, {"mailings": wanted, "reminders": not wanted})
     events = published_data(session, "mailing_choice_changed")
-    assert [each["wanted"] for each in events] == [False, True]
+    assert [event["wanted"] for event in events] == [False, True]
 
 
 def test_later_choice_has_later_time_despite_a_slow_clock(session: Session) -> None:

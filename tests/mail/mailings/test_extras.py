@@ -68,8 +68,8 @@ def test_ordinary_documents_are_accepted() -> None:
         "a.csv": "namn;år".encode("cp1252"),
         "a.txt": "år".encode("utf-16"),
     }
-    files = read_files([file(*each) for each in contents.items()])
-    assert {each.name: each.content for each in files} == contents
+    files = read_files([file(*name_and_content) for name_and_content in contents.items()])
+    assert {attachment.name: attachment.content for attachment in files} == contents
 
 
 REFUSED = {
@@ -114,7 +114,7 @@ def test_broken_base64_is_refused() -> None:
 def test_name_cannot_hide_another_name() -> None:
     names = ["../a\u202eexe.pdf", "=?utf-8?q?a.exe?=.pdf"]
     files = read_files([file(name, PDF) for name in names])
-    assert [each.name for each in files] == [".._a_exe.pdf", "=_utf-8_q_a.exe_=.pdf"]
+    assert [attachment.name for attachment in files] == [".._a_exe.pdf", "=_utf-8_q_a.exe_=.pdf"]
 
 
 def test_each_recipient_gets_files_and_formatting(
@@ -122,7 +122,7 @@ def test_each_recipient_gets_files_and_formatting(
 ) -> None:
     people = [mail_harness.person(), mail_harness.person(language="en")]
     contents = {"Årsmötets dagordning; " * 6 + ".pdf": PDF, "a.txt": "år\n.\n".encode()}
-    store(mail_harness, files=[file(*each) for each in contents.items()])
+    store(mail_harness, files=[file(*name_and_content) for name_and_content in contents.items()])
     send(mail_harness)
     for person in people:
         [received] = smtp.received(person.email)
@@ -140,7 +140,7 @@ def test_files_follow_calendar_file_and_template_stays_plain(mail_harness: MailH
     content = Content({"title": "A", "text": "*b*"}, (entry,))
     composer = Composer(mail_harness.settings, "activity", template, files=files)
     received = Received(*composer.compose(uuid4(), "asa@example.se", "token", content))
-    types = [each.get_content_type() for each in received.email.iter_attachments()]
+    types = [attachment.get_content_type() for attachment in received.email.iter_attachments()]
     assert types == ["text/calendar", "application/pdf"]
     assert received.subject == "b"
     assert "<p>*A*</p><p><em>b</em></p>" in received.email.get_body(("html",)).get_content()
@@ -156,7 +156,7 @@ def test_scheduled_mailing_chooses_recipients_when_sent(
     late = mail_harness.person()
     travel(days=30)
     send(mail_harness)
-    assert [len(smtp.received(each.email)) for each in (early, late)] == [1, 1]
+    assert [len(smtp.received(person.email)) for person in (early, late)] == [1, 1]
 
 
 @pytest.mark.parametrize(("member_list", "copies"), [("all", 1), ("board", 0)])

@@ -49,7 +49,7 @@ def test_member_is_reminded_once_in_30_days(
         order_reminder(mail_harness)
         order_reminder(mail_harness)
         mail_harness.send()
-        assert [len(smtp.received(each.email)) for each in members] == [total] * 3
+        assert [len(smtp.received(member.email)) for member in members] == [total] * 3
 
 
 def test_simultaneous_senders_remind_once(
@@ -63,7 +63,7 @@ def test_simultaneous_senders_remind_once(
     ):
         [*replicas.map(order_reminder, [mail_harness] * 4)]
         [*replicas.map(MailHarness.send, [mail_harness] * 4)]
-    assert [len(smtp.received(each.email)) for each in members] == [1] * 12
+    assert [len(smtp.received(member.email)) for member in members] == [1] * 12
 
 
 def test_merge_stops_a_waiting_reminder_if_the_duplicate_got_one(mail_harness: MailHarness) -> None:
@@ -189,8 +189,8 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
 
     address = {"email": f"{uuid4().hex}@example.se"}
     assert register.send("PATCH", f"/members/{debtor.id}", address, purpose=PURPOSE).ok
-    for each in (first, second):
-        assert mail.post("mail", f"/messages/{each}/resend", {})["recipients"] == 0
+    for message_id in (first, second):
+        assert mail.post("mail", f"/messages/{message_id}/resend", {})["recipients"] == 0
 
 
 def test_old_records_ask_for_payments_instead_of_a_reminder(mail_harness: MailHarness) -> None:

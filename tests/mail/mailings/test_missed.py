@@ -53,7 +53,9 @@ def test_list_has_reasons_but_no_former_members(mail_harness: MailHarness) -> No
     second = list_missed(
         mail_harness.database, mail_harness.lookups, message, Paging(cursor=first.next)
     )
-    listed = {each.reason: each.id for each in (*first.items, *second.items)}
+    listed = {
+        missed_member.reason: missed_member.id for missed_member in (*first.items, *second.items)
+    }
     assert listed == {key: ids[key] for key in ids if key not in (None, "not_member")}
 
 
@@ -94,7 +96,7 @@ def test_letters_need_address_fault_and_coming_activity(mail_harness: MailHarnes
     message, ids = sent_long_ago(mail_harness, kind="activity", **about)
     copy = read_paper_copy(mail_harness.database, mail_harness.lookups, message.id)
     faults = ("no_such_address", "no_address", "bounced_before")
-    assert {*copy.member_ids} == {ids[each] for each in faults}
+    assert {*copy.member_ids} == {ids[fault] for fault in faults}
     assert "Var: Folkets hus" in copy.details
     assert "video.example" not in copy.details
     mail_harness.lookups.details = activity(is_cancelled=True)
@@ -108,8 +110,8 @@ def test_board_message_skips_member_who_left_the_role(mail_harness: MailHarness)
     with mail_harness.database.transaction() as session:
         audience = {"units": ["1280"], "member_list": "board"}
         message = stored_message(session, unit="1280", subject="A", text="B", audience=audience)
-        for each in (leaver, stayer):
-            stored_delivery(session, message, each.person_id, state="waiting")
+        for person in (leaver, stayer):
+            stored_delivery(session, message, person.person_id, state="waiting")
     mail_harness.send()
     assert mail_harness.state_of(leaver) == ("suppressed", "left_unit")
     assert mail_harness.state_of(stayer) == ("sent", None)

@@ -25,7 +25,7 @@ def test_five_latest_mailings_to_all_are_listed(session: Session) -> None:
     for days in range(6):
         store(session, {}, subject=str(days), due_at=clock.now() - timedelta(days=days))
     news = list_news(session, TREE, ["1280"])
-    assert [each.subject for each in news] == list("01234")
+    assert [mailing.subject for mailing in news] == list("01234")
     assert "<strong>Kom</strong>" in news[0].html
 
 

@@ -121,5 +121,5 @@ def test_one_click_withdraws_consent_until_joining(session: Session, has_joined:
     merge_joined_prospects(session, {prospect_id: uuid4()} if has_joined else {})
     choices = unsubscribe(session, token)
     assert (choices.mailings, choices.invitations) == (False, has_joined)
-    withdrawn = [each["prospect_id"] for each in published_data(session, "consent_withdrawn")]
+    withdrawn = [event["prospect_id"] for event in published_data(session, "consent_withdrawn")]
     assert withdrawn == ([] if has_joined else [str(prospect_id)])

@@ -38,7 +38,7 @@ def test_mailing_reports_each_delivery(mail: MailSystem) -> None:
     assert received.text.startswith("Hemligt <b>program</b> {{ 7*7 }}\n")
 
     outputs = mail.running["mail"].log.read_text() + mail.call("GET", "mail", "/events").text
-    for secret in ("Hemligt", "Nytt fr", reader.email, *(each.email for each in others)):
+    for secret in ("Hemligt", "Nytt fr", reader.email, *(person.email for person in others)):
         assert secret not in outputs
 
 
@@ -56,7 +56,7 @@ def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
 
     assert mail.result(mail.send_mailing("2581", district)["id"]) == {SENT: 1}
     assert mail.result(mail.send_mailing("2581", branch)["id"]) == {SENT: 1}
-    assert [len(mail.smtp.received(each.email)) for each in (own, neighbour)] == [2, 0]
+    assert [len(mail.smtp.received(member.email)) for member in (own, neighbour)] == [2, 0]
 
 
 def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> None:
@@ -70,7 +70,7 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
     filtered = mail.send_mailing(unit, member_list="unpaid", interest="skola")
     assert (mail.result(filtered["id"]), filtered["interest"]) == ({SENT: 1}, "skola")
     assert mail.result(mail.send_mailing(unit, member_ids=[paid.id])["id"]) == {SENT: 1}
-    assert [len(mail.smtp.received(each.email)) for each in (both, paid, other)] == [1, 1, 0]
+    assert [len(mail.smtp.received(member.email)) for member in (both, paid, other)] == [1, 1, 0]
     draft = {"unit": unit, "subject": "Hej", "text": "Hej"}
     for name, value in (("interest", "okänt"), ("member_ids", [outsider.id])):
         assert (
@@ -92,7 +92,10 @@ def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -
     assert invite().status_code == 403
     assert invite(member_ids=[chosen.id], about_id=closed).status_code == 403
     assert "about_id" in invite(member_ids=[chosen.id], about_id=str(uuid4())).json()["errors"]
-    refusals = [invite(member_ids=[chosen.id, each]).json() for each in (outsider.id, str(uuid4()))]
+    refusals = [
+        invite(member_ids=[chosen.id, member_id]).json()
+        for member_id in (outsider.id, str(uuid4()))
+    ]
     assert refusals[0] == refusals[1]
     assert "member_ids" in refusals[0]["errors"]
 
@@ -164,7 +167,7 @@ def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> 
 
     def to_do() -> list[str]:
         things = mail.call("GET", "mail", "/week?unit=2523").json()["things"]
-        return [each["kind"] for each in things]
+        return [thing["kind"] for thing in things]
 
     mail.post("campaign", f"{path}/close", {})
     assert "answer_consultation" in to_do()
@@ -181,7 +184,9 @@ def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> 
     mail.send_mailing("2523", member_ids=[latecomer.id])
     mail.wait_for_mail(latecomer, "Nytt från oss")
     for person in (latecomer, outsider):
-        assert not [each for each in mail.smtp.received(person.email) if "svar" in each.subject]
+        assert not [
+            message for message in mail.smtp.received(person.email) if "svar" in message.subject
+        ]
 
 
 def test_test_message_goes_to_own_address_only(mail: MailSystem) -> None:

@@ -59,7 +59,7 @@ def test_only_a_summons_to_members_overrides_opt_outs(
 ) -> None:
     people = opted_out(mail_harness), mail_harness.person(opted_out_at=clock.now())
     invite(mail_harness, member_list, is_formal=is_formal)
-    assert [mail_harness.state_of(each) for each in people] == [outcome, outcome]
+    assert [mail_harness.state_of(person) for person in people] == [outcome, outcome]
 
 
 def test_summons_that_missed_an_opted_out_member_is_printed_and_resent(
@@ -83,4 +83,4 @@ def test_audience_is_counted_by_the_opt_outs_that_apply(mail_harness: MailHarnes
         count_audience(mail_harness.database, lookups, AudienceRequest(units=["1280"]), sent_as)
         for sent_as in ("mailing", "invitation", "summons")
     ]
-    assert [each["recipients"] for each in counts] == [1, 0, 1]
+    assert [count["recipients"] for count in counts] == [1, 0, 1]

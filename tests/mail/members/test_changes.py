@@ -62,9 +62,9 @@ def test_recorded_opt_out_follows_merge_and_keeps_later_choice(session: Session)
     opt_outs = [
         membership_event(
             "opt_out_recorded",
-            OptOutData(member_id=DUPLICATE, channel=each, recorded_at=clock.now()),
+            OptOutData(member_id=DUPLICATE, channel=channel, recorded_at=clock.now()),
         )
-        for each in ("mail", "calls")
+        for channel in ("mail", "calls")
     ]
     handle(session, *opt_outs, merged(DUPLICATE, ASA))
     assert turned_off(session, ASA) == {*MAIL_CHOICES, "calls"}
@@ -132,10 +132,10 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
     assert session.scalars(select(Choice.person_id)).all() == [BO]
     assert session.scalars(select(MergedPerson)).all() == []
     others = session.scalars(select(Delivery).where(Delivery.person_id.is_distinct_from(BO))).all()
-    assert sorted(each.state for each in others) == ["sent", "sent", "sent", "suppressed"]
-    assert {(each.person_id, each.address_id, each.token_digest) for each in others} == {
-        (None,) * 3
-    }
+    assert sorted(delivery.state for delivery in others) == ["sent", "sent", "sent", "suppressed"]
+    assert {
+        (delivery.person_id, delivery.address_id, delivery.token_digest) for delivery in others
+    } == {(None,) * 3}
     assert not get_choices(session, tokens[BO]).mailings
     with pytest.raises(NotFound):
         get_choices(session, tokens[ASA])
@@ -145,7 +145,7 @@ def test_erasure_clears_creator_of_mailing(session: Session) -> None:
     messages = [stored_message(session, creator=creator) for creator in (ASA, BO)]
     handle(session, erased(ASA))
     session.expire_all()
-    assert [each.creator for each in messages] == [None, BO]
+    assert [message.creator for message in messages] == [None, BO]
 
 
 def test_erasure_removes_id_without_widening_any_audience(session: Session) -> None:

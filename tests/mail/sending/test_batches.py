@@ -73,14 +73,14 @@ def test_only_current_welcomes_to_different_people_are_combined(
     assert mail_harness.state_of(late) == ("failed", "expired")
     (welcome,), (notice,) = smtp.received(new.email), smtp.received(mentor.email)
     assert notice.subject != welcome.subject
-    assert [each.subject for each in smtp.received(rejoined.email)] == [welcome.subject] * 2
+    assert [mail.subject for mail in smtp.received(rejoined.email)] == [welcome.subject] * 2
 
 
 def test_failing_welcomes_do_not_block_the_others(
     mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people = [mail_harness.person() for _ in range(4)]
-    broken, read = {each.person_id for each in people[::2]}, mail_harness.lookups.recipients
+    broken, read = {person.person_id for person in people[::2]}, mail_harness.lookups.recipients
 
     def read_or_fail(request: RecipientsRequest) -> RecipientsResponse:
         if broken.intersection(request.person_ids):
@@ -91,7 +91,7 @@ def test_failing_welcomes_do_not_block_the_others(
     for person in people:
         queue(mail_harness, person)
     assert run_job(lambda: not mail_harness.send()) == [ValueError, ValueError]
-    assert [mail_harness.state_of(each) for each in people] == [("waiting", None), SENT] * 2
+    assert [mail_harness.state_of(person) for person in people] == [("waiting", None), SENT] * 2
 
 
 @pytest.mark.parametrize(("waiting", "connections"), [(1, 1), (9, 4)])
@@ -116,4 +116,4 @@ def test_simultaneous_senders_connect_only_for_mail_of_their_own(
     while senders:
         start_next_sender()
     assert len(opened) == connections
-    assert sum(len(smtp.received(each.email)) for each in people) == min(waiting, 4 * 2)
+    assert sum(len(smtp.received(person.email)) for person in people) == min(waiting, 4 * 2)

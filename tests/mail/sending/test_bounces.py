@@ -43,7 +43,7 @@ def flags(database: Database) -> list[int]:
     """Return how many days ago the evidence of each published flag begins."""
     with database.read_only() as session:
         events = published_data(session, "address_bounced")
-    return [(clock.now() - datetime.fromisoformat(each["since"])).days for each in events]
+    return [(clock.now() - datetime.fromisoformat(event["since"])).days for event in events]
 
 
 def turned_off(database: Database, person_id: UUID = PERSON) -> set[str]:
@@ -85,8 +85,10 @@ def test_message_that_mostly_came_back_flags_nobody(
         fields = {"sent_at": clock.now() - timedelta(days=days_ago), "address_id": ADDRESS}
         with database.transaction() as session:
             message = stored_message(session)
-            ids = [stored_delivery(session, message, each, **fields).id for each in people]
-        receive(database, *(report(each, "4.4.1") for each in ids[arrived:]))
+            ids = [
+                stored_delivery(session, message, person_id, **fields).id for person_id in people
+            ]
+        receive(database, *(report(delivery_id, "4.4.1") for delivery_id in ids[arrived:]))
     assert len(flags(database)) == flagged
 
 
@@ -134,7 +136,9 @@ def test_household_shares_returns_and_complaints(
         receive(mail_harness.database, report(delivery_id))
     receive(mail_harness.database, complaint(delivery_id))
     assert len(flags(mail_harness.database)) == 2
-    assert [turned_off(mail_harness.database, each) for each in couple] == [{"mailings"}] * 2
+    assert [turned_off(mail_harness.database, person_id) for person_id in couple] == [
+        {"mailings"}
+    ] * 2
 
 
 def test_unreadable_report_bounces_its_delivery(database: Database) -> None:
@@ -147,10 +151,12 @@ def test_unreadable_report_bounces_its_delivery(database: Database) -> None:
 
 def test_forged_reports_change_nothing(database: Database) -> None:
     unsent = [sent(database, state="waiting", sent_at=None) for _ in range(3)]
-    for each in (*unsent, uuid4()):
-        receive(database, report(each), complaint(each))
+    for delivery_id in (*unsent, uuid4()):
+        receive(database, report(delivery_id), complaint(delivery_id))
     with database.read_only() as session:
-        assert {session.get_one(Delivery, each).state for each in unsent} == {"waiting"}
+        assert {session.get_one(Delivery, delivery_id).state for delivery_id in unsent} == {
+            "waiting"
+        }
     assert (flags(database), turned_off(database)) == ([], set())
 
 

@@ -32,7 +32,7 @@ def test_message_uses_language_of_each_recipient(
     mail_harness.write("confirmation")
     mail_harness.send()
 
-    [swedish], [english] = (smtp.received(each.email) for each in people)
+    [swedish], [english] = (smtp.received(person.email) for person in people)
     assert [swedish.subject, english.subject] == [
         "Du är anmäld: Skolan",
         "You are signed up: Skolan",

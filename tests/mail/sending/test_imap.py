@@ -111,7 +111,7 @@ def test_failures_bounce_and_one_report_flags_nobody(database: Database, folder:
     folder.add(*notifications, *notifications, notification("postfix", uuid4()))
     with capture_logs() as lines:
         assert not run_job(database, folder.server)
-    assert {name: state_of(database, each) for name, each in deliveries.items()} == expected
+    assert {name: state_of(database, delivery) for name, delivery in deliveries.items()} == expected
     with database.read_only() as session:
         assert published_data(session, "address_bounced") == []
     assert folder.count() == 0
@@ -142,12 +142,12 @@ def test_huge_and_malformed_messages_block_nothing(database: Database, folder: F
         sizes.extend(map(len, messages.values()))
         return record_notifications(database, BOUNCE_ADDRESS, messages)
 
-    huge, normal = (notification("postfix", each.id) for each in deliveries)
+    huge, normal = (notification("postfix", delivery.id) for delivery in deliveries)
     huge = huge.replace(b"Hej ", (b"x" * 998 + b"\r\n") * 2000)
     folder.add(huge, b"\xff\xfe) UID 1 {5}\r\n", notification("postfix", uuid4())[:700], normal)
     Mailbox(folder.server).read(handle, batches=1)
     assert max(sizes) == MAX_MESSAGE_BYTES
-    assert [state_of(database, each)[0] for each in deliveries] == ["bounced"] * 2
+    assert [state_of(database, delivery)[0] for delivery in deliveries] == ["bounced"] * 2
     assert folder.count() == 1
 
 
@@ -176,8 +176,8 @@ def test_outage_is_logged_once_with_its_cause(
 ) -> None:
     server = replace(folder.server, **change)
     with capture_logs() as lines:
-        for each in (server, server, folder.server):
-            assert not run_job(database, each)
+        for tried_server in (server, server, folder.server):
+            assert not run_job(database, tried_server)
     assert [line["event"] for line in lines] == ["outage_started", "outage_ended"]
     assert error in lines[0]["error"]
 

@@ -31,9 +31,13 @@ def folder(tmp_path: Path) -> Path:
 def test_mailbox_is_paged_newest_first(folder: Path) -> None:
     first = list_messages(folder, MailboxQuery(limit=2))
     last = list_messages(folder, MailboxQuery(limit=2, cursor=first.next))
-    assert [each.subject for each in first.items + last.items] == ["Sist", LONG_SUBJECT, "Först"]
+    assert [message.subject for message in first.items + last.items] == [
+        "Sist",
+        LONG_SUBJECT,
+        "Först",
+    ]
     assert (first.total, last.total, last.next) == (3, 3, None)
-    assert [(each.text, each.calendar) for each in first.items] == [
+    assert [(message.text, message.calendar) for message in first.items] == [
         ("Hej Åsa!\n", CALENDAR),
         ("Hej Åsa!\n", None),
     ]
@@ -44,7 +48,7 @@ def test_mailbox_is_paged_newest_first(folder: Path) -> None:
 @pytest.mark.parametrize("search", ["MEDLEM1@", LONG_SUBJECT.upper()])
 def test_search_matches_recipient_or_subject(folder: Path, search: str) -> None:
     page = list_messages(folder, MailboxQuery(search=search))
-    assert ([each.to for each in page.items], page.total) == (["medlem1@example.org"], 1)
+    assert ([message.to for message in page.items], page.total) == (["medlem1@example.org"], 1)
 
 
 def test_mailbox_is_empty_before_first_message(tmp_path: Path) -> None:

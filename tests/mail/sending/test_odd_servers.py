@@ -23,7 +23,7 @@ def test_message_limit_per_connection_is_not_an_outage(
     people = [mail_harness.person() for _ in range(5)]
     mail_harness.write()
     assert mail_harness.send()
-    assert {mail_harness.state_of(each) for each in people} == {SENT}
+    assert {mail_harness.state_of(person) for person in people} == {SENT}
     assert len(accepted) == 5
 
 

@@ -38,7 +38,7 @@ def test_invitation_waits_for_morning_unless_question_closes(
     mail_harness: MailHarness, closes: int, due: int
 ) -> None:
     midnight = morning_of(clock.today() + timedelta(days=2)) - timedelta(hours=9)
-    opens_at, closes_at = (midnight + timedelta(hours=each) for each in (6, closes))
+    opens_at, closes_at = (midnight + timedelta(hours=hour) for hour in (6, closes))
     message = new_message(id=uuid4(), kind="consultation", source="campaign", about_id=uuid4())
     with mail_harness.database.transaction() as session:
         session.add(message)
@@ -58,7 +58,7 @@ def test_failing_message_does_not_block_others(mail_harness: MailHarness) -> Non
     lookups = Lookups(Rpc(lambda service, *_, **__: clients[service](), lambda: "token"))
     assert run_job(lambda: prepare_messages(mail_harness.database, lookups)) == [CallFailed]
     with mail_harness.database.read_only() as session:
-        assert [each.source for each in find_due_messages(session)] == ["training"]
+        assert [message.source for message in find_due_messages(session)] == ["training"]
 
 
 def test_lookups_back_off_after_timeout(monkeypatch: pytest.MonkeyPatch) -> None:

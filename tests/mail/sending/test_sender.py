@@ -42,7 +42,7 @@ def test_temporary_refusal_is_retried_after_a_pause(
     travel(seconds=11)
     mail_harness.send()
     assert mail_harness.state_of(deferred) == SENT
-    assert [len(smtp.received(each.email)) for each in (deferred, other)] == [1, 1]
+    assert [len(smtp.received(person.email)) for person in (deferred, other)] == [1, 1]
 
 
 def test_outcomes_are_logged_with_kind_and_request(mail_harness: MailHarness, smtp) -> None:
@@ -74,7 +74,7 @@ def test_unanswered_message_is_unknown_and_never_repeated(
     assert mail_harness.send()
     assert mail_harness.state_of(hanging) == ("unknown", "interrupted")
     assert len(smtp.received(hanging.email)) <= 1
-    assert [len(smtp.received(each.email)) for each in others] == [1, 1, 1]
+    assert [len(smtp.received(person.email)) for person in others] == [1, 1, 1]
 
 
 def test_message_is_not_resent_after_crash(
@@ -164,9 +164,9 @@ def test_changes_while_mail_waits_suppress_it(mail_harness: MailHarness, smtp) -
         session.add(Choice(person_id=opted_out.person_id, **choice))
     mail_harness.send()
     suppressed = (dead, opted_out, moved)
-    reasons = [mail_harness.state_of(each)[1] for each in suppressed]
+    reasons = [mail_harness.state_of(person)[1] for person in suppressed]
     assert reasons == ["not_member", "unsubscribed", "left_unit"]
-    assert not any(smtp.received(each.email) for each in suppressed)
+    assert not any(smtp.received(person.email) for person in suppressed)
     assert mail_harness.state_of(reader) == SENT
 
 
@@ -199,7 +199,7 @@ def test_urgent_message_overtakes_earlier_mailing(mail_harness: MailHarness, smt
     mail_harness.write()
     mail_harness.write("moved")
     mail_harness.send()
-    subjects = [each.subject for each in smtp.received() if each.recipient in addresses]
+    subjects = [mail.subject for mail in smtp.received() if mail.recipient in addresses]
     assert subjects == ["Ändrat: Skolan"] * 3 + ["Nytt"] * 3
 
 
@@ -280,7 +280,7 @@ def test_non_ascii_address_needs_smtputf8(mail_harness: MailHarness, smtp, tmp_p
         second = mail_harness.person("örjan")
         mail_harness.write()
         mail_harness.send()
-        assert [each.recipient for each in old.received()] == ["asa@xn--rksmrgs-5wao1o.se"]
+        assert [mail.recipient for mail in old.received()] == ["asa@xn--rksmrgs-5wao1o.se"]
     assert mail_harness.state_of(second) == ("failed", "unsupported_address")
 
 

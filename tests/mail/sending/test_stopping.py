@@ -37,11 +37,11 @@ def test_prepared_mailing_waits_until_a_chair_confirms_it(mail_harness: MailHarn
         mail_harness.write()
     allowed.remove(None)
     mail_harness.send()
-    assert {mail_harness.state_of(each) for each in people} == {("suppressed", "stopped")}
+    assert {mail_harness.state_of(person) for person in people} == {("suppressed", "stopped")}
 
     with acting_as(chair, "1280", "chair"), mail_harness.database.transaction() as session:
         confirm_message(session, session.scalars(select(Message).filter_by(kind="mailing")).one())
     while prepare_messages(mail_harness.database, mail_harness.lookups):
         pass
     mail_harness.send()
-    assert {mail_harness.state_of(each)[0] for each in people} == {"sent"}
+    assert {mail_harness.state_of(person)[0] for person in people} == {"sent"}

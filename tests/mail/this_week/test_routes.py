@@ -17,13 +17,15 @@ def things(system: System, unit: str, reader: str) -> dict[str, Any]:
     token = system.token(scopes_of(["chair"]), unit=reader)
     week = ok(system.call("GET", "mail", f"/week?unit={unit}", token=token))
     assert week["missing"] == []
-    return {each["kind"]: each for each in week["things"]}
+    return {thing["kind"]: thing for thing in week["things"]}
 
 
 def test_unit_above_sees_the_same_week(embedded: System) -> None:
     create_member(embedded, "1760", 2)
     create_member(embedded, "1760", 9)
-    own, above = (things(embedded, "1760", each)["call_newcomers"] for each in ("1760", "varmland"))
+    own, above = (
+        things(embedded, "1760", reader)["call_newcomers"] for reader in ("1760", "varmland")
+    )
     assert [(e["count"], e["is_undone"]) for e in (own, above)] == [(2, True)] * 2
 
 
@@ -32,8 +34,8 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
         embedded.settle()
         items = ok(embedded.call("GET", "mail", "/week/undone?unit=varmland"))["items"]
         assert items[0]["unit"] == "varmland"
-        [branch] = [each for each in items if each["unit"] == "1761"]
-        return {each["kind"]: each["count"] for each in branch["things"]}
+        [branch] = [unit for unit in items if unit["unit"] == "1761"]
+        return {thing["kind"]: thing["count"] for thing in branch["things"]}
 
     create_member(embedded, "1761", 9)
     prospect = {"unit": "1761", "source": "conversation", "name": "Nyfiken Nilsson"}
@@ -70,6 +72,6 @@ def test_lapses_wait_for_a_reminder_and_calls_are_one_line(embedded: System) -> 
     listed = things(embedded, unit, unit)
     assert "end_lapses" not in listed
     assert listed["remind_of_fee"]["count"] == 1
-    [calls] = [each for kind, each in listed.items() if kind.startswith("call_")]
+    [calls] = [thing for kind, thing in listed.items() if kind.startswith("call_")]
     counts = ok(embedded.call("GET", "membership", f"/call-list/counts?unit={unit}"))
     assert calls["count"] + calls["others"] == counts["all"] == 2

@@ -37,7 +37,7 @@ def calendar(last: int | None, coming: int | None) -> Calendar:
 
 
 def kinds(**facts: Any) -> list[tuple[str, bool]]:
-    return [(each.kind, each.is_undone) for each in things_to_do(Facts(today=TODAY, **facts))]
+    return [(thing.kind, thing.is_undone) for thing in things_to_do(Facts(today=TODAY, **facts))]
 
 
 @pytest.mark.parametrize("who", ["newcomers", "prospects"])
@@ -107,7 +107,7 @@ def test_goal_furthest_behind_gets_weekly_number_until_december(
         GoalPace(key="joins", counts="recruited", value=30, target=90, expected=67),
     ]
     things = things_to_do(Facts(today=today, goals=goals))
-    assert [(each.goal, each.count) for each in things] == [(goals[1], n) for n in per_week]
+    assert [(thing.goal, thing.count) for thing in things] == [(goals[1], n) for n in per_week]
 
 
 @pytest.mark.parametrize(("value", "expected"), [(90, 100), (0, 0)])
@@ -154,7 +154,9 @@ def test_each_role_gets_the_counts_that_it_can_act_on(role: str, own: list[str])
         unreported=group(-1),
         waiting={"read_nominations": 2},
     )
-    assert [each.kind for each in things_to_do(facts) if may_do(each, SCOPES_OF_ROLES[role])] == own
+    assert [
+        thing.kind for thing in things_to_do(facts) if may_do(thing, SCOPES_OF_ROLES[role])
+    ] == own
 
 
 def test_goal_does_not_repeat_the_advice_to_plan() -> None:
@@ -166,8 +168,8 @@ def test_goal_does_not_repeat_the_advice_to_plan() -> None:
 @pytest.mark.parametrize(("role", "is_told"), [("registrar", True), ("welcome_officer", False)])
 def test_match_with_expelled_member_is_only_for_registrars(role: str, is_told: bool) -> None:
     things = things_to_do(Facts(today=TODAY, people=people(like_expelled=2)))
-    things = [each for each in things if may_do(each, SCOPES_OF_ROLES[role])]
-    told = [(each.kind, each.count, each.is_undone) for each in things]
+    things = [thing for thing in things if may_do(thing, SCOPES_OF_ROLES[role])]
+    told = [(thing.kind, thing.count, thing.is_undone) for thing in things]
     assert told == ([("check_expelled", 2, False)] if is_told else [])
 
 
@@ -194,5 +196,7 @@ def test_most_urgent_calls_stand_for_the_whole_call_list() -> None:
     chores = dict.fromkeys(("call_members", "call_prospects", "reinstate_members"), group(0))
     passed_up = {"call_members": ["0580"], "call_prospects": ["0581"]}
     facts = Facts(today=TODAY, people=people(chores=chores), passed_up=passed_up)
-    lines = {each.kind: (each.others, each.branches) for each in join_calls(things_to_do(facts))}
+    lines = {
+        thing.kind: (thing.others, thing.branches) for thing in join_calls(things_to_do(facts))
+    }
     assert lines == {"call_prospects": (3, ["0580", "0581"]), "reinstate_members": (0, [])}

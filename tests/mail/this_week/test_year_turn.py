@@ -42,7 +42,7 @@ def steps(
         weeks.Calendars(items=[], annual_meeting=meeting),
         weeks.GoalPaces(items=[], **goals or {}),
     )
-    return {each.kind: each.state == "done" for each in listed}
+    return {step.kind: step.state == "done" for step in listed}
 
 
 def test_new_unit_has_no_steps() -> None:
@@ -135,17 +135,17 @@ def test_reader_gets_their_next_open_step_once(
     role: str, skipped: list[str], listed: list[str]
 ) -> None:
     things = [Thing(kind="report_activities"), Thing(kind="end_lapses")]
-    turn = [Thing(kind=each.kind, state="open") for each in things]
+    turn = [Thing(kind=thing.kind, state="open") for thing in things]
     turn += [Thing(kind="print_report", state="done"), Thing(kind="enter_board", state="later")]
     week = WeekResponse(things=things, year_turn=turn, not_started=False, missing=[])
     own = list_for_reader(week, skipped, partial(is_mailed, "branch", [role]))
-    assert [each.kind for each in own.things] == listed
+    assert [thing.kind for thing in own.things] == listed
 
 
 @pytest.mark.parametrize("unit_kind", ["branch", "district"])
 def test_study_organiser_and_chair_are_asked_for_completions(unit_kind: str) -> None:
     thing, roles = Thing(kind="record_completions"), ["chair", "study_organiser", "secretary"]
-    assert [each for each in roles if is_mailed(unit_kind, [each], thing)] == roles[:2]
+    assert [role for role in roles if is_mailed(unit_kind, [role], thing)] == roles[:2]
 
 
 def test_skipping_completes_only_the_step_of_the_report() -> None:
@@ -153,7 +153,7 @@ def test_skipping_completes_only_the_step_of_the_report() -> None:
     turn = [Thing(kind="print_report", state="open"), Thing(kind="hold_meeting", state="open")]
     week = WeekResponse(things=[], year_turn=turn, not_started=False, missing=[])
     own = list_for_reader(week, kinds, lambda _: True)
-    assert ([each.state for each in own.year_turn], own.things) == (["done", "skipped"], [])
+    assert ([step.state for step in own.year_turn], own.things) == (["done", "skipped"], [])
 
 
 def test_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:

@@ -35,7 +35,7 @@ def lists(database: Database, unit: str = "SE", *, with_own: bool = False) -> di
                 people[name] += page.items
         counts = count_people(session, tree, unit)
     assert vars(counts) == {name: len(ids) for name, ids in people.items()}
-    assert people.pop("all") == [each for name in DUE_LISTS for each in people[name]]
+    assert people.pop("all") == [person_id for name in DUE_LISTS for person_id in people[name]]
     return {name: ids for name, ids in people.items() if ids and (with_own or name != "own")}
 
 

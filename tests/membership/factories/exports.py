@@ -35,11 +35,11 @@ class Export(NamedTuple):
     def check(self, membership: ServiceProcess) -> None:
         """Assert that the branch has the expected people from the file, and only those."""
         found = {}
-        for each in membership.call("GET", "membership", f"/members?unit={self.unit}").json()[
+        for member in membership.call("GET", "membership", f"/members?unit={self.unit}").json()[
             "items"
         ]:
-            if each["source"] == "import":
-                person = _describe(membership, each["id"])
+            if member["source"] == "import":
+                person = _describe(membership, member["id"])
                 name = person["name"].split()[0]
                 found[name] = {key: person[key] for key in self.people.get(name, ())}
         assert found == self.people
@@ -49,7 +49,7 @@ def _describe(membership: ServiceProcess, member_id: str) -> dict[str, Any]:
     headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Test"}
     url = f"{membership.url('membership')}/members/{member_id}/export"
     export = membership.http.get(url, headers=headers).json()
-    kinds = sorted(each["kind"] for each in export["contact_flags"])
+    kinds = sorted(flag["kind"] for flag in export["contact_flags"])
     # The flags also mirror the mail service's choice, some time after the import.
     opt_outs = [channel for channel in ("calls", "mail") if f"opt_out_{channel}" in kinds]
     return {**export["member"], **export["member"]["personal"], "opt_outs": opt_outs}

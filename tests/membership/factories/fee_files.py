@@ -46,4 +46,4 @@ def read_fee_list(do: Changes, fee_list: fees.FeeList) -> list[str]:
     with do.database.read_only() as session:
         query = fees.FeesQuery(unit="SE", fee_list=fee_list, limit=500)
         page = fees.list_fees(session, load_tree(session), do.vault, query)
-    return sorted(each.name for each in page.items)
+    return sorted(listed_fee.name for listed_fee in page.items)

@@ -40,7 +40,7 @@ class Register:
             clear_published(session)
             run = Run(session, lock_tree(session), self.vault, allow_all_units)
             outcomes = import_values(run, *rows)
-        self.findings = [each.key for row in outcomes for each in row.findings]
+        self.findings = [finding.key for row in outcomes for finding in row.findings]
         return outcomes
 
     def status(self, row: Row) -> str:

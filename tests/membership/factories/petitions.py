@@ -67,10 +67,12 @@ class PetitionDrive:
 
     def links(self) -> list[str]:
         """Return the token in each row's mailed link."""
-        ids = [each.id for each in self.rows()]
-        letters = (signing.letters_to(self.session, self.vault, [each])[0] for each in ids)
-        return [each.path.partition("#s=")[2] for each in letters]
+        ids = [signature.id for signature in self.rows()]
+        letters = (
+            signing.letters_to(self.session, self.vault, [signature_id])[0] for signature_id in ids
+        )
+        return [mail.path.partition("#s=")[2] for mail in letters]
 
     def names(self) -> list[str]:
         page = signers.list_signers(self.session, self.vault, self.petition, Paging())
-        return [each.name for each in page.items]
+        return [signer.name for signer in page.items]

@@ -105,7 +105,7 @@ class Upload:
     def findings(self) -> dict[str, schemas.ImportFinding]:
         with self.open() as (session, upload):
             response = queries.list_findings(load_tree(session), self.vault, upload, "en")
-        return {each.key: each for each in response.findings}
+        return {finding.key: finding for finding in response.findings}
 
     def read(self, **layout) -> "Upload":
         with self.open() as (_, upload):

@@ -333,7 +333,7 @@ def test_rejected_rows_are_downloaded_in_pages(database: Database, vault: Vault)
         read = partial(queries.rejected_lines, session, vault, OPERATOR, stored)
         first, cursor = read(Paging(limit=2), "Test", "en")
         last, end = read(Paging(limit=2, cursor=cursor), "Test", "en")
-    cells = [each.split(";")[0] for each in (first + last).decode("utf-8-sig").splitlines()]
+    cells = [csv_line.split(";")[0] for csv_line in (first + last).decode("utf-8-sig").splitlines()]
     assert (cells, end) == (["Medlemsnr", "1", "2", "'@3"], None)
 
 

@@ -62,7 +62,7 @@ def test_file_keeps_samtals_changes_and_brings_its_own(do: Changes) -> None:
         upload = preview_rows(do, [row(0, email=email, city="Lund")]).apply()
         assert read(do, ada, "email", "unit", "city") == ["third@example.se", "1281", "Lund"]
         assert set(upload.findings) == {"newer_here:email", "newer_here:unit"}
-    assert [each.changed for each in missing_in_fee_system(do)] == [["unit", "email"]]
+    assert [change.changed for change in missing_in_fee_system(do)] == [["unit", "email"]]
 
     import_rows(do, [row(0, email="fourth@example.se", unit="1281")])
     assert (read(do, ada, "email"), missing_in_fee_system(do)) == (["fourth@example.se"], [])
@@ -87,7 +87,7 @@ def test_file_undoes_neither_departure_nor_return(do: Changes) -> None:
     state = import_rows(do, [row(0), row(1, paid_until=None, left_on=LEFT, reason="unpaid")])
 
     assert state.counts.unchanged == 2
-    assert {each.name: each.left_on for each in missing_in_fee_system(do)} == {
+    assert {change.name: change.left_on for change in missing_in_fee_system(do)} == {
         "Ada Ek": LEFT,
         "Bo Ek": None,
     }
@@ -150,16 +150,17 @@ def test_sent_change_is_unlisted_if_files_lack_its_column(do: Changes) -> None:
     import_rows(do, fees)
     assert missing_in_fee_system(do) == []
     import_rows(do, [row(0)])
-    assert [each.email for each in missing_in_fee_system(do)] == ["new@example.se"]
+    assert [change.email for change in missing_in_fee_system(do)] == ["new@example.se"]
 
 
 def test_merged_duplicates_number_is_listed_until_the_next_file(do: Changes) -> None:
     ada, bo, cia = (add(do, n) for n in range(3))
     do.merge(cia, bo)
     do.merge(bo, ada)
-    assert [(each.id, each.retired_numbers) for each in missing_in_fee_system(do)] == [
-        (ada, ["701", "702"])
-    ]
+    assert [
+        (listed_change.id, listed_change.retired_numbers)
+        for listed_change in missing_in_fee_system(do)
+    ] == [(ada, ["701", "702"])]
 
     do.void_merge(bo)
     (change,) = missing_in_fee_system(do, TREASURER.scopes)
@@ -181,13 +182,13 @@ def test_erasure_removes_the_retired_number(do: Changes) -> None:
 
 def test_joiner_gets_number_despite_new_address(do: Changes) -> None:
     ada = add(do, 0, member_number=None, paid_until=None)
-    assert [each.is_new for each in missing_in_fee_system(do)] == [True]
+    assert [change.is_new for change in missing_in_fee_system(do)] == [True]
     do.edit(ada, email="new@example.se")
 
     assert import_rows(do, [row(0)]).counts.created == 0
 
     assert read(do, ada, "member_number", "email") == ["700", "new@example.se"]
-    assert [(each.is_new, each.changed) for each in missing_in_fee_system(do)] == [
+    assert [(change.is_new, change.changed) for change in missing_in_fee_system(do)] == [
         (False, ["email"])
     ]
 
@@ -214,15 +215,15 @@ def test_complete_file_lists_the_missing_and_ends_nobody(
     do = Changes(any_database, vault)
     ids = [add(do, n) for n in range(10)]
     do.join(name="Joiner Ny")
-    for each in ids[2:4]:
-        do.edit(each, city="Lund")
+    for member_id in ids[2:4]:
+        do.edit(member_id, city="Lund")
     rows = [row(n, city="Lund") for n in range(2, 9)]
 
     state = import_rows(do, [*rows, row(9, name="Somebody Else")])
 
     assert (state.missing, state.is_complete, state.counts.rejected) == (2, True, 1)
     assert read_fee_list(do, "missing") == ["Ada Ek", "Bo Ek"]
-    assert [each.name for each in missing_in_fee_system(do)] == ["Joiner Ny"]
+    assert [change.name for change in missing_in_fee_system(do)] == ["Joiner Ny"]
     import_rows(do, [row(0)])
     assert read_fee_list(do, "missing") == ["Bo Ek"]
 
@@ -272,11 +273,11 @@ def test_treasurers_file_changes_only_fees_and_missing_numbers(do: Changes) -> N
 
     upload = preview_rows(do, rows, TREASURER)
     with pytest.raises(Invalid):
-        upload.start_preview([each.name for each in upload.table.columns])
+        upload.start_preview([column.name for column in upload.table.columns])
 
     assert upload.apply().statuses == ["changed", "changed", "changed", "rejected"]
     fields = ("name", "email", "status", "member_number", "paid_until")
-    assert [read(do, each, *fields) for each in (ada, bo, cia)] == [
+    assert [read(do, member_id, *fields) for member_id in (ada, bo, cia)] == [
         [NAMES[n], f"{n}@example.se", "member", f"70{n}", THIS_YEAR] for n in range(3)
     ]
 
@@ -291,7 +292,15 @@ def test_treasurers_file_reveals_no_former_or_foreign_member(do: Changes) -> Non
 
     upload = preview_rows(do, rows, TREASURER)
 
-    assert len({(each.status, each.member_id, each.problem) for each in upload.rows}) == 1
+    assert (
+        len(
+            {
+                (upload_row.status, upload_row.member_id, upload_row.problem)
+                for upload_row in upload.rows
+            }
+        )
+        == 1
+    )
     assert upload.statuses[0] == "rejected"
 
 
@@ -318,9 +327,9 @@ def test_treasurers_download_has_no_details_and_no_departures(do: Changes) -> No
     do.edit(add(do, 2), email="new@example.se")
     do.edit(add(do, 3, paid_until=None), paid_until=THIS_YEAR, email="other@example.se")
 
-    changes = sorted(missing_in_fee_system(do, TREASURER.scopes), key=lambda each: each.name)
+    changes = sorted(missing_in_fee_system(do, TREASURER.scopes), key=lambda change: change.name)
 
-    assert [(each.name, each.changed, each.email, each.phone) for each in changes] == [
+    assert [(change.name, change.changed, change.email, change.phone) for change in changes] == [
         ("Ada Ek", [], None, None),
         ("Dan Ek", ["paid_until"], None, None),
     ]
@@ -343,7 +352,10 @@ def test_renewals_cost_few_statements_for_each_row(any_database: Database, vault
 
     for caller, end in ((TREASURER, THIS_YEAR), (OPERATOR, date(YEAR + 1, 12, 31))):
         statements.clear()
-        renewals = [each | {"paid_until": end - timedelta(n % 300)} for n, each in enumerate(rows)]
+        renewals = [
+            member_row | {"paid_until": end - timedelta(n % 300)}
+            for n, member_row in enumerate(rows)
+        ]
         upload = preview_rows(do, renewals, caller).apply()
 
         assert sum(statements) / count < 0.75

@@ -55,18 +55,18 @@ def members(database: Database, vault: Vault) -> dict[str, Member]:
     with database.read_only() as session:
         everybody = session.scalars(select(Member)).all()
         session.expunge_all()
-    return {vault.decrypt(each.personal)["name"].split()[0]: each for each in everybody}
+    return {vault.decrypt(member.personal)["name"].split()[0]: member for member in everybody}
 
 
 def mailed(database: Database, vault: Vault) -> set[str]:
     """Return the first names of those whom membership lets mail send a mailing to."""
-    ids = [each.id for each in members(database, vault).values()]
+    ids = [member.id for member in members(database, vault).values()]
     reached = recipients(database, vault, *ids).recipients
-    return {str(each.first_name) for each in reached if not each.opted_out_at}
+    return {str(recipient.first_name) for recipient in reached if not recipient.opted_out_at}
 
 
 def open_questions(upload: Upload) -> list[str]:
-    return [key for key, each in upload.findings.items() if each.is_open]
+    return [key for key, finding in upload.findings.items() if finding.is_open]
 
 
 def standings(database: Database, vault: Vault) -> list[set[str]]:
@@ -152,7 +152,7 @@ def test_civicrm_export_keeps_statuses_and_opt_outs(
     database: Database, vault: Vault, export
 ) -> None:
     file = export("civicrm.csv").preview()
-    fields = {each.name: each.field for each in file.table.columns}
+    fields = {column.name: column.field for column in file.table.columns}
     assert [name for name, field in fields.items() if field == "email"] == ["Email"]
     assert (fields["Membership Status"], fields["Membership Expiration Date"]) == (
         "reason",
@@ -165,7 +165,7 @@ def test_civicrm_export_keeps_statuses_and_opt_outs(
     file.preview({"meaning:Membership Status: expired": "unpaid"}).apply()
 
     people = members(database, vault)
-    assert {name: each.reason for name, each in people.items()} == {
+    assert {name: member.reason for name, member in people.items()} == {
         "Aina": None,
         "Bror": None,
         "Cilla": "death",
@@ -269,7 +269,7 @@ def test_future_departure_gives_a_warning_and_changes_no_membership(
     assert "are in the future" in file.findings["future_departure:left_on"].title
     assert file.statuses == file.apply().statuses == ["unchanged", "rejected", "created"]
 
-    days = {name: each.left_on for name, each in members(database, vault).items()}
+    days = {name: member.left_on for name, member in members(database, vault).items()}
     assert days == {"Al": None, "Bo": left_on, "Cy": None}
 
 
@@ -291,7 +291,9 @@ def test_death_ends_the_membership_today_despite_a_future_day(
 def test_question_about_a_day_promises_no_future_departure(upload, days: int, words: str) -> None:
     file = upload("Medlemsnr;Namn;Dag", f"1;Al Ek;{clock.today() + timedelta(days=days)}")
     question = file.preview(fields=["member_number", "name", "paid_until"]).findings["paid_day:Dag"]
-    assert words in next(each.consequence for each in question.choices if each.value == "left")
+    assert words in next(
+        choice.consequence for choice in question.choices if choice.value == "left"
+    )
 
 
 def test_file_neither_turns_mail_on_nor_repeats_itself(
@@ -353,8 +355,10 @@ def test_number_matches_without_its_zeros(
     assert file.preview().apply().statuses == ["changed", "rejected"]
     assert vault.decrypt(members(database, vault)["Al"].personal)["member_number"] == "004200"
     with database.read_only() as session:
-        searches = (SearchRequest(member_number=each) for each in ("4200", "7", "07"))
-        hits = [search_members(session, load_tree(session), vault, "SE", each) for each in searches]
+        searches = (SearchRequest(member_number=number) for number in ("4200", "7", "07"))
+        hits = [
+            search_members(session, load_tree(session), vault, "SE", search) for search in searches
+        ]
     assert list(map(len, hits)) == [1, 0, 1]
 
 
@@ -400,7 +404,7 @@ def test_capitals_are_mended_but_replace_no_spelling(
     seed_member(database, vault, member_number="1", name="Bo McLeod")
     lines = "Medlemsnr;Namn", "1;BO MCLEOD", "2;LEILA LÅTSASKVIST"
     upload(*lines).preview().apply()
-    names = {vault.decrypt(each.personal)["name"] for each in members(database, vault).values()}
+    names = {vault.decrypt(member.personal)["name"] for member in members(database, vault).values()}
     assert names == {"Bo McLeod", "Leila Låtsaskvist"}
 
 
@@ -411,7 +415,7 @@ def test_officers_opt_out_applies_at_once_and_is_erased(
     with any_database.transaction() as session:
         opt_out(session, session.get_one(Member, member_id), OptOutRequest(mail=True, calls=True))
         flags = export_member(session, vault, member_id)["contact_flags"]
-    assert {each["kind"] for each in flags} == {"opt_out_mail", "opt_out_calls", "call_choice"}
+    assert {flag["kind"] for flag in flags} == {"opt_out_mail", "opt_out_calls", "call_choice"}
     assert mailed(any_database, vault) == set()
 
     do = Changes(any_database, vault)

@@ -63,7 +63,7 @@ def test_namesakes_in_other_units_do_not_hide_the_example_of_differing_numbers(
 def test_memory_keeps_no_skipped_cell(database: Database, vault: Vault) -> None:
     content = b"Namn;E-post;Kommun\nBo Ek;bo@example.se;Hos Cia Berg"
     upload = Upload(database, vault, content=content)
-    [key] = [each for each in upload.preview().findings if "Cia Berg" in each]
+    [key] = [finding_key for finding_key in upload.preview().findings if "Cia Berg" in finding_key]
 
     upload.preview({key: "skip"}).apply()
 

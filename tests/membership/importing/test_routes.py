@@ -50,8 +50,8 @@ def test_import_is_hidden_from_units_above(membership: Client) -> None:
     district = membership.token(unit="skane", subject="district")
 
     assert [
-        each["is_mine"]
-        for each in membership.with_purpose("/imports", token=colleague).json()["items"]
+        listed_import["is_mine"]
+        for listed_import in membership.with_purpose("/imports", token=colleague).json()["items"]
     ] == [False]
     assert membership.with_purpose("/imports", token=district).json()["items"] == []
     for path in ("", "/table", "/rows", "/rejected.csv"):

@@ -40,7 +40,7 @@ class FeeSystem:
         self.people[next(self.numbers)] = dict(person)
 
     def find(self, name: str) -> Person | None:
-        return next((each for each in self.people.values() if each["name"] == name), None)
+        return next((person for person in self.people.values() if person["name"] == name), None)
 
     def take(self, changes: list[FeeSystemChange]) -> None:
         for change in changes:
@@ -52,12 +52,12 @@ class FeeSystem:
                 known |= {name: getattr(change, name) for name in names}
 
     def drop_unpaid(self) -> set[str]:
-        unpaid = [n for n, each in self.people.items() if each["paid_until"] == LAST_YEAR]
+        unpaid = [n for n, person in self.people.items() if person["paid_until"] == LAST_YEAR]
         dropped = [self.people.pop(n) for n in unpaid if not self.people[n]["left_on"]]
-        return {each["name"] for each in dropped}
+        return {person["name"] for person in dropped}
 
     def rows(self) -> list[Person]:
-        return [{"member_number": number, **each} for number, each in self.people.items()]
+        return [{"member_number": number, **person} for number, person in self.people.items()]
 
 
 class Party:
@@ -83,7 +83,7 @@ class Party:
     def register(self) -> dict[str, Person]:
         with self.do.database.read_only() as session:
             members = session.scalars(select(Member)).all()
-            people = [(each, self.do.vault.decrypt(each.personal)) for each in members]
+            people = [(member, self.do.vault.decrypt(member.personal)) for member in members]
             assert len({personal["name"] for _, personal in people}) == len(people)
             return {
                 personal["name"]: {
@@ -97,18 +97,18 @@ class Party:
         """Choose a move, a new address, a death and two late payments, for members in both."""
         month, today = clock.today().month, clock.today()
         free = [
-            each
-            for name, each in self.facts.items()
-            if not each["left_on"] and self.resting.get(name, 0) < month
+            person
+            for name, person in self.facts.items()
+            if not person["left_on"] and self.resting.get(name, 0) < month
         ]
         mover, changer, dead, *others = self.random.sample(free, len(free))
-        unit = self.random.choice([each for each in BRANCHES if each != mover["unit"]])
-        late = [each for each in others if each["paid_until"] != THIS_YEAR][:2]
+        unit = self.random.choice([branch for branch in BRANCHES if branch != mover["unit"]])
+        late = [person for person in others if person["paid_until"] != THIS_YEAR][:2]
         happenings = [
             (mover, {"unit": unit, "street": f"Nygatan {month}"}),
             (changer, {"email": f"{month}.{changer['email']}"}),
             (dead, {"left_on": today, "reason": "death"}),
-            *((each, {"paid_until": THIS_YEAR}) for each in late),
+            *((person, {"paid_until": THIS_YEAR}) for person in late),
         ]
         for person, news in happenings:
             person.update(news)
@@ -150,7 +150,7 @@ class Party:
 
 
 def facts_in(people: list[Person]) -> dict[str, Person]:
-    return {each["name"]: {name: each[name] for name in FIELDS} for each in people}
+    return {person["name"]: {name: person[name] for name in FIELDS} for person in people}
 
 
 def test_registers_agree_after_twelve_months(
@@ -186,10 +186,12 @@ def test_registers_agree_after_twelve_months(
     party.fee_system.take(download)
     party.import_file()
 
-    ours = [each for name, each in party.register().items() if name not in dropped]
+    ours = [person for name, person in party.register().items() if name not in dropped]
     theirs = party.fee_system.rows()
     assert dropped
     assert facts_in(ours) == facts_in(theirs) == facts_in([party.facts[e["name"]] for e in ours])
-    numbers = [{each["name"]: each["member_number"] for each in side} for side in (ours, theirs)]
+    numbers = [
+        {person["name"]: person["member_number"] for person in side} for side in (ours, theirs)
+    ]
     assert numbers[0] == numbers[1]
     assert (missing_in_fee_system(party.do), read_fee_list(party.do, "missing")) == ([], [])

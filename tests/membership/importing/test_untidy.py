@@ -36,7 +36,10 @@ def upload(database: Database, vault: Vault):
 def roles(database: Database) -> list[str]:
     with database.read_only() as session:
         tree, held = load_tree(session), session.scalars(select(HeldRole))
-        return sorted(f"{tree.get(each.unit).name}: {each.title or each.role}" for each in held)
+        return sorted(
+            f"{tree.get(held_role.unit).name}: {held_role.title or held_role.role}"
+            for held_role in held
+        )
 
 
 def homes(database: Database) -> Counter[str]:
@@ -47,7 +50,7 @@ def homes(database: Database) -> Counter[str]:
 
 def test_real_register_gets_in_with_proposed_answers(database: Database, vault: Vault) -> None:
     first = Upload(database, vault, content=REGISTER.read_bytes()).preview()
-    assert {key: each.rows for key, each in first.findings.items()} == {
+    assert {key: finding.rows for key, finding in first.findings.items()} == {
         "new_associations": 193,
         "paid_year": 274,
         "roles": 13,
@@ -65,7 +68,7 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
     with database.read_only() as session:
         paid = Counter(day and day.year for day in session.scalars(select(Member.paid_until)))
     assert paid == {2025: 30, 2026: 224, 2027: 20, None: 26}
-    assert [each for each in roles(database) if each.endswith(": chair")] == [
+    assert [role for role in roles(database) if role.endswith(": chair")] == [
         "Dalby S-förening: chair",
         "Lund: chair",
         "Norra Fäladens S-förening: chair",
@@ -153,7 +156,7 @@ def test_holder_gets_further_role_only_when_asked(database: Database, upload) ->
 def test_misspelt_units_are_asked_once_each(database: Database, upload) -> None:
     cells = ["Mlamö;", "Mlamö;", "Lunds arbetarkomun;", "Atlantis;", "Lund;Dalby S-förening"]
     cells += ["Lund;Dalby s-förening", "Lund;Dalbi", "Lund;Östra", "Lund;Västra"]
-    first = upload(HEADER, *(f"{n};Bo Ek{n};{each};" for n, each in enumerate(cells, 1))).preview()
+    first = upload(HEADER, *(f"{n};Bo Ek{n};{cell};" for n, cell in enumerate(cells, 1))).preview()
     assert first.findings["similar_unit:Mlamö"].rows == 2
     assert first.findings["unknown_unit:Atlantis"].answer == "skip"
     assert first.apply().statuses.count("rejected") == 1
@@ -244,7 +247,7 @@ def test_columns_and_answers_are_remembered_by_unit(upload) -> None:
     second = upload(*lines).preview()
 
     assert [column.field for column in second.table.columns] == fields
-    assert [each.answer for each in second.findings.values()] == ["skip", "skip"]
+    assert [finding.answer for finding in second.findings.values()] == ["skip", "skip"]
     assert upload(*lines, caller=replace(OPERATOR, unit="1280")).table.columns[0].field is None
 
 
@@ -292,7 +295,7 @@ def test_ditto_repeats_cell_and_heading_is_nobody(database: Database, upload) ->
 def test_spellings_make_one_unit_and_are_not_asked_again(database: Database, upload) -> None:
     cells = ["Enköping;B-Hoby"] * 2 + ["Enköping;Bräkne-Hoby", "Enköping;Bräkne-Hoby (norra)"]
     cells += ["Enköping;Enköpings S-förening", "Enkoping;", "Lund Labour Commune;"]
-    lines = HEADER, *(f"{n};Bo Ek{n};{each};" for n, each in enumerate(cells, 1))
+    lines = HEADER, *(f"{n};Bo Ek{n};{cell};" for n, cell in enumerate(cells, 1))
     upload(*lines).preview().apply()
     expected = {"Bräkne-Hoby": 4, "Enköpings S-förening": 1, "Enköping": 1, "Lund": 1}
     assert (homes(database), upload(*lines).preview().findings) == (expected, {})
@@ -301,7 +304,7 @@ def test_spellings_make_one_unit_and_are_not_asked_again(database: Database, upl
 @pytest.mark.parametrize("is_one", [True, False])
 def test_short_name_of_new_association_is_asked(database: Database, upload, is_one: bool) -> None:
     cells = "Bräkne-Hoby;", "Bräkne-Hoby Social Democrats;", "Hoby;ordförande"
-    lines = HEADER, *(f"{n};Bo Ek{n};Lund;{each}" for n, each in enumerate(cells, 1))
+    lines = HEADER, *(f"{n};Bo Ek{n};Lund;{cell}" for n, cell in enumerate(cells, 1))
     done = upload(*lines).preview()
     question = done.findings["related_unit:Hoby, Lund"]
     assert (question.answer, question.choices[1].label) == ("create", "Read as Bräkne-Hoby")

@@ -95,10 +95,10 @@ def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vau
 def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: Vault) -> None:
     form, strangers = Form(session, vault, city="Lund"), Form(session, vault, city="Falsk")
     assert form.confirm(token=OTHER_TOKEN) == "joined"
-    assert [vault.decrypt(each.personal)["city"] for each in members(session)] == ["Lund"]
-    for each in (form, strangers):
+    assert [vault.decrypt(member.personal)["city"] for member in members(session)] == ["Lund"]
+    for sent_form in (form, strangers):
         with pytest.raises(Invalid):
-            forms.redeem_sign_in_token(session, each.request.token)
+            forms.redeem_sign_in_token(session, sent_form.request.token)
     assert forms.redeem_sign_in_token(session, OTHER_TOKEN) == form.row.id
 
 
@@ -138,13 +138,13 @@ def test_unconfirmed_form_expires_and_is_deleted(
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
     forms.delete_expired(session)
     kept = session.execute(select(Application.id, Application.client_index))
-    assert [tuple(each) for each in kept] == [(waiting.row.id, None)]
+    assert [tuple(row) for row in kept] == [(waiting.row.id, None)]
 
 
 def test_mailbox_has_limits_however_it_is_spelled(session: Session, vault: Vault) -> None:
     names = ("asa", "ASA", "a.sa", "asa+1")
     sent = [Form(session, vault, one, email=f"{name}@gmail.com") for one in "abc" for name in names]
-    assert [each.is_mailed for each in sent] == [True, True, True, False] * 2 + [False] * 4
+    assert [form.is_mailed for form in sent] == [True, True, True, False] * 2 + [False] * 4
     assert published(session, "application_submitted") == 6
     assert sent[-1].confirm() is None
 
@@ -272,7 +272,7 @@ def test_every_mailed_code_confirms_the_latest_form(
 ) -> None:
     sent = [Form(session, vault, city=city) for city in ("Ett", "Två", "Tre", "Fyra")]
     assert sent[-1].confirm(sent[index].code) == "joined"
-    assert [vault.decrypt(each.personal)["city"] for each in members(session)] == ["Fyra"]
+    assert [vault.decrypt(member.personal)["city"] for member in members(session)] == ["Fyra"]
 
 
 def test_old_code_or_another_spellings_code_confirms_nothing(
@@ -385,7 +385,11 @@ def test_erasure_empties_own_applications_within_reach(
         else:
             show_interest(session, vault, unit="1280")
             erase_prospect(session, vault, session.scalars(select(Prospect)).one())
-    assert {each.id for each in session.scalars(select(Application)) if each.personal} == kept
+    assert {
+        application.id
+        for application in session.scalars(select(Application))
+        if application.personal
+    } == kept
     assert erased.confirm() is None
     # The erased form still counts towards the mailbox's limit.
     Form(session, vault)
@@ -398,7 +402,7 @@ def test_only_approval_confirms(session: Session, vault: Vault, needs_approval: 
     form = Form(session, vault)
     form.confirm()
     form.approve()
-    assert [bool(each.confirmed_at) for each in members(session)] == [needs_approval]
+    assert [bool(member.confirmed_at) for member in members(session)] == [needs_approval]
 
 
 def test_appointment_confirms(session: Session, vault: Vault) -> None:
@@ -443,8 +447,11 @@ def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: V
     relative.confirm()
     with context.use_context(context.NOTHING.of("registrar", "1280")):
         waiting = list_waiting(session, relative.tree, vault, UnitPageQuery(unit="1280"))
-    known = [each.applicant.known for each in waiting.items if each.applicant]
-    assert [each.relation if each else None for each in known] == [None, "same_address"]
+    known = [application.applicant.known for application in waiting.items if application.applicant]
+    assert [known_person.relation if known_person else None for known_person in known] == [
+        None,
+        "same_address",
+    ]
     assert waiting.total == 2
 
 

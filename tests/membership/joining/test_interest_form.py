@@ -88,7 +88,9 @@ class Form:
         with self.database.read_only() as session:
             query = select(Prospect.id).where(Prospect.status.in_(OPEN_STATUSES))
             wishes = wishes_of(session, session.scalars(query).all())
-        return {key: [each.wish for each in of_one] for key, of_one in wishes.items()}
+        return {
+            key: [prospect_wish.wish for prospect_wish in of_one] for key, of_one in wishes.items()
+        }
 
     def counted(self) -> int:
         with self.database.read_only() as session:
@@ -252,8 +254,8 @@ def signed_up_addresses(form: Form) -> list[str | None]:
         data["prospect_id"] for name, data in events if name == "prospect_signed_up"
     )
     with form.database.read_only() as session:
-        prospects = [session.get_one(Prospect, UUID(each)) for each in ids]
-    return [form.vault.decrypt(each.personal or b"")["email"] for each in prospects]
+        prospects = [session.get_one(Prospect, UUID(prospect_id)) for prospect_id in ids]
+    return [form.vault.decrypt(prospect.personal or b"")["email"] for prospect in prospects]
 
 
 @pytest.mark.parametrize("addresses", ["aaaaaa", "abcdef"])

@@ -77,7 +77,7 @@ def count_prospects(system: System, activity_id: str) -> int:
     """Return the number of prospects signed up for the activity in the campaign service."""
     system.settle()
     items = system.call("GET", "campaign", f"/activities?unit={UNIT}").json()["items"]
-    counts: dict[str, int] = {each["id"]: each["signed_up_prospects"] for each in items}
+    counts: dict[str, int] = {activity["id"]: activity["signed_up_prospects"] for activity in items}
     return counts[activity_id]
 
 
@@ -94,14 +94,14 @@ def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) ->
     register(embedded, **person, activity_id=second)
     register(embedded, **person, activity_id=str(uuid4()))
     assert list(prospects(embedded).values()).count("Kim Ek") == 1
-    assert [count_prospects(embedded, each) for each in (first, second)] == [1, 1]
+    assert [count_prospects(embedded, activity_id) for activity_id in (first, second)] == [1, 1]
 
     assert embedded.call("POST", "membership", "/interest/withdraw", {"token": known["token"]}).ok
-    assert [count_prospects(embedded, each) for each in (first, second)] == [0, 1]
+    assert [count_prospects(embedded, activity_id) for activity_id in (first, second)] == [0, 1]
 
     (spam,) = (key for key, name in prospects(embedded).items() if name == "Kim Ek")
     assert embedded.call("POST", "membership", f"/prospects/{spam}/discard", {}).ok
-    assert [count_prospects(embedded, each) for each in (first, second)] == [0, 0]
+    assert [count_prospects(embedded, activity_id) for activity_id in (first, second)] == [0, 0]
 
 
 def test_withdrawing_form_does_not_erase_member_with_same_id(embedded: System) -> None:

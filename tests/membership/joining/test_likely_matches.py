@@ -131,7 +131,7 @@ def test_register_details_make_a_likely_match(
 ) -> None:
     register(session, vault, **{"birth_date": None, **stored})
     join_anew(session, vault, **typed)
-    assert [each.reasons for each in listed(session)] == ([reasons] if reasons else [])
+    assert [pair.reasons for pair in listed(session)] == ([reasons] if reasons else [])
 
 
 @pytest.mark.parametrize("needs_approval", [False, True])
@@ -146,13 +146,15 @@ def test_branch_and_joiner_see_the_same_with_and_without_a_match_elsewhere(
         session.flush()
         before = set(session.scalars(select(OutboxRow.id)))
         details = {"name": name, "email": f"{unit}@example.se", "phone": f"+4670174{unit}"}
-        details |= {each: ASA[each] for each in shared.split() if has_match}
+        details |= {field: ASA[field] for field in shared.split() if has_match}
         form = Form(session, vault, "", unit=unit, **details)
         status = form.confirm()
         with context.use_context(context.NOTHING.of("registrar", unit)):
             waiting = list_waiting(session, form.tree, vault, UnitPageQuery(unit=unit)).items
             hints = [
-                each.applicant and (each.applicant.known, each.applicant.likely) for each in waiting
+                application.applicant
+                and (application.applicant.known, application.applicant.likely)
+                for application in waiting
             ]
             form.approve()
             member = session.get_one(Member, form.row.id)
@@ -232,7 +234,7 @@ def test_application_shows_a_match_in_the_registrars_units(session: Session, vau
     form.confirm()
     [waiting] = list_waiting(session, form.tree, vault, UnitPageQuery(unit="1280")).items
     assert waiting.applicant
-    assert [each.member_id for each in waiting.applicant.likely] == [near.id]
+    assert [match.member_id for match in waiting.applicant.likely] == [near.id]
 
 
 @pytest.mark.parametrize("stored", [{"name": "Åsa Maria Öberg", "phone": None}, {"name": "Bo Ek"}])
@@ -251,7 +253,7 @@ def test_match_reaches_only_the_units_that_contain_both(
     units = ("1280", "1281", "skane")
     assert [len(listed(session, unit)) for unit in units] == [0, 0, 1]
     assert [to_do(unit) for unit in units] == [0, 0, is_expelled]
-    flagged = [each.expelled for each in listed(session, "skane", expelled=True)]
+    flagged = [pair.expelled for pair in listed(session, "skane", expelled=True)]
     assert flagged == ([earlier.id] if is_expelled else [])
     leave(session, member.id)
     assert to_do("skane") == 0
@@ -313,7 +315,7 @@ def test_match_follows_a_merge_into_a_third_record(
     third = join_anew(session, vault, name="Bo Ek", email="bo@example.se")
     merged, other = (member, earlier) if side == "new" else (earlier, member)
     merge_members(session, vault, merged.id, third.id, anywhere)
-    assert [{each.first, each.second} for each in listed(session)] == [{third.id, other.id}]
+    assert [{pair.first, pair.second} for pair in listed(session)] == [{third.id, other.id}]
 
 
 def test_erasure_deletes_the_match(session: Session, vault: Vault) -> None:
@@ -351,8 +353,8 @@ def counted(session: Session) -> dict[tuple[str, str, date], int]:
     for name, cls in rules.items():
         for body in session.scalars(select(OutboxRow.body).where(OutboxRow.name.contains(name))):
             data = schema_of(cls, ignore_unknown=True).load(orjson.loads(body)["data"])
-            for each in getattr(goal_rules, name)(data):
-                counts[each.unit, each.measure, each.day] += each.amount
+            for increment in getattr(goal_rules, name)(data):
+                counts[increment.unit, increment.measure, increment.day] += increment.amount
     return {key: count for key, count in counts.items() if count}
 
 
@@ -383,7 +385,7 @@ def test_only_an_expelled_member_is_matched_after_erasure(
 
     member = join_anew(session, vault)
 
-    pairs = [(each.expelled, each.reasons) for each in listed(session)]
+    pairs = [(pair.expelled, pair.reasons) for pair in listed(session)]
     assert pairs == [(earlier.id, ["name_and_birth_date"])] * is_flagged
     assert listed(session, expelled=True) == listed(session)
     assert listed(session, member.unit) == []

@@ -120,8 +120,8 @@ def test_confirmed_address_reuses_prospect_and_keeps_recruiter(
 ) -> None:
     show_interest(session, vault)
     person = {"unit": "1281", "name": ASA["name"], "email": ASA["email"]}
-    for each in (maja, omar):
-        register_confirmed_prospect(session, lock_tree(session), vault, **person, via=each.token)
+    for friend in (maja, omar):
+        register_confirmed_prospect(session, lock_tree(session), vault, **person, via=friend.token)
     assert session.scalars(select(Prospect.invited_by)).all() == [maja.id]
 
 
@@ -131,7 +131,7 @@ def test_link_follows_merge_and_ends_with_membership(
     merge_members(session, vault, maja.member.id, omar.member.id, lambda _: None)
     assert find_recruiter(session, vault, maja.token) == omar.id
     leave(session, omar.member.id)
-    assert [find_recruiter(session, vault, each.token) for each in (maja, omar)] == [None, None]
+    assert [find_recruiter(session, vault, friend.token) for friend in (maja, omar)] == [None, None]
 
 
 def test_erased_recruiter_leaves_prospects_and_applications(

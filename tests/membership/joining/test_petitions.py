@@ -43,9 +43,9 @@ def counts(monkeypatch: pytest.MonkeyPatch) -> Counter[tuple[str, int]]:
     today, totals, append = clock.today(), Counter[tuple[str, int]](), outbox.append
 
     def record(session: Session, *events: Any) -> None:
-        for each in events:
-            if isinstance(each, SignaturesCounted):
-                totals[each.unit, (each.counted_on - today).days] += each.change
+        for event in events:
+            if isinstance(event, SignaturesCounted):
+                totals[event.unit, (event.counted_on - today).days] += event.change
         append(session, *events)
 
     monkeypatch.setattr(outbox, "append", record)
@@ -282,7 +282,7 @@ def test_members_share_open_petitions_of_units_above(session: Session, vault: Va
     drives = [PetitionDrive(session, vault, unit) for unit in ("SE", "1280", "1281", "skane")]
     use_cases.close_petition(drives[-1].petition)
     listed = use_cases.list_open_above(session, drives[0].tree, "1280")
-    assert [each.unit for each in listed] == ["1280", "SE"]
+    assert [petition.unit for petition in listed] == ["1280", "SE"]
 
 
 def test_member_is_exported_and_erased_with_own_signatures(
@@ -292,7 +292,9 @@ def test_member_is_exported_and_erased_with_own_signatures(
     drive.sign()
     relative.sign(name="Bo Öberg")
     rows: Any = export_member(session, vault, member.id)["signatures"]
-    assert [(each["title"], each["name"]) for each in rows] == [("Bussen", ASA["name"])]
+    assert [(signature["title"], signature["name"]) for signature in rows] == [
+        ("Bussen", ASA["name"])
+    ]
     leave(session, member.id)
     erase_member(session, vault, member, allow_all_units)
     assert (drive.names(), drive.petition.online, relative.names()) == ([], 1, ["Bo Öberg"])
@@ -315,7 +317,7 @@ def test_similar_name_at_the_same_address_is_another_signer(
     drive.sign(name=own)
     drive.sign(name=relative)
     rows: Any = export_member(session, vault, member.id)["signatures"]
-    assert [each["name"] for each in rows] == [own]
+    assert [signature["name"] for signature in rows] == [own]
     leave(session, member.id)
     erase_member(session, vault, member, allow_all_units)
     assert drive.names() == [relative]
@@ -327,7 +329,7 @@ def test_prospect_is_exported_and_erased_with_signatures(
     drive.sign(may_contact=True)
     prospect = session.scalars(select(Prospect)).one()
     rows: Any = export_prospect(session, vault, prospect)["signatures"]
-    assert [each["may_contact"] for each in rows] == [True]
+    assert [signature["may_contact"] for signature in rows] == [True]
     erase_prospect(session, vault, prospect)
     assert drive.rows() == []
 

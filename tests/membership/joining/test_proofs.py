@@ -202,7 +202,7 @@ def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault)
 
     assert form.confirm(token=uuid4().hex, form_id=form.row.id) == "joined"
 
-    assert [each.id for each in members(session)] == [form.row.id]
+    assert [member.id for member in members(session)] == [form.row.id]
     assert form.confirm() is None
     assert forms.preview_form(session, form.tree, vault, link) is None
 
@@ -256,7 +256,10 @@ def test_link_for_mailings_yields_a_proof_once_and_only_while_new(
     for _ in range(2):
         show_interest(session, vault)
         proofs.append(confirm_subscription(session, vault, link))
-    assert [each and each.email for each in proofs] == [EMAIL if minutes == 29 else None, None]
+    assert [yielded_proof and yielded_proof.email for yielded_proof in proofs] == [
+        EMAIL if minutes == 29 else None,
+        None,
+    ]
 
 
 def test_link_for_mailings_proves_no_other_spelling(session: Session, vault: Vault) -> None:

@@ -54,7 +54,7 @@ def test_page_has_the_open_petitions_of_related_units(session: Session, vault: V
     )
     use_cases.close_petition(closed.petition)
     petitions = describe_page(session, own.tree, "1280").petitions
-    assert {each.id for each in petitions} == {own.petition.id, above.petition.id}
+    assert {petition.id for petition in petitions} == {own.petition.id, above.petition.id}
 
 
 def test_petition_with_the_id_of_a_units_picture_cannot_replace_it(session: Session) -> None:
@@ -88,7 +88,7 @@ def test_signed_petition_gets_dated_updates(session: Session, vault: Vault, trav
     use_cases.write_update(drive.petition, second, "Regionen har svarat.")
     use_cases.write_update(drive.petition, first, "Linje 113")
     shown = use_cases.describe_petition(session, drive.tree, drive.petition)
-    assert [(each.written_on, each.text) for each in shown.updates] == [
+    assert [(update.written_on, update.text) for update in shown.updates] == [
         (clock.today(), "Regionen har svarat."),
         (day, "Linje 113"),
     ]

@@ -43,7 +43,7 @@ def test_contact_details_are_omitted_for_member_who_moved_away(membership: Clien
     assert membership.post(f"/members/{member['id']}/transfer", moving)[0] == 200
 
     rows = get_items(membership, "/roles?limit=500", purpose="Välkomstsamtal")
-    (row,) = [each for each in rows if each["member_id"] == member["id"]]
+    (row,) = [held_role for held_role in rows if held_role["member_id"] == member["id"]]
     assert "contact" not in row
 
 
@@ -53,5 +53,5 @@ def test_contact_details_are_listed_only_when_purpose_is_given(
 ) -> None:
     with_purpose = get_items(membership, path, purpose="Välkomstsamtal")
     without = get_items(membership, path, purpose=None)
-    assert PERSON in [each.get("contact") for each in with_purpose]
-    assert ["contact" in each for each in without] == [False] * len(with_purpose)
+    assert PERSON in [listed_person.get("contact") for listed_person in with_purpose]
+    assert ["contact" in listed_person for listed_person in without] == [False] * len(with_purpose)

@@ -28,7 +28,9 @@ SET_BY_JOIN_ONLY = {
 
 def field_names(schema: Any) -> set[str]:
     """Return the schema's field names, with `reason` renamed to `departure_reason`."""
-    return {"departure_reason" if each.name == "reason" else each.name for each in fields(schema)}
+    return {
+        "departure_reason" if field.name == "reason" else field.name for field in fields(schema)
+    }
 
 
 def test_every_member_column_has_a_field_rule() -> None:
@@ -58,6 +60,8 @@ def test_responses_show_every_updatable_field() -> None:
 
 
 def test_export_omits_only_binary_columns_and_link_owner() -> None:
-    binary = {each.key for each in Member.__table__.columns if isinstance(each.type, LargeBinary)}
+    binary = {
+        column.key for column in Member.__table__.columns if isinstance(column.type, LargeBinary)
+    }
 
     assert {name for name, rule in COLUMNS.items() if not rule.exported} == {*binary, "invited_by"}

@@ -220,8 +220,11 @@ def test_statement_count_does_not_grow_with_batch_size(
 
     register_members(database, vault, [join_request() for _ in range(strangers)])
 
-    assert len([each for each in seen if "member" in each and "SELECT" in each]) == 4
-    assert len([each for each in seen if "INSERT INTO member " in each]) == most
+    assert (
+        len([statement for statement in seen if "member" in statement and "SELECT" in statement])
+        == 4
+    )
+    assert len([statement for statement in seen if "INSERT INTO member " in statement]) == most
 
 
 VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for all examples"))

@@ -60,7 +60,7 @@ def test_every_language_has_a_sentence_for_every_period() -> None:
     for file in (PROJECT / "infra/localisation/texts").glob("*.toml"):
         sentences = tomllib.loads(file.read_text("utf-8"))["retention_periods"]
         assert sentences.keys() == vars(RETENTION).keys()
-        assert all("{period}" in each for each in sentences.values())
+        assert all("{period}" in sentence for sentence in sentences.values())
 
 
 def test_saving_the_unchanged_draft_counts_as_a_review(session: Session) -> None:
@@ -104,7 +104,7 @@ def test_joining_stores_the_version_that_was_shown(
     export: Any = export_member(session, vault, form.row.id)
     member = export["member"]
     consents = [member, member["personal"]["union"], *export["applications"], *export["prospects"]]
-    assert [each["notice_version"] for each in consents] == [stored] * 4
+    assert [consent["notice_version"] for consent in consents] == [stored] * 4
 
 
 @pytest.mark.usefixtures("two_versions")
@@ -123,7 +123,7 @@ def test_signature_and_its_prospect_store_the_version(session: Session, vault: V
     drive = PetitionDrive(session, vault)
     drive.confirm(*drive.submit(may_contact=True, notice_version=1))
     export: Any = export_prospect(session, vault, session.scalars(select(Prospect)).one())
-    assert [each["notice_version"] for each in (export["prospect"], *export["signatures"])] == [
+    assert [record["notice_version"] for record in (export["prospect"], *export["signatures"])] == [
         1,
         1,
     ]
@@ -173,7 +173,7 @@ def test_own_choices_are_exported_with_the_current_version(embedded: System) -> 
 
     consents = [export[name][0] for name in ("willingness", "union_contact", "visibility")]
     consents.append(export["member"]["personal"]["union"])
-    assert [each["notice_version"] for each in consents] == [version] * 4
+    assert [consent["notice_version"] for consent in consents] == [version] * 4
 
 
 def test_interest_form_mails_a_link_that_confirms_mailings(embedded: System) -> None:

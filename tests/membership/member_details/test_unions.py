@@ -35,10 +35,10 @@ def prospect_pages(database: Database, vault: Vault | None, **changes: Any) -> l
             page = list_in_union(
                 vault,
                 query,
-                lambda each: list_prospects_to_contact(session, tree, each),
-                lambda each: each.personal,
+                lambda page_query: list_prospects_to_contact(session, tree, page_query),
+                lambda prospect: prospect.personal,
             )
-            pages.append([each.id for each in page.items])
+            pages.append([prospect.id for prospect in page.items])
             if page.next is None:
                 return pages
             query = request_of(ProspectsQuery, {**vars(query), "cursor": page.next})
@@ -52,8 +52,8 @@ def test_filtering_by_union_returns_no_empty_page_except_last(
         union_request("IF Metall", official=False),
     ]
     ids = [
-        create_prospect(database, vault, union=each, consent_at=CONSENT + timedelta(days=day)).id
-        for day, each in enumerate(unions)
+        create_prospect(database, vault, union=union, consent_at=CONSENT + timedelta(days=day)).id
+        for day, union in enumerate(unions)
     ]
 
     assert prospect_pages(database, vault, union="kommunal") == [[ids[5]], []]

@@ -50,7 +50,7 @@ def words_of(database: Database, kind: str | None = None) -> list[VocabularyWord
 
 
 def test_initial_vocabulary_has_interests_and_competences(database: Database) -> None:
-    labels = {(str(each.kind), each.word): each.label for each in words_of(database)}
+    labels = {(str(word.kind), word.word): word.label for word in words_of(database)}
 
     assert labels["interest", "skola"] == "Skola"
     assert labels["interest", "hbtq"] == "HBTQ"
@@ -70,8 +70,8 @@ def test_interest_cannot_be_used_as_competence(database: Database) -> None:
 
     assert (added.label, new) == ("cykling", True)
     assert set(refused.value.errors) == {"competences"}
-    assert "cykling" in {each.word for each in words_of(database, "interest")}
-    assert "cykling" not in {each.word for each in words_of(database, "competence")}
+    assert "cykling" in {word.word for word in words_of(database, "interest")}
+    assert "cykling" not in {word.word for word in words_of(database, "competence")}
 
 
 def test_adding_word_is_idempotent_only_with_same_label(database: Database) -> None:
@@ -142,7 +142,7 @@ def test_every_conversation_topic_is_valid_interest(database: Database, tmp_path
     assert {"jobb", "mänskliga rättigheter", "simhall"} < topics
     for word in topics:
         check(database, interests=[word])
-    interests = {each.word for each in words_of(database, "interest")}
+    interests = {word.word for word in words_of(database, "interest")}
     assert interests == topics - set(PROGRAMME.topic_aliases)
 
 
@@ -164,7 +164,7 @@ def test_vocabulary_is_queried_once_and_then_cached(database: Database, vault: V
         with database.transaction() as session:
             join_all(session, lock_tree(session), some, vault)
 
-    assert len([each for each in statements if "FROM vocabulary_word" in each]) == 1
+    assert len([statement for statement in statements if "FROM vocabulary_word" in statement]) == 1
 
 
 def test_request_without_words_does_not_query_vocabulary(database: Database) -> None:
@@ -174,7 +174,7 @@ def test_request_without_words_does_not_query_vocabulary(database: Database) -> 
     check(database, interests=[])
     check(database)
 
-    assert not [each for each in statements if "vocabulary_word" in each]
+    assert not [statement for statement in statements if "vocabulary_word" in statement]
 
 
 def test_each_database_has_its_own_vocabulary(database: Database, tmp_path: Path) -> None:

@@ -31,7 +31,7 @@ def test_members_can_be_filtered_by_interest_and_competence(
     def listed(**changes: Any) -> set[Any]:
         query = request_of(MembersQuery, {"unit": "1281", **changes})
         with any_database.read_only() as session:
-            return {each.id for each in list_members(session, load_tree(session), query).items}
+            return {member.id for member in list_members(session, load_tree(session), query).items}
 
     assert listed(interest="vård") == {care}
     assert listed(interest="skola") == {care, school}
@@ -51,8 +51,8 @@ def test_prospects_are_listed_by_interest_and_source(database: Database, vault: 
         with database.read_only() as session:
             query = request_of(ProspectsQuery, {"unit": "1280", **changes})
             return [
-                each.id
-                for each in list_prospects_to_contact(session, load_tree(session), query).items
+                prospect.id
+                for prospect in list_prospects_to_contact(session, load_tree(session), query).items
             ]
 
     assert listed(interest="vård") == listed(source="union") == [care.id]

@@ -42,24 +42,28 @@ def commitments_of(
     with database.read_only() as session:
         tree = load_tree(session)
         query = CommitmentsQuery(unit=unit, year=None, reform=reform)
-        return [asdict(each) for each in list_commitments(session, tree, query, year)]
+        return [asdict(commitment) for commitment in list_commitments(session, tree, query, year)]
 
 
 def row(database: Database, unit: str, key: str, year: int = 2025) -> Row:
     """Return the unit's listed commitment with this key."""
-    (found,) = [each for each in commitments_of(database, unit, year) if each["key"] == key]
+    (found,) = [
+        commitment
+        for commitment in commitments_of(database, unit, year)
+        if commitment["key"] == key
+    ]
     return found
 
 
 def test_catalogue_lists_all_32_programme_commitments() -> None:
     assert len(CATALOGUE) == 32
     assert REFORMS == ("organise", "planning", "digital", "campaign", "union")
-    assert Counter(level for each in CATALOGUE.values() for level in each.levels) == {
+    assert Counter(level for commitment in CATALOGUE.values() for level in commitment.levels) == {
         "party": 14,
         "district": 10,
         "branch": 10,
     }
-    assert sum(each.yearly for each in CATALOGUE.values()) == 16
+    assert sum(commitment.yearly for commitment in CATALOGUE.values()) == 16
     assert all(re.fullmatch(r"[a-z]+\.[a-z_]{3,40}", key) for key in CATALOGUE)
 
 
@@ -71,7 +75,7 @@ def test_commitments_have_swedish_and_english_text(small_database: Database) -> 
 
     assert texts["campaign.break_down"] == ("break the goals down", "bryta ner målen")
     assert texts["organise.weak_areas"][1] == "ta ansvar där den lokala organisationen är svag"
-    assert len({each.undertaking["sv"] for each in CATALOGUE.values()}) == 32
+    assert len({commitment.undertaking["sv"] for commitment in CATALOGUE.values()}) == 32
 
 
 def test_fulfilling_commitment_twice_publishes_one_event(small_database: Database) -> None:
@@ -187,10 +191,14 @@ def test_list_shows_progress_of_unit_and_its_children(small_database: Database) 
 
 def test_list_is_filtered_by_level_and_reform(small_database: Database) -> None:
     def keys(unit: str, **changes: Any) -> set[str]:
-        return {each["key"] for each in commitments_of(small_database, unit, **changes)}
+        return {commitment["key"] for commitment in commitments_of(small_database, unit, **changes)}
 
     def of(*levels: str) -> set[str]:
-        return {each.key for each in CATALOGUE.values() if set(levels) & set(each.levels)}
+        return {
+            commitment.key
+            for commitment in CATALOGUE.values()
+            if set(levels) & set(commitment.levels)
+        }
 
     assert keys("SE") == of("party", "district")
     assert keys("norr") == of("district", "branch")

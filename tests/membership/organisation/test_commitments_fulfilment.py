@@ -89,16 +89,16 @@ def status_changed(
 
 
 def handle(database: Database, *events: Event[object]) -> None:
-    for each in events:
+    for event in events:
         with database.transaction() as session:
-            HANDLERS[each.type](None, session, [each])
+            HANDLERS[event.type](None, session, [event])
 
 
 def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> date | None:
     with database.read_only() as session:
         query = CommitmentsQuery(unit=unit, year=None, reform=None)
         listed = list_commitments(session, load_tree(session), query, year)
-    (found,) = [each for each in listed if each.key == key and each.own]
+    (found,) = [commitment for commitment in listed if commitment.key == key and commitment.own]
     return found.fulfilled_on
 
 
@@ -275,7 +275,10 @@ def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
     def is_fulfilled() -> bool:
         path = f"/commitments?unit={unit}&year=2025&reform=campaign"
         items = system.call("GET", "membership", path).json()["items"]
-        return next(each["fulfilled_on"] for each in items if each["key"] == key) is not None
+        return (
+            next(commitment["fulfilled_on"] for commitment in items if commitment["key"] == key)
+            is not None
+        )
 
     assert not is_fulfilled()
     report = {"unit": unit, "arena": "door", "held_on": "2025-03-01", "count": 3}
@@ -289,8 +292,8 @@ def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
 def test_second_conversation_on_same_day_publishes_nothing(
     small_database: Database,
 ) -> None:
-    def wakes(each: Event[object]) -> bool:
-        handle(small_database, each)
+    def wakes(event: Event[object]) -> bool:
+        handle(small_database, event)
         with small_database.transaction() as session:
             return publish_commitments(session)
 

@@ -23,7 +23,11 @@ def counter(system: System, unit: str) -> Callable[[], int]:
     def read() -> int:
         system.settle()
         goals = system.call("GET", "metrics", f"/goals?unit={unit}&year=2025&as_of={DAY}").json()
-        (goal,) = [each for each in goals["goals"] if each["key"] == "commitments_fulfilled"]
+        (goal,) = [
+            listed_goal
+            for listed_goal in goals["goals"]
+            if listed_goal["key"] == "commitments_fulfilled"
+        ]
         return int(goal["value"] or 0)
 
     return read
@@ -55,7 +59,7 @@ def test_voided_support_agreements_reopen_the_districts_commitment(embedded: Sys
     for _ in range(2):
         post(embedded, f"/support-agreements/{first}/void", {})
     listed = embedded.call("GET", "membership", "/commitments?unit=gotland&year=2025").json()
-    days = {each["key"]: each["fulfilled_on"] for each in listed["items"]}
+    days = {commitment["key"]: commitment["fulfilled_on"] for commitment in listed["items"]}
     assert days["organise.weak_areas"] == DAY
 
     post(embedded, f"/support-agreements/{second}/void", {})

@@ -35,7 +35,7 @@ def test_unit_inherits_the_nearest_address(database: Database, vault: Vault) -> 
     assert find(database, vault, "1280") == ("skane@example.se", "skane")
     with database.read_only() as session:
         assert not any(
-            b"example" in each for each in session.scalars(select(ContactAddress.content))
+            b"example" in content for content in session.scalars(select(ContactAddress.content))
         )
 
 
@@ -44,7 +44,7 @@ def test_harassment_contacts_list_each_address_above_once(database: Database, va
         store(database, vault, unit, f"{unit}@example.se")
         with database.read_only() as session:
             found = find_harassment_contacts(session, load_tree(session), vault, "1280")
-        assert [each.unit for each in found.addresses] == expected
+        assert [address.unit for address in found.addresses] == expected
 
 
 def test_closed_unit_loses_its_address(database: Database, vault: Vault) -> None:
@@ -62,7 +62,7 @@ def test_erasure_removes_address_only_within_reach(database: Database, vault: Va
         store(database, vault, unit, "Asa.K@example.se")
     with database.transaction() as session:
         rows = export_member(session, vault, member_id)["mentions"]["contact_addresses"]
-        assert {each["unit"] for each in rows} == {"1281", "0180"}
+        assert {address["unit"] for address in rows} == {"1281", "0180"}
         erase_member(
             session, vault, locked(session, Member, member_id), lambda unit: unit != "0180"
         )

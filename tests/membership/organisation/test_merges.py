@@ -139,7 +139,9 @@ def test_successor_must_be_another_open_unit_of_same_kind(
 def test_mail_to_a_merged_unit_still_finds_its_recipients(
     small_database: Database, vault: Vault
 ) -> None:
-    members = {seed_member(small_database, vault, unit=each) for each in ("0001", "0001-by")}
+    members = {
+        seed_member(small_database, vault, unit=unit_code) for unit_code in ("0001", "0001-by")
+    }
     merge(small_database, "0001", "0003")
     service = Mock(database=small_database, authorise_unit=lambda session, _: load_tree(session))
     page = CorrespondenceEntrypoints.internal_list_audience(

@@ -238,5 +238,5 @@ def test_branches_that_a_demo_left_out_stay_out(empty: Database) -> None:
         change_unit(session, lock_tree(session), "gotland", UnitPatch(on=clock.today(), open=False))
     apply(empty, units=PROGRAMME.units)
     with empty.read_only() as session:
-        stored = {each.code for each in load_tree(session)}
+        stored = {unit.code for unit in load_tree(session)}
     assert stored == {unit.code for unit in PROGRAMME.units if unit.kind != "branch"}

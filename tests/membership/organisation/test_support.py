@@ -318,7 +318,7 @@ def end_days(database: Database, vault: Vault, unit: str) -> dict[UUID, date | N
     """Return the day on which each listed support agreement ended, by id."""
     with database.read_only() as session:
         page = list_support_agreements(session, load_tree(session), UnitPageQuery(unit=unit), vault)
-    return {each.id: each.ended_on for each in page.items}
+    return {agreement.id: agreement.ended_on for agreement in page.items}
 
 
 def test_support_agreement_is_stored_once_with_encrypted_text(
@@ -422,7 +422,7 @@ def test_support_agreement_is_created_listed_and_ended_over_http(membership: Cli
     branch, district = (get(f"/units/{code}/support-need") for code in ("2583", "norrbotten"))
     assert branch.pop("children") == get("/support-needs?unit=2583")["items"]
     assert branch in district["children"]
-    assert district["members"] == sum(each["members"] for each in district["children"])
+    assert district["members"] == sum(child_unit["members"] for child_unit in district["children"])
 
     ended = {**expected, "ended_on": str(TODAY)}
     assert post("end", {"ended_on": str(TODAY)}).json() == ended

@@ -119,9 +119,9 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
     url = membership.url("membership") + path
     assert requests.post(f"{url}/close", json={}, headers=closing, timeout=90).ok
 
-    statuses = [each.status_code for each in (*answers, refused, wrong)]
+    statuses = [response.status_code for response in (*answers, refused, wrong)]
     assert statuses == [201] * 10 + [409, 422]
-    assert not any("X-Request-Id" in each.headers for each in (*answers, refused, wrong))
+    assert not any("X-Request-Id" in response.headers for response in (*answers, refused, wrong))
     log = membership.log.read_text(encoding="utf-8").removeprefix(before)
     assert '"route":"/panel/waves/<uuid:wave_id>/close"' in log
     for mark in ("/panel/answers", "letter-4711", TRACE, *invitation_tokens):

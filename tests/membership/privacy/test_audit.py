@@ -80,7 +80,7 @@ def test_branch_chair_sees_who_above_appointed_in_the_branch(
 
 def test_every_way_to_end_a_role_is_recorded_once(database: Database, vault: Vault) -> None:
     ids = [create_member(database, vault).id for _ in range(4)]
-    requests = [role_request(each, role="registrar") for each in ids]
+    requests = [role_request(member_id, role="registrar") for member_id in ids]
     for request in requests * 2:
         create_role(database, request)
     for _ in range(2):
@@ -94,15 +94,15 @@ def test_every_way_to_end_a_role_is_recorded_once(database: Database, vault: Vau
 
     entries = audit(database, vault)
 
-    assert [(each.kind, each.member_id) for each in entries] == [
-        *(("role_started", each) for each in ids),
+    assert [(entry.kind, entry.member_id) for entry in entries] == [
+        *(("role_started", member_id) for member_id in ids),
         ("role_ended", ids[0]),
         ("role_voided", ids[1]),
         ("role_ended", ids[2]),
         ("role_ended", ids[3]),
         ("role_resumed", ids[3]),
     ]
-    assert all(each.member_name for each in entries)
+    assert all(entry.member_name for entry in entries)
 
 
 @pytest.mark.parametrize("kind", ["member_exported", "member_confirmed"])
@@ -125,7 +125,7 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
     with database.transaction() as session:
         merge_members(session, vault, double, kept, lambda _: None)
         exported = export_member(session, vault, kept)["audit"]
-    assert [each.actor.name for each in audit(database, vault) if each.actor] == ["Bo B"]
+    assert [entry.actor.name for entry in audit(database, vault) if entry.actor] == ["Bo B"]
     assert "role_started" in str(exported)
     assert str(other) not in str(exported)
 
@@ -146,7 +146,7 @@ def test_role_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -
     with database.transaction() as session:
         void_merge(session, load_tree(session), vault, holder, lambda _: None)
 
-    entries = [(each.kind, each.member_id) for each in audit(database, vault) if each.role]
+    entries = [(entry.kind, entry.member_id) for entry in audit(database, vault) if entry.role]
     assert entries == [
         ("role_started", holder),
         ("role_ended", holder),
@@ -175,13 +175,13 @@ def test_invitations_and_passkeys_are_recorded_once(database: Database, vault: V
 
     entries = audit(database, vault)
 
-    assert sorted((each.kind, each.actor and each.actor.name) for each in entries) == [
+    assert sorted((entry.kind, entry.actor and entry.actor.name) for entry in entries) == [
         ("invitation_issued", None),
         ("passkey_registered", "Ny N"),
         ("passkeys_reset", "Ord O"),
         ("setup_link_issued", None),
     ]
-    assert {(clock.day_of(each.at), each.member_name) for each in entries} == {
+    assert {(clock.day_of(entry.at), entry.member_name) for entry in entries} == {
         (date(2026, 1, 2), "Ny N")
     }
 

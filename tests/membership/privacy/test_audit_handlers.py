@@ -10,8 +10,8 @@ def test_chair_finds_their_link_passkey_and_appointment(embedded: System) -> Non
 
     entries = ok(embedded.call("GET", "membership", "/audit?unit=SE"))["items"]
 
-    own = [each for each in entries if each["member_id"] == chair.member_id]
-    assert [(each["kind"], each["actor"] and each["actor"]["name"]) for each in own] == [
+    own = [entry for entry in entries if entry["member_id"] == chair.member_id]
+    assert [(entry["kind"], entry["actor"] and entry["actor"]["name"]) for entry in own] == [
         ("role_started", None),
         ("passkey_registered", "Olle Ord"),
         ("setup_link_issued", None),

@@ -77,7 +77,7 @@ def test_each_reader_and_day_is_counted_apart(
         read(database, PEOPLE[300:])
         assert notices(database) == []
         read(database, PEOPLE[:300])
-    assert [each["day"] for each in notices(database)] == [str(clock.day_of(tomorrow))]
+    assert [notice["day"] for notice in notices(database)] == [str(clock.day_of(tomorrow))]
 
 
 def test_reading_past_the_limit_needs_the_passkey_again(

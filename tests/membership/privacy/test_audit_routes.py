@@ -51,7 +51,7 @@ def test_person_is_a_session_in_logs_but_replays_anywhere(membership: Client) ->
     body = {"id": str(uuid4()), "unit": "1280", "joined_on": "2024-05-06", "source": "digital"}
     body["name"] = "Ny Medlem"
 
-    statuses = [membership.post("/members", body, token=each)[0] for each in (first, second)]
+    statuses = [membership.post("/members", body, token=token)[0] for token in (first, second)]
 
     assert statuses == [201, 200]
     session_id = jwt.decode(second, options={"verify_signature": False})["person"]["session_id"]

@@ -30,7 +30,7 @@ def test_transactions_of_a_batch_share_one_entry(database: Database, vault: Vaul
         create_member(database, vault)
         create_member(database, vault)
 
-    assert [each.who for each in entries(database)] == ["crm"]
+    assert [entry.who for entry in entries(database)] == ["crm"]
 
 
 def test_only_statements_that_change_a_row_count(any_database: Database) -> None:
@@ -44,7 +44,7 @@ def test_only_statements_that_change_a_row_count(any_database: Database) -> None
             session.execute(update(Member).filter_by(id=uuid4()).values(unit="SE"))
             log_access(session, who="crm", members=[uuid4()], purpose="Insyn", what="read")
 
-    assert [each.operation for each in entries(any_database)] == ["first"]
+    assert [entry.operation for entry in entries(any_database)] == ["first"]
 
 
 def test_routine_entries_expire_first(
@@ -62,7 +62,7 @@ def test_routine_entries_expire_first(
         monkeypatch.setattr(clock, "now", lambda age=age: now + age)
         with database.transaction() as session:
             delete_expired_changes(session)
-        assert [each.is_routine for each in entries(database)] == kept
+        assert [entry.is_routine for entry in entries(database)] == kept
 
 
 @pytest.mark.slow
@@ -74,7 +74,7 @@ def test_file_records_each_ended_moved_or_renamed_member(database: Database, vau
 
     upload.apply(ended=1)
 
-    assert [(each.who, each.effect, each.unit) for each in entries(database)] == [
+    assert [(entry.who, entry.effect, entry.unit) for entry in entries(database)] == [
         ("operator", "membership_ended", "1280"),
         ("operator", "moved_out", "1280"),
         ("operator", "moved_in", "1281"),
@@ -91,5 +91,5 @@ def test_other_ways_off_the_voting_roll_leave_lasting_entries(
         do.edit(member, name="Okänd Person")
         do.apply_row(member, joined_on=str(clock.today()))
 
-    lasting = [each.effect for each in entries(database) if not each.is_routine]
+    lasting = [entry.effect for entry in entries(database) if not entry.is_routine]
     assert lasting == ["member_renamed", "joining_redated"]

@@ -142,7 +142,10 @@ def test_request_follows_a_merge_only_into_a_former_member(do: Changes, set_day:
     do.leave(current)
 
     set_day(14)
-    assert [status_after_job(do, each) for each in (former, current)] == ["erased", "left"]
+    assert [status_after_job(do, member_id) for member_id in (former, current)] == [
+        "erased",
+        "left",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -162,4 +165,6 @@ def test_job_finds_the_copies_that_the_highest_officer_would_find(
 
     set_day(14)
     assert status_after_job(do, member_id) == "erased"
-    assert [not stored_prospect(do.database, each).personal for each in prospects] == is_erased
+    assert [
+        not stored_prospect(do.database, prospect_id).personal for prospect_id in prospects
+    ] == is_erased

@@ -200,7 +200,9 @@ def test_members_are_erased_in_batches(
         with do.database.transaction() as session:
             assert expiry.has_expired_members(session)
             assert expiry.erase_expired_members(session, do.vault) is has_more
-        assert [stored_member(do.database, each).status for each in ids].count("erased") == erased
+        assert [stored_member(do.database, member_id).status for member_id in ids].count(
+            "erased"
+        ) == erased
 
 
 def test_former_member_who_got_in_touch_again_stays_a_prospect(
@@ -268,7 +270,11 @@ def test_undecryptable_member_does_not_stop_other_erasures(
     ids = [former_member(do, set_day) for _ in range(3)]
     monkeypatch.setattr(expiry, "keep_officer_name", fail_for_first)
     assert run_job(erase) == [WrongDataKey]
-    assert [stored_member(do.database, each).status for each in ids] == ["left", "erased", "erased"]
+    assert [stored_member(do.database, member_id).status for member_id in ids] == [
+        "left",
+        "erased",
+        "erased",
+    ]
 
 
 @pytest.mark.parametrize("is_lowered", [False, True])

@@ -86,7 +86,7 @@ def test_export_omits_only_binary_columns_and_link_owner(database: Database, vau
 
     left_out = [c for c in Member.__table__.columns if c.key not in result["member"]]
     assert "digest" in [column.key for column in left_out]
-    assert [each.key for each in left_out if not isinstance(each.type, LargeBinary)] == [
+    assert [column.key for column in left_out if not isinstance(column.type, LargeBinary)] == [
         "invited_by"
     ]
     assert set(result["member"]["personal"]) == set(PERSONAL_FIELDS)

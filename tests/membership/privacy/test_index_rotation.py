@@ -94,7 +94,7 @@ def test_only_the_new_key_finds_people(either: Database, monkeypatch: pytest.Mon
             assert stored == new.index("email", f"{n}@example.se")
             assert stored != old.index("email", f"{n}@example.se")
         words = set(session.scalars(select(NameWord.blind_index).filter_by(member_id=asa)))
-        assert words == {new.index("name_word", each) for each in ("as", "asa", "ek")}
+        assert words == {new.index("name_word", word) for word in ("as", "asa", "ek")}
         city = changes.blind_index_of(new, asa, "city", "Lund")
         assert changes.read_replaced(session, [asa]) == {asa: {"unit": {"1281"}, "city": {city}}}
         assert index_rotation.next_index_keys(session, Cipher([NEW, OLD])) is None
@@ -115,7 +115,7 @@ def test_request_without_id_is_replayed_after_two_rotations(database: Database, 
     ids = [register_member(database, old, first)[0].id]
     ids.append(register_member(database, rotate(database), second)[0].id)
     newest = rotate(database, NEWEST)
-    assert [register_member(database, newest, each)[0].id for each in (first, second)] == ids
+    assert [register_member(database, newest, request)[0].id for request in (first, second)] == ids
 
 
 def test_same_file_creates_no_duplicates(database: Database, old: Vault) -> None:
@@ -153,16 +153,16 @@ def test_prospects_unsubscribe_before_and_after(database: Database, old: Vault) 
     emails = ("Early@example.se", "Late@example.se")
     early, late = (
         WithdrawalData(
-            prospect_id=(prospect_id := create_prospect(database, old, email=each, phone=None).id),
-            address_id=address_id(prospect_id, old.index("email", each.casefold())),
+            prospect_id=(prospect_id := create_prospect(database, old, email=email, phone=None).id),
+            address_id=address_id(prospect_id, old.index("email", email.casefold())),
         )
-        for each in emails
+        for email in emails
     )
     with database.transaction() as session:
         apply_withdrawals(session, old, [early])
     new = rotate(database)
     with database.transaction() as session:
-        assert [has_withdrawn(session, new, each) for each in emails] == [True, False]
+        assert [has_withdrawn(session, new, email) for email in emails] == [True, False]
         apply_withdrawals(session, Vaults(Cipher([NEW, OLD])).open_in(session), [late])
         assert has_withdrawn(session, new, emails[1])
 

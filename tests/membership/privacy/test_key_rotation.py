@@ -82,7 +82,7 @@ def test_rotation_encrypts_every_row_with_new_key(
 
     list(rotate_rows(any_database, KEYS))
 
-    names = [Cipher([NEW]).decrypt(sealed(any_database, each))["name"] for each in ids]
+    names = [Cipher([NEW]).decrypt(sealed(any_database, member_id))["name"] for member_id in ids]
     assert names == [f"Person {number}" for number in range(5)]
 
 
@@ -145,7 +145,7 @@ def test_interrupted_rotation_can_be_restarted(
     begun.close()
 
     assert total(list(rotate_rows(database, KEYS)), "renewed") == 3
-    assert all(Cipher([NEW]).decrypt(sealed(database, each)) for each in ids)
+    assert all(Cipher([NEW]).decrypt(sealed(database, member_id)) for member_id in ids)
 
 
 def test_reencrypting_does_not_change_blind_indexes(database: Database) -> None:

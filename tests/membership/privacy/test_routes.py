@@ -112,7 +112,7 @@ def test_export_fails_and_history_says_so_without_other_services(membership: Cli
     )
 
     assert (export.status_code, "training" in export.json()["detail"]) == (503, True)
-    assert [each["kind"] for each in history["entries"]] == ["joined"]
+    assert [entry["kind"] for entry in history["entries"]] == ["joined"]
     assert set(history["missing"]) == {"campaign", "mail", "training"}
     assert membership.readers(member_id) == [("test", "history")]
     assert membership.get("/audit")["items"] == []
@@ -148,8 +148,8 @@ def test_history_follows_unit_and_scope(site: System) -> None:
     names_only = fetch(site, f"{path}/history", site.token("history:read", "1280"))
 
     assert (set(titles(whole["entries"])), whole["missing"]) == ({"Hemma", "Borta"}, [])
-    assert "wants_to_leave" in [each["word"] for each in whole["entries"]]
-    assert [(each["kind"], each["title"]) for each in names_only["entries"]] == [
+    assert "wants_to_leave" in [entry["word"] for entry in whole["entries"]]
+    assert [(entry["kind"], entry["title"]) for entry in names_only["entries"]] == [
         ("attended", "Hemma"),
         ("joined", None),
     ]
@@ -164,7 +164,7 @@ def test_history_has_courses_and_the_welcome(site: System) -> None:
 
     entries = fetch(site, f"/members/{member_id}/history", site.token("history:read", "1280"))
 
-    kinds = {each["kind"]: each["title"] or each["word"] for each in entries["entries"]}
+    kinds = {entry["kind"]: entry["title"] or entry["word"] for entry in entries["entries"]}
     assert (kinds["completed"], kinds["mailed"]) == ("Grundkurs", "welcome")
 
 
@@ -187,7 +187,7 @@ def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> N
     assert (enrolled.status_code, list(enrolled.json()["errors"])) == (422, ["member_ids.0"])
     assert search(organiser).json()["items"] == [{"id": guest, "name": "Gun Gäst"}]
     log = Client.of(site.running["membership"]).access_log(guest)
-    assert [each["purpose"] for each in log].count("Deltagare i kurs") == 1
+    assert [access["purpose"] for access in log].count("Deltagare i kurs") == 1
     assert search(site.token("membership:names", "1281")).status_code == 403
     assert search(site.token(unit="1282")).status_code == 403
     create(site, "training", f"{path}/{guest}/withdraw")
@@ -219,7 +219,7 @@ def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
 
     eventually(lambda: UUID(prospect_id) not in guests_in_campaign(site), "campaign forgets")
     assert running.with_purpose(f"{path}/export").status_code == 404
-    kinds = [each["kind"] for each in running.get("/audit?unit=1280")["items"]]
+    kinds = [entry["kind"] for entry in running.get("/audit?unit=1280")["items"]]
     assert {"prospect_erased", "prospect_exported"} <= set(kinds)
 
 
@@ -272,12 +272,12 @@ def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
 
     district = {"unit": "skane", "unit_name": membership.get("/units/skane")["name"]}
     olle = {"name": "Olle Ord", "roles": ["chair"], **district}
-    readers = [(each["what"], each["who"], each["reader"]) for each in log]
+    readers = [(access["what"], access["who"], access["reader"]) for access in log]
     assert readers == [("export", chair["id"], olle), ("read", "crm", None)]
-    assert [each["reader"] for each in exported["access_log"]] == [None, olle]
+    assert [access["reader"] for access in exported["access_log"]] == [None, olle]
     (entry,) = membership.get("/audit?unit=1283", token=token)["items"]
     assert (entry["kind"], entry["actor"]) == ("member_exported", olle)
     assert entry["member_name"] == "Åsa Öberg"
     assert membership.get("/me/access-log", token=membership.sign_in(member))["items"] == log
     chairs = membership.get("/me/access-log", token=token)["items"]
-    assert [each for each in chairs if not each["who"].startswith("service:")] == []
+    assert [access for access in chairs if not access["who"].startswith("service:")] == []

@@ -53,7 +53,7 @@ def test_only_a_members_own_edit_is_not_imposed(do: Changes, cause: str) -> None
     with acting_as(registrar, "1280", "registrar"):
         CAUSES[cause](do, member_id)
         do.edit(registrar, email=OLD)
-    assert [each["is_imposed"] for each in published_address_changes(do)] == [True, False]
+    assert [change["is_imposed"] for change in published_address_changes(do)] == [True, False]
 
 
 @pytest.mark.parametrize(("own", "is_imposed"), [(None, True), (OLD, False)])
@@ -64,7 +64,8 @@ def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
     do.merge(duplicate_id, target_id)
     do.void_merge(duplicate_id)
     changes = [
-        (UUID(each["member_id"]), each["is_imposed"]) for each in published_address_changes(do)
+        (UUID(change["member_id"]), change["is_imposed"])
+        for change in published_address_changes(do)
     ]
     assert changes == [(duplicate_id, True), (target_id, is_imposed)] * 2
 
@@ -104,9 +105,11 @@ def test_voided_merge_keeps_notices_with_their_own_record(do: Changes, email: st
     do.void_merge(duplicate)
 
     assert [
-        former_address(do, each) for each in published_address_changes(do) if each["had_address"]
+        former_address(do, change)
+        for change in published_address_changes(do)
+        if change["had_address"]
     ] == [OLD, OLD]
-    assert [each["former"] for each in exported(do, target)] == [None, None]
+    assert [change["former"] for change in exported(do, target)] == [None, None]
 
 
 def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
@@ -121,8 +124,8 @@ def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
         )
         delete_old_addresses(session)
 
-    assert [each["former"] for each in exported(do, old)] == [None]
-    assert [each["former"] for each in exported(do, recent)] == [OLD]
+    assert [change["former"] for change in exported(do, old)] == [None]
+    assert [change["former"] for change in exported(do, recent)] == [OLD]
     with pytest.raises(NotFound):
         former_address(do, published_address_changes(do)[0])
 
@@ -168,7 +171,7 @@ def test_lower_officers_changes_warn_for_90_days(
     do.merge(duplicate, member_id := do.join())
 
     with acting_as(uuid4(), "skane", "chair"):
-        causes = [each.cause for each in address(do, member_id).warnings]
+        causes = [warning.cause for warning in address(do, member_id).warnings]
         assert causes == (["registration", "details"] if is_lower else [])
         with do.database.transaction() as session:
             session.execute(update(AddressChange).values(at=clock.now() - WARNING_PERIOD))
@@ -192,7 +195,9 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
         "Vera Välkommen",
     )
     assert (second.set_by, second.set_by_name) == ("system", None)
-    assert [(each.is_shared, each.has_bounced) for each in (first, second)] == [
+    assert [
+        (member_address.is_shared, member_address.has_bounced) for member_address in (first, second)
+    ] == [
         (True, False),
         (True, True),
     ]

@@ -89,7 +89,7 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
     with database.transaction() as session:
         row = get_row(session, Member, holder)
         assert (row.status, row.left_on, row.reason) == ("member", None, None)
-        assert held_role.id in {each.id for each in lock_open_roles(session, holder)}
+        assert held_role.id in {open_role.id for open_role in lock_open_roles(session, holder)}
         assert len(lock_open_mentorships(session, mentee)) == 1
     events = published_events(database)
     assert [name for name, _ in events][:2] == ["membership_voided", "member_joined"]
@@ -117,7 +117,7 @@ def test_undoing_departure_does_not_restore_role_held_by_successor(
     assert list(refusals) == [held_role.id]
     assert "Another member holds this role" in refusals[held_role.id]
     with database.transaction() as session:
-        assert [each.id for each in lock_open_roles(session, former)] == [task.id]
+        assert [open_role.id for open_role in lock_open_roles(session, former)] == [task.id]
 
 
 def test_undoing_earlier_departure_combines_two_memberships(

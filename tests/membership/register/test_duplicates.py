@@ -88,7 +88,7 @@ def test_members_with_different_personal_numbers_are_no_pair(
     session: Session, vault: Vault
 ) -> None:
     numbers = (personal_number_of("19800102"), personal_number_of("19800103"))
-    couple = (join_request(**FAMILY, birth_date=None, personal_number=each) for each in numbers)
+    couple = (join_request(**FAMILY, birth_date=None, personal_number=number) for number in numbers)
     join_all_in(session, vault, *couple)
     assert duplicate_pairs(session) == []
 

@@ -111,7 +111,7 @@ def test_duplicates_across_districts_are_listed_only_at_party_level(membership: 
 
     def reasons(unit: str) -> list[list[str]]:
         pairs = get_duplicates(membership, f"{unit}&limit=500")
-        return [each["reasons"] for each in pairs if second["id"] in each.values()]
+        return [pair["reasons"] for pair in pairs if second["id"] in pair.values()]
 
     assert (reasons("SE"), reasons("skane")) == ([["personal_number", "member_number"]], [])
     change = membership.send(

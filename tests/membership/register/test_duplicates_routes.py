@@ -114,7 +114,7 @@ def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) 
     assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
     assert membership.access_log(pair["first"])[0]["purpose"] == "Städning"
     path = "/duplicates?unit=0860&expelled="
-    assert [membership.get(path + each)["total"] for each in ("false", "true")] == [3, 0]
+    assert [membership.get(path + expelled)["total"] for expelled in ("false", "true")] == [3, 0]
 
 
 def test_higher_unit_cannot_compare_unseen_within_one_branch(membership: Client) -> None:
@@ -123,7 +123,7 @@ def test_higher_unit_cannot_compare_unseen_within_one_branch(membership: Client)
 
     membership.get(f"/duplicates?first={first}&second={second}&unit=SE", purpose="Jämföra")
 
-    logs = (membership.access_log(each) for each in (first, second))
+    logs = (membership.access_log(member_id) for member_id in (first, second))
     assert [entry["is_withheld"] for log in logs for entry in log] == [False, False]
 
 
@@ -134,8 +134,8 @@ def test_comparing_across_branches_is_withheld_from_both_members(membership: Cli
 
     [pair] = membership.get(f"{path}&unit=SE", purpose="Jämföra")["items"]
 
-    assert [each["personal"]["email"] for each in pair["members"]] == [same["email"]] * 2
-    logs = (membership.access_log(each) for each in (first, second))
+    assert [member["personal"]["email"] for member in pair["members"]] == [same["email"]] * 2
+    logs = (membership.access_log(member_id) for member_id in (first, second))
     assert [entry["is_withheld"] for log in logs for entry in log] == [True, True]
     assert membership.get(f"{path}&unit=0880", purpose="Jämföra")["items"] == []
     assert "members" not in membership.get(f"{path}&unit=SE")["items"][0]
@@ -194,7 +194,7 @@ def test_listing_duplicates_is_treated_as_personal_data_access(membership: Clien
     assert membership.send("GET", path, token=token).status_code == 403
 
     get_duplicates(membership, "1081")
-    assert [each["what"] for each in membership.access_log(ids[0])] == ["duplicate"]
+    assert [access["what"] for access in membership.access_log(ids[0])] == ["duplicate"]
 
 
 def test_merge_and_its_undoing_need_the_personal_scope(membership: Client) -> None:

@@ -169,7 +169,7 @@ def test_merge_publishes_one_event_per_membership(database: Database, vault: Vau
         ("1281", "2024-07-01", "union", "2024-07-01", "1280", "2025-01-01", "own_request"),
         ("1281", "2025-02-01", "union", "2025-01-01", None, None, None),
     ]
-    moves = [[each["to_unit"] for each in data["transfers"]] for data in merged(database)]
+    moves = [[transfer["to_unit"] for transfer in data["transfers"]] for data in merged(database)]
     assert moves == [["0114"], ["1280"], ["1282"]]
 
 

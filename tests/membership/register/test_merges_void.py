@@ -78,7 +78,7 @@ def test_target_has_a_voidable_merge_until_it_is_voided(database: Database, vaul
     anna, bo = seed_member(database, vault), seed_member(database, vault)
     merge(database, vault, anna, bo)
     with database.read_only() as session:
-        assert [has_voidable_merge(session, each) for each in (anna, bo)] == [False, True]
+        assert [has_voidable_merge(session, member_id) for member_id in (anna, bo)] == [False, True]
 
     void(database, vault, anna)
     with database.read_only() as session:
@@ -90,15 +90,15 @@ def test_voiding_merge_restores_details_and_roles(database: Database, vault: Vau
     bo = seed_member(database, vault, phone=None, interests=["vård"])
     task = role_request(anna)
     create_role(database, task)
-    before = [state(database, vault, each) for each in (anna, bo)]
+    before = [state(database, vault, member_id) for member_id in (anna, bo)]
     merge(database, vault, anna, bo)
 
     assert void(database, vault, anna)
     assert not void(database, vault, anna)
 
-    assert [state(database, vault, each) for each in (anna, bo)] == before
+    assert [state(database, vault, member_id) for member_id in (anna, bo)] == before
     with database.transaction() as session:
-        assert [each.id for each in lock_open_roles(session, anna)] == [task.id]
+        assert [held_role.id for held_role in lock_open_roles(session, anna)] == [task.id]
     names = [name for name, _ in published_events(database)]
     assert names[:2] == ["address_changed"] * 2
     assert names[2:] == ["merge_voided", "member_joined", "role_voided", "role_started"]
@@ -116,7 +116,7 @@ def test_voiding_merge_reopens_roles_even_if_target_has_left(
     void(database, vault, anna)
 
     with database.transaction() as session:
-        assert [each.id for each in lock_open_roles(session, anna)] == [task.id]
+        assert [held_role.id for held_role in lock_open_roles(session, anna)] == [task.id]
 
 
 def test_role_is_marked_first_after_merge_is_voided(database: Database, vault: Vault) -> None:
@@ -291,10 +291,10 @@ def test_voiding_merges_returns_each_members_own_consent(
     for number in consenting:
         consent(database, ids[number], number)
     before = consents(database)
-    for each in ids[:2]:
-        merge(database, vault, each, ids[2])
-    for each in ids[:2]:
-        void(database, vault, each)
+    for duplicate_id in ids[:2]:
+        merge(database, vault, duplicate_id, ids[2])
+    for duplicate_id in ids[:2]:
+        void(database, vault, duplicate_id)
     assert consents(database) == before
 
 
@@ -310,9 +310,12 @@ def test_consent_given_after_merge_stays_with_target(database: Database, vault: 
 def test_voiding_merge_reopens_the_mentorship_it_ended(database: Database, vault: Vault) -> None:
     mentor = seed_mentor(database, vault)
     anna, bo = seed_member(database, vault), seed_member(database, vault)
-    for each in (anna, bo):
-        create_mentorship(database, mentorship_request(mentor, each))
+    for mentee_id in (anna, bo):
+        create_mentorship(database, mentorship_request(mentor, mentee_id))
     merge(database, vault, anna, bo)
     void(database, vault, anna)
     with database.transaction() as session:
-        assert {each.mentee_id for each in lock_open_mentorships(session, mentor)} == {anna, bo}
+        assert {mentorship.mentee_id for mentorship in lock_open_mentorships(session, mentor)} == {
+            anna,
+            bo,
+        }

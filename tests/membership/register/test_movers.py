@@ -21,7 +21,7 @@ def test_movers_are_nearest_officers_who_may_move(database: Database, vault: Vau
         with database.transaction() as session:
             view = MemberView(session, "a registrar", "Moving", vault, whole=True)
             member = session.get_one(Member, member_id)
-            return [each.name for each in list_movers(view, load_tree(session), member, to)]
+            return [mover.name for mover in list_movers(view, load_tree(session), member, to)]
 
     member_id = create_member(database, vault).id
     holder = officer(database, vault, "registrar", "1280")

@@ -33,8 +33,8 @@ def told(do: Changes) -> list[str]:
     """Return the changes that would now be mailed to OWN, in order."""
     with do.database.transaction() as session:
         ids = session.scalars(select(MembershipNotice.id).order_by(MembershipNotice.at)).all()
-        letters = [read_notice(session, do.vault, each, str, "mail") for each in ids]
-    return [each.change for each in letters if each and each.recipient.email == OWN]
+        letters = [read_notice(session, do.vault, notice_id, str, "mail") for notice_id in ids]
+    return [notice.change for notice in letters if notice and notice.recipient.email == OWN]
 
 
 def test_every_change_is_told_even_if_it_is_undone_at_once(do: Changes) -> None:
@@ -113,7 +113,7 @@ def test_preview_of_a_file_counts_the_mails_and_sends_none(do: Changes) -> None:
     do.join(email=OWN, name="Åsa Ek", member_number="1")
     do.join(email=None, name="Bo Al", member_number="2")
     people = (("1", "Åsa Ek"), ("2", "Bo Al"), ("3", "Cia Ny"))
-    lines = [line(*each, left=str(LEFT), unit="1281") for each in people]
+    lines = [line(*person, left=str(LEFT), unit="1281") for person in people]
 
     upload = Upload(do.database, do.vault, *lines).preview()
 

@@ -83,7 +83,7 @@ def test_latest_accepted_payment_stays(do: Fees, steps: list[tuple[str, int, dat
     accepted: dict[UUID, list[date]] = {do.join(): [] for _ in range(3)}
     calendar = (LEFT + timedelta(days=n) for n in count())
     for step, n, day in steps:
-        member, other = (list(accepted)[each % len(accepted)] for each in (n, n + 1))
+        member, other = (list(accepted)[index % len(accepted)] for index in (n, n + 1))
         with suppress(Conflict):
             if step in WAYS:
                 if do.pay(step, member, day):
@@ -97,8 +97,8 @@ def test_latest_accepted_payment_stays(do: Fees, steps: list[tuple[str, int, dat
             elif member != other:
                 do.merge(member, other)
                 accepted[other] += accepted.pop(member)
-        for each, days in accepted.items():
-            assert do.read(each).paid_until == max(days, default=None)
+        for member_id, days in accepted.items():
+            assert do.read(member_id).paid_until == max(days, default=None)
 
 
 def test_only_a_correction_lowers_or_removes_a_payment(do: Fees) -> None:
@@ -113,7 +113,7 @@ def test_only_a_correction_lowers_or_removes_a_payment(do: Fees) -> None:
 @pytest.mark.parametrize("day", [PAID, NEXT])
 @pytest.mark.parametrize("way", WAYS)
 def test_undoing_a_merge_keeps_a_payment_made_meanwhile(do: Fees, way: str, day: date) -> None:
-    target, first, second = (do.join(paid_until=each) for each in (OLD, NEXT, NEXT))
+    target, first, second = (do.join(paid_until=paid_until) for paid_until in (OLD, NEXT, NEXT))
     do.merge(first, target)
     do.merge(second, target)
     assert do.pay(way, target, day)
@@ -121,11 +121,15 @@ def test_undoing_a_merge_keeps_a_payment_made_meanwhile(do: Fees, way: str, day:
     do.void_merge(second)
     do.void_merge(first)
 
-    assert [do.read(each).paid_until for each in (target, first, second)] == [day, NEXT, NEXT]
+    assert [do.read(member_id).paid_until for member_id in (target, first, second)] == [
+        day,
+        NEXT,
+        NEXT,
+    ]
 
 
 def test_undoing_a_merge_keeps_the_payment_of_another_duplicate(do: Fees) -> None:
-    target, first, second = (do.join(paid_until=each) for each in (OLD, NEXT, PAID))
+    target, first, second = (do.join(paid_until=paid_until) for paid_until in (OLD, NEXT, PAID))
     do.merge(first, target)
     do.merge(second, target)
 
@@ -167,7 +171,7 @@ def test_lists_and_calls_agree_on_who_owes(any_database: Database, vault: Vault)
 
     with any_database.read_only() as session:
         calls = session.execute(list_statement(load_tree(session), "SE", "fees"))
-        assert [each.id for each in calls] == [debtor]
+        assert [person.id for person in calls] == [debtor]
         assert session.scalars(select(Member.id).where(is_on_list("unpaid"))).all() == [debtor]
     assert read_fee_list(do, "never_paid") == read_fee_list(do, "lapsed") == ["Nils"]
     assert (read_fee_list(do, "exempt"), read_fee_list(do, "unknown")) == (

@@ -221,7 +221,9 @@ def test_replaying_old_rejoin_request_does_not_start_new_membership(
     again, new = rejoin(database, former_member)
 
     assert (again.status, new) == ("left", False)
-    assert [each.number for each in past_memberships(database, former_member)] == [1, 2]
+    assert [
+        past_membership.number for past_membership in past_memberships(database, former_member)
+    ] == [1, 2]
 
 
 def test_member_can_leave_and_rejoin_repeatedly(database: Database, former_member: Member) -> None:
@@ -235,7 +237,7 @@ def test_member_can_leave_and_rejoin_repeatedly(database: Database, former_membe
     memberships = past_memberships(database, former_member)
     events = published_events(database)
 
-    assert [each.number for each in memberships] == [1, 2, 3, 4, 5]
+    assert [past_membership.number for past_membership in memberships] == [1, 2, 3, 4, 5]
     assert all(a.left_on <= b.joined_on for a, b in pairwise(memberships))
     assert [name for name, _ in events] == ["member_joined", "member_left"] * 5
     left = [LEFT.isoformat(), *(data["left_on"] for name, data in events if "left" in name)]

@@ -51,9 +51,9 @@ def audited(do: Changes) -> list[UUID | None]:
 
 def number_causes(do: Changes) -> list[str]:
     return [
-        each["cause"]
-        for each in published_address_changes(do)
-        if each["cause"].startswith("number")
+        change["cause"]
+        for change in published_address_changes(do)
+        if change["cause"].startswith("number")
     ]
 
 
@@ -62,11 +62,11 @@ def test_account_matches_current_member_on_configured_field(do: Changes) -> None
     do.leave(do.join(member_number="8"))
 
     claims = ("007", "7", "8", str(member_id))
-    assert [owner(do, each) for each in claims] == [member_id, None, None, None]
+    assert [owner(do, claim) for claim in claims] == [member_id, None, None, None]
     do.vault.single_sign_on_field = "personal_number"
-    assert [owner(do, each) for each in ("811218-9876", "007")] == [member_id, "claim_format"]
+    assert [owner(do, claim) for claim in ("811218-9876", "007")] == [member_id, "claim_format"]
     do.vault.single_sign_on_field = "id"
-    assert [owner(do, each) for each in (str(member_id), "007")] == [member_id, "claim_format"]
+    assert [owner(do, claim) for claim in (str(member_id), "007")] == [member_id, "claim_format"]
 
 
 def test_invented_member_does_not_catch_anothers_account(do: Changes) -> None:
@@ -100,7 +100,7 @@ def test_first_number_is_audited_mailed_and_warned_of(do: Changes, way: str) -> 
 
     assert (audited(do), number_causes(do)) == ([member_id], ["number_added"])
     assert former_address(do, published_address_changes(do)[-1]) == OWN
-    assert "number_added" in [each.cause for each in address(do, member_id).warnings]
+    assert "number_added" in [warning.cause for warning in address(do, member_id).warnings]
 
 
 @pytest.mark.parametrize("way", WAYS)
@@ -121,16 +121,16 @@ def test_treasurers_file_gives_no_holder_a_number(do: Changes) -> None:
     numbered = officer(do.database, do.vault, "secretary", "1280", member_number="1")
     member_id = do.join(email=OWN)
     people = {"661": chair, "662": numbered, "664": member_id}
-    rows = [{"id": each, "member_number": number} for number, each in people.items()]
+    rows = [{"id": person_id, "member_number": number} for number, person_id in people.items()]
 
     preview_rows(do, rows, treasurer).apply()
 
-    assert [owner(do, each) for each in (*people, "1")] == [None, None, member_id, numbered]
+    assert [owner(do, claim) for claim in (*people, "1")] == [None, None, member_id, numbered]
     assert (audited(do), former_address(do, published_address_changes(do)[-1])) == (
         [member_id],
         OWN,
     )
-    assert "number_added" in [each.cause for each in address(do, member_id).warnings]
+    assert "number_added" in [warning.cause for warning in address(do, member_id).warnings]
 
 
 def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
@@ -139,7 +139,7 @@ def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
     do.edit(member_id, email="thief@example.se", member_number="666")
 
     assert number_causes(do) == ["number_changed"]
-    assert [former_address(do, each) for each in published_address_changes(do)] == [OWN, OWN]
+    assert [former_address(do, change) for change in published_address_changes(do)] == [OWN, OWN]
 
 
 def test_voided_merge_reports_number_as_changed(do: Changes) -> None:

@@ -21,5 +21,5 @@ def test_member_who_wants_no_calls_has_no_phone(database: Database, vault: Vault
             set_union_consent(session, member, agreed=True)
         page = list_union_contacts(session, vault, load_tree(session), UnitPageQuery(unit="1280"))
 
-    phones = {each.member_id: each.phone for each in page.items}
+    phones = {contact.member_id: contact.phone for contact in page.items}
     assert phones == {silent.id: None, willing.id: "+46701740606"}

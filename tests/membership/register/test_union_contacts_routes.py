@@ -16,7 +16,7 @@ def listed(membership: Client, unit: str = "1280") -> dict[str, Row]:
         "/union-contacts", token=token_of_role("union_leader", unit)
     ).json()
     assert page["total"] == len(page["items"])
-    return {each["member_id"]: each for each in page["items"]}
+    return {contact["member_id"]: contact for contact in page["items"]}
 
 
 def test_union_leader_can_withdraw_a_consent_but_not_give_one(membership: Client) -> None:

@@ -47,8 +47,8 @@ def counted(database: Database) -> dict[tuple[str, date], int]:
     for name, data in published_events(database):
         if name in RULES:
             cls, rule = RULES[name]
-            for each in rule(schema_of(cls, ignore_unknown=True).load(data)):
-                counts[each.measure, each.day] += each.amount
+            for increment in rule(schema_of(cls, ignore_unknown=True).load(data)):
+                counts[increment.measure, increment.day] += increment.amount
     return {key: count for key, count in counts.items() if count}
 
 
@@ -86,13 +86,17 @@ def test_inexact_joining_day_is_never_shown_or_welcomed(
 ) -> None:
     member = create_member(database, vault, joined_on=joined_on)
 
-    [(_, event)] = [each for each in published_events(database) if each[0] == "member_joined"]
+    [(_, event)] = [
+        published_event
+        for published_event in published_events(database)
+        if published_event[0] == "member_joined"
+    ]
     assert (event.get("joined_on"), event["imported_on"]) == (joined_on, str(clock.today()))
     with database.read_only() as session:
         tree, export = load_tree(session), export_member(session, vault, member.id)["member"]
         assert isinstance(export, dict)
         assert export["joined_on"] == joined_on
-        assert [each.on for each in membership_history(session, tree, member)] == [joined_on]
+        assert [entry.on for entry in membership_history(session, tree, member)] == [joined_on]
         assert not session.scalar(select(exists().where(awaits_welcome())))
 
 

@@ -282,7 +282,7 @@ def listed_ids(database: Database, **query: Any) -> list[UUID]:
     with database.read_only() as session:
         tree = load_tree(session)
         page = list_roles(session, tree, RolesQuery(**{**defaults, "cursor": None, **query}))
-        return [each.id for each in page.items]
+        return [held_role.id for held_role in page.items]
 
 
 def test_roles_can_be_filtered_by_unit_role_member_and_state(

@@ -61,7 +61,9 @@ def test_token_of_a_former_chair_appoints_nobody(membership: Client) -> None:
         ("POST", f"/roles/{other['id']}/void", {}),
         ("PATCH", "/units/1280", {"on": DAY, "name": "Malmö stad"}),
     ]
-    assert [body_with_status(membership, token, *each)["status"] for each in requests[:2]] == [
+    assert [
+        body_with_status(membership, token, *request)["status"] for request in requests[:2]
+    ] == [
         200,
         200,
     ]
@@ -73,7 +75,9 @@ def test_token_of_a_former_chair_appoints_nobody(membership: Client) -> None:
 
 
 def test_appointing_merging_erasing_and_bulk_reading_need_the_passkey(membership: Client) -> None:
-    (_, fresh), (_, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
+    (_, fresh), (_, stale) = (
+        sign_in(membership, "chair", minutes_ago=minutes) for minutes in (0, 6)
+    )
     member, former = membership.post_member(), membership.post_member(left_on=DAY, reason="unpaid")
     path = f"/members/{membership.post_member()['id']}"
 
@@ -91,7 +95,9 @@ def test_appointing_merging_erasing_and_bulk_reading_need_the_passkey(membership
 
 
 def test_handing_over_a_role_needs_the_passkey_again(membership: Client) -> None:
-    (_, fresh), (own, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
+    (_, fresh), (own, stale) = (
+        sign_in(membership, "chair", minutes_ago=minutes) for minutes in (0, 6)
+    )
     path, friend = f"/members/{own['member_id']}", membership.post_member()
 
     for request in (
@@ -110,7 +116,7 @@ def test_registrar_cannot_shape_the_organisation(membership: Client) -> None:
         if route.url.startswith("/units") and route.method != "GET" and route.scope
     ]
     paths = {(route.method, PATH_VARIABLE.sub("1280", route.url)) for route in changing}
-    shaping = [each for each in paths if "/commitments" not in each[1]]
+    shaping = [endpoint for endpoint in paths if "/commitments" not in endpoint[1]]
 
     assert len(shaping) == 7
     for method, path in shaping:
@@ -122,7 +128,7 @@ def test_registrar_cannot_shape_the_organisation(membership: Client) -> None:
 def test_import_leaves_out_only_the_holders_address(membership: Client) -> None:
     (chair, _), (_, token) = sign_in(membership, "chair"), sign_in(membership, "registrar")
     ids = (chair["member_id"], membership.post_member()["id"])
-    items = [{"id": each, "email": f"{each}@example.se"} for each in ids]
+    items = [{"id": member_id, "email": f"{member_id}@example.se"} for member_id in ids]
 
     statuses = membership.import_rows(*items, token=token)
 
@@ -130,7 +136,9 @@ def test_import_leaves_out_only_the_holders_address(membership: Client) -> None:
 
 
 def test_ending_a_role_needs_the_passkey_again(membership: Client) -> None:
-    (_, fresh), (_, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
+    (_, fresh), (_, stale) = (
+        sign_in(membership, "chair", minutes_ago=minutes) for minutes in (0, 6)
+    )
     held_role, _ = sign_in(membership, "registrar")
     for action, body in (("end", {"ended_on": DAY}), ("void", {})):
         request = ("POST", f"/roles/{held_role['id']}/{action}", body)

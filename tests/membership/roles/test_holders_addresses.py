@@ -72,7 +72,7 @@ def test_address_that_spouse_left_is_warned_of_until_replaced(do: Changes) -> No
 
     do.edit(spouse, email="egen@example.se")
 
-    warned = [address(do, each).was_shared for each in (chair, spouse, stranger)]
+    warned = [address(do, member_id).was_shared for member_id in (chair, spouse, stranger)]
     assert (warned, address(do, chair).warnings) == ([True, False, False], [])
     do.edit(chair, email="ordf@example.se")
     assert not address(do, chair).was_shared

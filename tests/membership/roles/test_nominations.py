@@ -69,7 +69,7 @@ def candidates(database: Database, unit: str = "SE") -> list[Row]:
     """Return the unit's candidates, grouped by competence."""
     with database.read_only() as session:
         return [
-            asdict(each) for each in candidates_by_competence(session, load_tree(session), unit)
+            asdict(group) for group in candidates_by_competence(session, load_tree(session), unit)
         ]
 
 
@@ -97,12 +97,12 @@ def test_expiring_mandates_are_listed_by_end_date(database: Database, vault: Vau
         create_role(database, elected_office_request(one, title=title, mandate_until=until))
     create_role(database, role_request(one, role="mentor"))
 
-    assert [each.title for each in mandates(database).items] == ["B", "A"]
-    assert [each.title for each in mandates(database, months=24).items] == ["B", "A", "C"]
-    assert [each.title for each in mandates(database, months=0).items] == ["B"]
+    assert [mandate.title for mandate in mandates(database).items] == ["B", "A"]
+    assert [mandate.title for mandate in mandates(database, months=24).items] == ["B", "A", "C"]
+    assert [mandate.title for mandate in mandates(database, months=0).items] == ["B"]
     assert mandates(database, unit="1281").items == []
     first = mandates(database, limit=1)
-    assert [each.title for each in mandates(database, cursor=first.next).items] == ["A"]
+    assert [mandate.title for mandate in mandates(database, cursor=first.next).items] == ["A"]
 
 
 def test_ended_role_is_not_listed_as_ending_mandate(database: Database, vault: Vault) -> None:

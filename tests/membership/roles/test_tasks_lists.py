@@ -84,7 +84,7 @@ def test_willing_members_are_filtered_paged_and_counted(membership: Client) -> N
 
     def listed(query: str) -> list[tuple[str, int]]:
         rows = branch.items("willing-members", query=query)
-        return [(each["name"], each["held_roles"]) for each in rows]
+        return [(willing_member["name"], willing_member["held_roles"]) for willing_member in rows]
 
     assert listed("") == listed("tasks=true") == [("Sist", 0), ("Först", 1)]
     cursor = membership.get("/willing-members?unit=1275&limit=1")["next"]
@@ -112,4 +112,4 @@ def test_names_need_scope_and_purpose_and_are_logged(membership: Client) -> None
         assert "Maja Mentor" in text
         assert "@" not in text
     log = membership.access_log(mentor)
-    assert [each["purpose"] for each in log if each["what"] == "list"] == list(LISTS[1:])
+    assert [access["purpose"] for access in log if access["what"] == "list"] == list(LISTS[1:])

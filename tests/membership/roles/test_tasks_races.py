@@ -144,14 +144,14 @@ def test_older_obligation_events_do_not_overwrite_newer_versions(
 ) -> None:
     members = [seed_branch_member(small_postgresql, vault) for _ in range(5)]
     events = [
-        obligation_opened(each, kind)
-        for each in members
+        obligation_opened(member_id, kind)
+        for member_id in members
         for kind in ("digital_introduction", "member_education")
     ]
 
     handle_obligations(small_postgresql, *events)
     handle_obligations(
-        small_postgresql, *(obligation_met(each, date(2024, 5, 20)) for each in events), *events
+        small_postgresql, *(obligation_met(event, date(2024, 5, 20)) for event in events), *events
     )
 
     with small_postgresql.read_only() as session:

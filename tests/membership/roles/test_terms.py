@@ -53,7 +53,7 @@ def seat(member_id: UUID, role: str = "chair", until: int = 365, **more: Any) ->
 def elect(database: Database, *seats: BoardSeat, **changes: Any) -> list[UUID]:
     request = BoardRequest(**{"unit": "1280", "elected_on": day(-2), **changes}, seats=[*seats])
     with database.transaction() as session:
-        return [each.id for each in record_board(session, load_tree(session), request)]
+        return [held_role.id for held_role in record_board(session, load_tree(session), request)]
 
 
 def expire(database: Database) -> int:
@@ -69,7 +69,9 @@ def held(database: Database) -> set[tuple[UUID, str]]:
 
 def elected(database: Database) -> set[UUID]:
     with database.read_only() as session:
-        return {each.id for each in session.scalars(select_elected(load_tree(session), "SE"))}
+        return {
+            held_role.id for held_role in session.scalars(select_elected(load_tree(session), "SE"))
+        }
 
 
 def test_expired_holder_keeps_the_role_but_is_not_elected(database: Database, vault: Vault) -> None:
@@ -106,7 +108,8 @@ def test_expired_term_asks_the_unit_and_the_unit_above(database: Database, vault
     with database.read_only() as session:
         request = WeekRequest(unit="skane", children=True)
         facts = {
-            each.unit: each for each in count_people(session, load_tree(session), request).items
+            unit_facts.unit: unit_facts
+            for unit_facts in count_people(session, load_tree(session), request).items
         }
 
     assert facts["1280"].expired_terms == Group(count=1, first_on=day(-1))
@@ -163,7 +166,9 @@ def test_new_board_replaces_adds_and_vacates_once(database: Database, vault: Vau
     ids = elect(database, *seats, outgoing=[single.id, vacated.id])
     events = published_events(database)
 
-    assert held(database) == {(each.member_id, each.role) for each in (*seats, other)}
+    assert held(database) == {
+        (board_seat.member_id, board_seat.role) for board_seat in (*seats, other)
+    }
     assert [name for name, _ in events] == ["role_ended"] * 2 + ["role_started"] * 2
     assert elect(database, *seats, outgoing=[single.id, vacated.id]) == ids
     assert published_events(database) == events
@@ -237,7 +242,7 @@ def test_only_leaders_get_the_weekly_mail_above_the_branches(
             holder(database, vault, role, unit=unit)
     with database.read_only() as session:
         officers = list_officers(session, load_tree(session), "SE").items
-    listed = {(each.unit, each.role) for each in officers}
+    listed = {(listed_officer.unit, listed_officer.role) for listed_officer in officers}
     assert listed == {("1280", "chair"), ("1280", "treasurer"), ("skane", "chair")}
 
 
@@ -255,5 +260,5 @@ def test_new_board_needs_a_fresh_passkey_and_the_unit(membership: Client) -> Non
     assert send("1280", 1)[1]["type"] == "confirmation_needed"
     assert send("1281", 0)[0] == 403
     status, board = send("1280", 0)
-    assert (status, [each["role"] for each in board["items"]]) == (200, ["chair"])
+    assert (status, [held_role["role"] for held_role in board["items"]]) == (200, ["chair"])
     assert send("1280", 0) == (status, board)

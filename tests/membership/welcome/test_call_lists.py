@@ -76,7 +76,7 @@ def test_call_belongs_to_the_nearest_unit_with_a_caller(
 ) -> None:
     database = any_database
     # The PostgreSQL database also has the people of other tests.
-    earlier = {each for people in lists(database, "SE").values() for each in people}
+    earlier = {person_id for people in lists(database, "SE").values() for person_id in people}
     newcomer = seed_member(database, vault, unit="1280", joined_on=TODAY)
     near, far = (prospect(database, vault, 1, unit=unit) for unit in ("1280", "2403"))
 
@@ -86,7 +86,7 @@ def test_call_belongs_to_the_nearest_unit_with_a_caller(
 
     def own() -> list[set[UUID]]:
         people = (lists(database, unit, with_own=True) for unit in ("SE", "skane", "1280"))
-        return [set(each.get("own", ())) - earlier for each in people]
+        return [set(unit_lists.get("own", ())) - earlier for unit_lists in people]
 
     branch = {newcomer, near}
     appoint("treasurer", "1280")
@@ -106,8 +106,8 @@ def test_called_prospect_returns_after_a_pause(
 ) -> None:
     due, paused, wrote_again = (prospect(database, vault, 40) for _ in range(3))
     ask_prospect(database, due, TODAY - days * DAY, answer=answer)
-    for each in (paused, wrote_again):
-        ask_prospect(database, each, TODAY - (days - 1) * DAY, answer=answer)
+    for prospect_id in (paused, wrote_again):
+        ask_prospect(database, prospect_id, TODAY - (days - 1) * DAY, answer=answer)
     with database.transaction() as session:
         session.get_one(Prospect, wrote_again).heard_on = TODAY
 
@@ -151,7 +151,7 @@ def test_called_member_returns_after_a_pause(
 
 def test_voided_call_lets_the_earlier_answer_apply(any_database: Database, vault: Vault) -> None:
     (member,) = create_members(any_database, vault, paid_request(-63, unit="2409"))
-    calls = [call_member(any_database, member, each) for each in ("wants_to_leave", "will_pay")]
+    calls = [call_member(any_database, member, answer) for answer in ("wants_to_leave", "will_pay")]
 
     for name in ("done", "leaving"):
         assert lists(any_database, "2409") == {name: [member]}
@@ -230,7 +230,7 @@ def test_mentor_without_a_mentee_is_first(any_database: Database, vault: Vault) 
 
     with any_database.read_only() as session:
         mentors = list_mentors(session, ["1280"])
-        assert [(each.member_id, each.mentees) for each in mentors] == [(free, 0), (busy, 1)]
+        assert [(mentor.member_id, mentor.mentees) for mentor in mentors] == [(free, 0), (busy, 1)]
         assert list_mentors(session, ["1281"]) == []
 
 

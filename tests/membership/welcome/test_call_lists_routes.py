@@ -17,7 +17,7 @@ def test_lists_and_search_are_logged_but_counts_are_not(membership: Client) -> N
 
     assert (hit["id"], hit["branch_name"]) == (member["id"], "Malmö")
     log = membership.access_log(member["id"])
-    entries = [(each["what"], each["purpose"]) for each in log]
+    entries = [(access["what"], access["purpose"]) for access in log]
     assert entries == [("list", "Välkomna"), ("search", "Söka")]
 
 

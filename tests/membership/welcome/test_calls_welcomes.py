@@ -63,7 +63,7 @@ def test_call_within_seven_days_welcomes_unless_imported(
 
 def test_welcome_is_voided_with_its_last_call(database: Database, vault: Vault) -> None:
     member = seed_member(database, vault, joined_on=ago(3))
-    first, second = (call_member(database, member, each) for each in ("no_reply", "reached"))
+    first, second = (call_member(database, member, answer) for answer in ("no_reply", "reached"))
 
     for call, count in ((first, 1), (second, 0), (second, 0)):
         with database.transaction() as session:
@@ -157,4 +157,7 @@ def test_latest_call_names_the_caller(database: Database, vault: Vault) -> None:
         view = MemberView(session, "reader", "Ringa", vault, whole=False)
         people = describe_people(view, load_tree(session), unit, [member, prospect], "list")
 
-    assert [each.call and each.call.caller_name for each in people] == [name, name]
+    assert [listed_person.call and listed_person.call.caller_name for listed_person in people] == [
+        name,
+        name,
+    ]

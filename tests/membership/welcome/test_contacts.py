@@ -38,7 +38,7 @@ def appoint(database: Database, vault: Vault, role: str, unit: str, **details: A
 
 
 def show(database: Database, member_id: UUID, *details: str) -> None:
-    choices = {f"shows_{each}": each in details for each in ("name", "phone", "email")}
+    choices = {f"shows_{detail}": detail in details for detail in ("name", "phone", "email")}
     with database.transaction() as session:
         set_visibility(session, session.get_one(Member, member_id), Visibility(**choices))
 
@@ -47,7 +47,10 @@ def contacts_of(database: Database, vault: Vault, member_id: UUID) -> list[tuple
     with database.read_only() as session:
         member = session.get_one(Member, member_id)
         contacts = list_contacts(session, vault, load_tree(session), member)
-    return [(each.role or each.relation, each.name, each.phone, each.email) for each in contacts]
+    return [
+        (contact.role or contact.relation, contact.name, contact.phone, contact.email)
+        for contact in contacts
+    ]
 
 
 def test_officer_shows_only_the_chosen_details(database: Database, vault: Vault) -> None:
@@ -96,12 +99,15 @@ def test_task_keeps_its_description_and_officer_when_held(database: Database, va
         after = list_tasks(session, vault, tree, member)
 
     assert before.open[0].description == after.held[0].description == "Tisdagar 18.30."
-    assert [each.name for each in after.officers["skane"]] == ["Dan Ek"]
+    assert [contact.name for contact in after.officers["skane"]] == ["Dan Ek"]
 
 
 def test_former_member_has_no_senders_of_mailings(database: Database, vault: Vault) -> None:
     member, leaver = seed_member(database, vault), seed_member(database, vault)
     leave(database, leaver, date(2025, 6, 1))
     with database.read_only() as session:
-        units = [list_senders(session, load_tree(session), each).units for each in (member, leaver)]
+        units = [
+            list_senders(session, load_tree(session), member_id).units
+            for member_id in (member, leaver)
+        ]
     assert units == [["1280", "skane", "SE"], []]

@@ -74,7 +74,7 @@ def test_history_leaves_out_undone_mentorship(
     end(database, create_mentorship(database, request)[0], ended_on)
 
     with database.read_only() as session:
-        assert [each.kind for each in task_history(session, [request.mentee_id])] == kinds
+        assert [entry.kind for entry in task_history(session, [request.mentee_id])] == kinds
 
 
 def test_mentorship_events_do_not_name_the_mentee(database: Database, vault: Vault) -> None:
@@ -212,7 +212,7 @@ def listed_ids(database: Database, **query: Any) -> list[UUID]:
         page = list_mentorships(
             session, load_tree(session), MentorshipsQuery(**{**defaults, **query})
         )
-        return [each.id for each in page.items]
+        return [mentorship.id for mentorship in page.items]
 
 
 def test_mentorships_can_be_filtered_by_unit_member_and_state(
@@ -247,7 +247,7 @@ def open_with(database: Database, member_id: UUID) -> list[tuple[UUID, UUID]]:
     """Return (mentor id, mentee id) for each of the member's open mentorships."""
     with database.transaction() as session:
         mentorships = lock_open_mentorships(session, member_id)
-        return [(each.mentor_id, each.mentee_id) for each in mentorships]
+        return [(mentorship.mentor_id, mentorship.mentee_id) for mentorship in mentorships]
 
 
 def test_merge_moves_mentorships_to_surviving_member(database: Database, vault: Vault) -> None:

@@ -41,6 +41,9 @@ def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
         counts = count_lists(session, tree, "skane")
         mentees = count_mentees(session, tree, "skane", {mentor})
 
-    held = {each.member_id: each.held_roles for each in (*first.items, *rest.items)}
+    held = {
+        willing_member.member_id: willing_member.held_roles
+        for willing_member in (*first.items, *rest.items)
+    }
     assert (held, mentees) == ({mentor: 1, mentee: 0}, {mentor: 1})
     assert (counts.willing, counts.candidates, counts.mentorships) == (2, 0, 1)

@@ -43,13 +43,15 @@ def full_board(metrics: Metrics, unit: str, year: int = 2026) -> Board:
 
 
 def goal(metrics: Metrics, unit: str, key: str = "local_activities") -> GoalResponse:
-    return next(each for each in full_board(metrics, unit).goals if each.key == key)
+    return next(
+        listed_goal for listed_goal in full_board(metrics, unit).goals if listed_goal.key == key
+    )
 
 
 def hold_activities(metrics: Metrics, *events: dict[str, Any]) -> None:
     """Publish and deliver an `activity_held` event for each activity."""
-    for each in events:
-        metrics.feeds["campaign"].publish("activity_held", each)
+    for event in events:
+        metrics.feeds["campaign"].publish("activity_held", event)
     metrics.deliver()
 
 
@@ -81,10 +83,10 @@ def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
     Only the latest event for each activity counts.
     """
     last: dict[str, SampleEvent] = {}
-    for each in events:
-        known = last.get(each[1]["activity_id"])
-        if known is None or known[1]["version"] < each[1]["version"]:
-            last[each[1]["activity_id"]] = each
+    for event in events:
+        known = last.get(event[1]["activity_id"])
+        if known is None or known[1]["version"] < event[1]["version"]:
+            last[event[1]["activity_id"]] = event
     parents = {code: parent for code, (_, parent) in UNITS.items()} | {"late": "1002"}
     counted = []
     for name, data in last.values():
@@ -117,7 +119,7 @@ def test_latest_activity_version_is_counted_regardless_of_event_order(
         for unit in UNITS:
             for year in (2025, 2026):
                 result = full_board(metrics, unit, year)
-                values = {each.key: each.value for each in result.goals}
+                values = {board_goal.key: board_goal.value for board_goal in result.goals}
                 counts = (values["local_activities"], result.counters["participants"])
                 assert counts == recount(events, unit, year)
         metrics.database.close()

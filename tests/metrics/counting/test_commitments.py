@@ -84,7 +84,7 @@ def test_commitment_is_not_counted_if_reopened_on_same_day(metrics: Metrics) -> 
 
 def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> None:
     start_units(metrics)
-    held = Counter(level for each in CATALOGUE.values() for level in each.levels)
+    held = Counter(level for commitment in CATALOGUE.values() for level in commitment.levels)
     result = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
     assert result == {
         "SE": held["party"] + 2 * held["district"] + 2 * held["branch"],
@@ -99,7 +99,7 @@ def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> N
 
 def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> None:
     start_units(metrics)
-    keys = [key for key, each in CATALOGUE.items() if "branch" in each.levels]
+    keys = [key for key, commitment in CATALOGUE.items() if "branch" in commitment.levels]
     deliver(metrics, *(fulfilled("1002", key, DAYS[9]) for key in keys[1:]))
     assert board(metrics, "1002")[GOAL].status == "behind"
     deliver(metrics, fulfilled("1002", keys[0], DAYS[9]))
@@ -169,7 +169,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
         is_counted = on <= str(day) and (not kind.yearly or on[:4] == str(day.year))
         if level in kind.levels and is_counted:
             times[data["unit"], data["key"], level] += 1 if "fulfilled_on" in data else -1
-    fulfilled_keys = [each for each, count in times.items() if count > 0]
+    fulfilled_keys = [commitment_key for commitment_key, count in times.items() if count > 0]
     return expected_totals(
         events, Counter((unit, f"commitments.{level}") for unit, _, level in fulfilled_keys), day
     )
@@ -203,8 +203,8 @@ def test_rebuild_reproduces_commitment_counts(metrics: Metrics) -> None:
 def test_invalid_commitment_events_do_not_block_valid_ones(metrics: Metrics) -> None:
     name, data = fulfilled("1001", ONCE, DAYS[0])
     bad = ({**data, "unit": "a b"}, {**data, "fulfilled_on": None}, {**data, "key": "x" * 65})
-    for each in bad:
-        deliver(metrics, (name, each))
+    for bad_data in bad:
+        deliver(metrics, (name, bad_data))
     deliver(metrics, (name, data))
     assert values(metrics, "SE", 2026) == [1]
 

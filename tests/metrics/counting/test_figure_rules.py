@@ -110,7 +110,9 @@ def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> No
     )
     names = ("prospects", "prospects_asked", "prospects_joined")
     result = {unit: numbers(metrics, unit) for unit in ("SE", "north", "1001", "1002")}
-    assert {unit: [each[name] for name in names] for unit, each in result.items()} == {
+    assert {
+        unit: [unit_numbers[name] for name in names] for unit, unit_numbers in result.items()
+    } == {
         "SE": [3, 2, 1],
         "north": [3, 2, 1],
         "1001": [2, 1, 1],
@@ -127,7 +129,7 @@ def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> No
 )
 def test_proposal_counts_on_first_day_of_its_week_in_that_year(day: date, counted_on: date) -> None:
     event = Mock(day=day, data=Mock(unit="1001", source="doors"))
-    assert [each[2] for each in proposal_received(event)] == [counted_on]
+    assert [increment[2] for increment in proposal_received(event)] == [counted_on]
 
 
 def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
@@ -284,7 +286,9 @@ def test_median_days_to_first_task_includes_sub_units(data: st.DataObject) -> No
     organisation = data.draw(organisations(closing=False))
     task = st.tuples(st.sampled_from(sorted(UNITS)), st.sampled_from(DAYS), st.integers(0, 9))
     tasks = data.draw(st.lists(task, max_size=8))
-    event_data = data.draw(st.permutations([*organisation, *(first_task(*each) for each in tasks)]))
+    event_data = data.draw(
+        st.permutations([*organisation, *(first_task(*drawn_task) for drawn_task in tasks)])
+    )
     with TemporaryDirectory() as folder:
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, event_data, [0], 3)

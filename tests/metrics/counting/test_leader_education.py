@@ -260,8 +260,8 @@ def test_officer_counts_as_elected_only_during_a_term(
         edges = (DAYS[3] - timedelta(days=1), DAYS[3], DAYS[8] - timedelta(days=1), DAYS[8])
         boards = [board(metrics, "SE", day.year, day) for day in edges]
         return [
-            (each[GOAL].split.get("due", 0), int(each["union_leaders"].value or 0))
-            for each in boards
+            (goals[GOAL].split.get("due", 0), int(goals["union_leaders"].value or 0))
+            for goals in boards
         ]
 
     deliver(metrics, *(events[index] for index in order))

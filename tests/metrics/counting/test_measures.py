@@ -18,8 +18,8 @@ from tests.metrics.feeds import Metrics
 from tests.support.process import PROJECT
 
 GOALS = [
-    new_goal(each, levels=["branch"] if each.startswith("roles.") else [])
-    for each in available_counts(PROGRAMME)
+    new_goal(count_name, levels=["branch"] if count_name.startswith("roles.") else [])
+    for count_name in available_counts(PROGRAMME)
 ]
 
 

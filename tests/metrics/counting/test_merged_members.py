@@ -195,5 +195,9 @@ def test_merge_removes_duplicate_member_from_goal_board(system: System) -> None:
     assert here[3].get("union") == before[0][3].get("union")
     assert there == [before[1][0] + 1, before[1][1] + 1, *before[1][2:]]
     owed = system.call("GET", "training", "/obligations?unit=1763&limit=500").json()["items"]
-    assert {each["status"] for each in owed if each["member_id"] == ids[0]} == {"cancelled"}
-    assert "cancelled" not in {each["status"] for each in owed if each["member_id"] == ids[1]}
+    assert {obligation["status"] for obligation in owed if obligation["member_id"] == ids[0]} == {
+        "cancelled"
+    }
+    assert "cancelled" not in {
+        obligation["status"] for obligation in owed if obligation["member_id"] == ids[1]
+    }

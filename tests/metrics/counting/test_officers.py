@@ -203,8 +203,8 @@ def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
 def test_invalid_role_events_do_not_block_valid_ones(metrics: Metrics) -> None:
     name, data = role_started(IDS[0], "1001", "union_leader", DAYS[0])
     bad = ({**data, "unit": None}, {**data, "started_on": "1.1.2026"}, {**data, "role": 5})
-    for each in bad:
-        deliver(metrics, (name, each))
+    for bad_data in bad:
+        deliver(metrics, (name, bad_data))
     deliver(metrics, (name, data))
     assert board(metrics, "SE")["union_leaders"].value == 1
 

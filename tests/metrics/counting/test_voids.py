@@ -49,7 +49,7 @@ def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) ->
     days = [
         nonzero_counters(metrics, ("roles.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])
     ]
-    assert [bool(each) for each in days] == [True, False]
+    assert [bool(counters) for counters in days] == [True, False]
 
 
 def test_voided_role_does_not_count_as_first_task(metrics: Metrics) -> None:

@@ -64,7 +64,7 @@ def test_goal_board_is_correct_for_any_past_date(
     history: tuple[list[Any], list[Any]], day: date
 ) -> None:
     increments, arrivals = history
-    places = [each for each in arrivals if isinstance(each, Event)]
+    places = [arrival for arrival in arrivals if isinstance(arrival, Event)]
     with TemporaryDirectory() as folder:
         database = new_database(f"sqlite:///{Path(folder)}/metrics.db", "metrics")
         with database.transaction() as session:

@@ -83,7 +83,7 @@ def test_unchanged_board_costs_one_query_while_others_change(
     watcher.cache.invalidate()
     with recorded_statements(watcher.database) as statements:
         watcher.cache.get("1002", PERIOD)
-    assert [each.split()[0] for each in statements] == ["BEGIN", "SELECT"]
+    assert [statement.split()[0] for statement in statements] == ["BEGIN", "SELECT"]
     watcher.expect_change()
 
 

@@ -65,7 +65,7 @@ def test_comparing_departures_between_units_needs_party_wide_token(system: Syste
 
 def test_grafana_lists_only_goals_with_district_data() -> None:
     dashboard = json.loads((PROJECT / "infra/deploy/grafana/dashboards/goals.json").read_bytes())
-    queries = {each["name"]: each["query"] for each in dashboard["templating"]["list"]}
+    queries = {variable["name"]: variable["query"] for variable in dashboard["templating"]["list"]}
     assert 'unit!="$root"' in queries["goal"]
 
 

@@ -85,7 +85,7 @@ def test_breakdown_gives_each_unit_its_members_and_lapses(metrics: Metrics) -> N
     count(metrics, LAST_YEAR, 19, 19)
     with metrics.database.read_only() as session:
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, date(TODAY.year, 6, 1)))
-        children = {each.unit: each for each in reader.breakdown(MEMBERS, "SE").children}
+        children = {child.unit: child for child in reader.breakdown(MEMBERS, "SE").children}
 
     north = children["north"]
     assert (north.members, north.lapsed, north.status) == (100, 19, "behind")

@@ -31,7 +31,7 @@ def test_unit_starts_with_a_member_or_a_result(
         set_target(session, GOAL, TODAY.year, "1001", 100, local=False, by="test")
         increment(session, "1001", measure, day, 1)
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
-        listed = {each.unit: each.status for each in reader.breakdown(GOAL, "north").children}
+        listed = {child.unit: child.status for child in reader.breakdown(GOAL, "north").children}
 
     goal = board(metrics, "1001")[GOAL.key]
     assert listed == {"1001": status, "1002": "no_target"}
@@ -55,5 +55,5 @@ def test_default_target_counts_only_units_with_members(metrics: Metrics) -> None
         increment(session, "1001", "members", EARLIER, 2)
 
     goals = [board(metrics, unit)["welcome_officers"] for unit in ("SE", "1001", "1002")]
-    assert [each.target for each in goals] == [2, 1, None]
+    assert [goal.target for goal in goals] == [2, 1, None]
     assert goals[-1].status == "not_started"

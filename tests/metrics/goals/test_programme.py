@@ -113,8 +113,10 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
 def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
     count(metrics, {"members": 3}, TODAY)
     goals = [
-        new_goal(each, main=True, levels=["branch"] if each.startswith("roles.") else [])
-        for each in available_counts(PROGRAMME)
+        new_goal(
+            count_name, main=True, levels=["branch"] if count_name.startswith("roles.") else []
+        )
+        for count_name in available_counts(PROGRAMME)
     ]
     with added_goals(*goals), metrics.database.read_only() as session:
         tree = load_tree(session)
@@ -175,8 +177,8 @@ def test_removed_goal_leaves_no_targets_changes_or_statuses(metrics: Metrics) ->
     with patch.dict(GOALS, kept, clear=True), metrics.database.read_only() as session:
         reader = GoalReader(session, tree, Period(2026, TODAY))
         changes = list_changes(reader, ChangesQuery(unit="north")).items
-        assert [each.goal for each in changes] == ["conversations"]
-        assert [each.key for each in list_targets(reader, "north")] == ["conversations"]
+        assert [change.goal for change in changes] == ["conversations"]
+        assert [target.key for target in list_targets(reader, "north")] == ["conversations"]
         assert statuses.find_changes(session, tree, ["north"], TODAY) == []
         counts = reader.member_counts("north", None).children
-    assert [(each.unit, each.members) for each in counts] == [("1001", 3), ("1002", 0)]
+    assert [(child.unit, child.members) for child in counts] == [("1001", 3), ("1002", 0)]

@@ -11,7 +11,8 @@ pytestmark = pytest.mark.slow
 def test_reasons_for_leaving_are_shown_only_above_branch_level(metrics: Metrics) -> None:
     left = {"unit": "1001", "left_on": "2026-02-01"}
     deliver(
-        metrics, *(("member_left", {**left, "reason": each}) for each in ("unpaid", "exclusion"))
+        metrics,
+        *(("member_left", {**left, "reason": reason}) for reason in ("unpaid", "exclusion")),
     )
 
     goals = {unit: board(metrics, unit)["members_left"] for unit in ("SE", "north", "1001")}

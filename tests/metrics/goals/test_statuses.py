@@ -216,8 +216,8 @@ def test_job_that_was_down_over_new_year_closes_the_old_year_once(database: Data
     run_status_job(database, date(2025, 12, 20))
     for day in (date(2026, 1, 10), date(2026, 1, 11), date(2026, 2, 1)):
         run_status_job(database, day)
-    events = [each for each in published_events(database) if each["goal"] == RECRUITED.key]
-    changes = [(each["year"], each["status"], each.get("carried_from")) for each in events]
+    events = [event for event in published_events(database) if event["goal"] == RECRUITED.key]
+    changes = [(event["year"], event["status"], event.get("carried_from")) for event in events]
     assert changes == [(2025, "missed", None), (2026, "behind", 2025)]
 
 
@@ -239,7 +239,7 @@ def test_unchanged_statuses_of_the_whole_party_take_few_statements(database: Dat
             unit_data(row["code"], row["parent"] or None) | {"kind": row["kind"]}
             for row in csv.DictReader(file)
         ]
-    deliver_in_batches(Metrics(database), [("unit_registered", each) for each in units], [], 500)
+    deliver_in_batches(Metrics(database), [("unit_registered", unit) for unit in units], [], 500)
     service = cast("Any", MetricsService())
     service.database, service.units, service.last_check = database, Units(), LastCheck()
     service.lag_watch = SimpleNamespace(lag=LagSummary(current=True))

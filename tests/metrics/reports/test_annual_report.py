@@ -31,8 +31,8 @@ MARCH, OCTOBER = date(2025, 3, 10), date(2025, 10, 10)
 
 def count(metrics: Metrics, *increments: tuple[str, str, date, int]) -> None:
     with metrics.database.transaction() as session:
-        for each in increments:
-            increment(session, *each)
+        for arguments in increments:
+            increment(session, *arguments)
 
 
 def report_of(metrics: Metrics, unit: str, year: int = 2025) -> AnnualReport:
@@ -159,8 +159,12 @@ def test_commitments_are_counted_for_started_branches_at_year_end(
     count(metrics, ("1001-a", "members", MARCH, 1), ("1002", "members", MARCH, members))
     deliver(metrics, fulfilled("1001", ONCE, MARCH), fulfilled("1002", ONCE, TODAY))
     count(metrics, ("1001", "conversations.door", MARCH, 1))
-    (commitment,) = (each for each in report_of(metrics, "north").commitments if each.key == ONCE)
-    (local,) = (each for each in commitment.levels if each.level == "branch")
+    (commitment,) = (
+        listed_commitment
+        for listed_commitment in report_of(metrics, "north").commitments
+        if listed_commitment.key == ONCE
+    )
+    (local,) = (level for level in commitment.levels if level.level == "branch")
     assert (local.fulfilled, local.units) == (1, branches)
 
 

@@ -226,7 +226,7 @@ def test_only_waves_with_enough_answers_are_published(
     answer_data, again = panel
     with TemporaryDirectory() as folder:
         metrics = create_metrics(folder)
-        entries = [answered(metrics, *each) for each in answer_data]
+        entries = [answered(metrics, *given_answer) for given_answer in answer_data]
         entries += [entries[at] for at in again]
         for start in range(0, len(entries), batch):
             metrics.handle(entries[start : start + batch])
@@ -248,10 +248,10 @@ def _check_differences(shown: dict[str, list[WaveResponse]]) -> None:
         for wave in result:
             if wave.answers is not None:
                 answers[wave.wave_id][unit] = wave.answers
-    for each in answers.values():
-        whole = each.pop("SE")
-        for size in range(1, len(each) + 1):
-            for districts in combinations(each.values(), size):
+    for answers_by_unit in answers.values():
+        whole = answers_by_unit.pop("SE")
+        for size in range(1, len(answers_by_unit) + 1):
+            for districts in combinations(answers_by_unit.values(), size):
                 assert whole - sum(districts) == 0 or whole - sum(districts) >= MIN_PANEL_ANSWERS
 
 

@@ -29,7 +29,7 @@ def queue_mail(system: System) -> str:
 
 
 def count_received(smtp: SmtpServer) -> Counter[str]:
-    return Counter(each.recipient.partition("@")[0] for each in smtp.received())
+    return Counter(mail.recipient.partition("@")[0] for mail in smtp.received())
 
 
 def check_only_new_mail_leaves(system: System, smtp: SmtpServer, mailing_id: str) -> None:

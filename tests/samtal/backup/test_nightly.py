@@ -114,7 +114,7 @@ def test_evidence_expires_and_is_no_nightly_backup(
 ) -> None:
     files = [old_backup(tmp_path, days, name) for days in (31, 29, 0)]
     back_up_if_due(settings, tmp_path)
-    assert [each.exists() for each in files] == [False, True, True]
+    assert [file.exists() for file in files] == [False, True, True]
     assert len(list(tmp_path.glob("samtal-*.backup"))) == 1
 
 
@@ -131,8 +131,8 @@ def test_backup_close_to_another_is_kept_only_while_it_is_the_newest(
 ) -> None:
     night = datetime(2026, 3, 10, 3, tzinfo=clock.TIME_ZONE).astimezone(UTC)
     monkeypatch.setattr(clock, "now", lambda: night + timedelta(hours=2))
-    names = {each: (night + timedelta(minutes=each)).strftime(FILE_NAME) for each in taken}
+    names = {minutes: (night + timedelta(minutes=minutes)).strftime(FILE_NAME) for minutes in taken}
     for name in names.values():
         (tmp_path / name).touch()
     back_up_if_due(settings, tmp_path)
-    assert {path.name for path in tmp_path.iterdir()} == {names[each] for each in kept}
+    assert {path.name for path in tmp_path.iterdir()} == {names[minutes] for minutes in kept}

@@ -74,14 +74,16 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         copy_empty_file(service, samtal.home / f"{service}.db")
     with transaction(samtal, "membership") as session:
         apply_units(session)
-        for each in (STAYS, ERASED, DUPLICATE):
-            join(session, lock_tree(session), join_request(id=each), VAULT)
+        for member_id in (STAYS, ERASED, DUPLICATE):
+            join(session, lock_tree(session), join_request(id=member_id), VAULT)
     with transaction(samtal, "access") as session:
         times = {"created_at": clock.now(), "until": clock.now() + timedelta(days=1)}
-        for each in (STAYS, RESET):
-            add_passkey(session, each)
+        for member_id in (STAYS, RESET):
+            add_passkey(session, member_id)
             session.add(
-                CanvassLink(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times)
+                CanvassLink(
+                    id=member_id, digest=member_id.bytes, unit=BRANCH, devices=1, opened=0, **times
+                )
             )
     samtal.samtal("backup", tmp_path / "night")
     with transaction(samtal, "membership") as session:
@@ -104,13 +106,15 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
     assert "People erased again: 2. Passkeys and links ended again: 2." in output
     assert "missing" not in output
     with transaction(samtal, "membership") as session:
-        assert [each.id for each in session.scalars(select(Member)) if each.personal] == [STAYS]
+        assert [member.id for member in session.scalars(select(Member)) if member.personal] == [
+            STAYS
+        ]
         events = select(OutboxRow.id).where(OutboxRow.name.contains("member_erased"))
         assert len(session.scalars(events).all()) == 2
     with transaction(samtal, "access") as session:
         assert session.scalars(select(Passkey.member_id)).all() == [STAYS]
         assert [
-            each.id for each in session.scalars(select(CanvassLink)) if each.state == "open"
+            link.id for link in session.scalars(select(CanvassLink)) if link.state == "open"
         ] == [STAYS]
         revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))
         assert str(RESET) in session.scalars(revocations).one()
@@ -149,8 +153,8 @@ def test_removed_and_replaced_pictures_stay_away(
 ) -> None:
     kept, removed, replaced = owners = [Owner("any", uuid4(), "") for _ in range(3)]
     with transaction(samtal, service) as session:
-        for each in owners:
-            store_picture(session, each, "A bus", b"large", b"small")
+        for owner in owners:
+            store_picture(session, owner, "A bus", b"large", b"small")
     samtal.samtal("backup", tmp_path / "noon")
     with transaction(samtal, service) as session:
         delete_picture(session, removed)
@@ -255,7 +259,7 @@ def test_member_is_pseudonymised_again(samtal: Installation, tmp_path: Path) -> 
         pseudonymise(session, lock_tree(session), VAULT, session.get_one(Member, STAYS))
     samtal.samtal("restore", "--replace", tmp_path / "night")
     with transaction(samtal, "membership") as session:
-        (stored,) = (each for each in session.scalars(select(Member)) if each.personal)
+        (stored,) = (member for member in session.scalars(select(Member)) if member.personal)
         assert (stored.has_code_name, stored.unit) == (True, "1280")
 
 
@@ -288,8 +292,8 @@ def test_opt_outs_are_repeated_unless_erased(
     with transaction(samtal, "mail") as session:
         newer_id = uuid4()
         session.add(MergedPerson(member_id=STAYS, into_id=newer_id))
-        for each, name in ((STAYS, "calls"), (newer_id, "mailings"), (ERASED, "mailings")):
-            save_choices(session, each, {name: False})
+        for member_id, name in ((STAYS, "calls"), (newer_id, "mailings"), (ERASED, "mailings")):
+            save_choices(session, member_id, {name: False})
 
     samtal.samtal("restore", "--replace", tmp_path / "night")
 

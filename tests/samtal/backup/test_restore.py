@@ -51,7 +51,10 @@ def back_up_under_load(samtal: Installation, system: System, path: Path) -> Call
     def check(restored: System) -> None:
         register = {m["id"] for m in list_all(restored, "membership", f"/members?unit={BRANCH}")}
         days = f"unit={BRANCH}&from={YEAR}-01-01&to={YEAR}-12-31"
-        logged = {each["id"] for each in list_all(restored, "campaign", f"/conversations?{days}")}
+        logged = {
+            conversation["id"]
+            for conversation in list_all(restored, "campaign", f"/conversations?{days}")
+        }
         assert before[0] <= len(register) < len(members)
         assert before[1] <= len(logged) < len(conversations)
         assert register == set(members[: len(register)])
@@ -63,7 +66,7 @@ def back_up_under_load(samtal: Installation, system: System, path: Path) -> Call
 
 def check_counters(samtal: Installation, system: System, members: set[str], logged: int) -> None:
     obligations = list_all(system, "training", f"/obligations?unit={BRANCH}")
-    assert {each["member_id"] for each in obligations} == members
+    assert {obligation["member_id"] for obligation in obligations} == members
     path = f"/goals?unit={BRANCH}&year={YEAR}"
     goals = get(system, "metrics", path)["goals"]
     values = {goal["key"]: goal["value"] for goal in goals}

@@ -84,7 +84,10 @@ def test_backup_keeps_its_data_and_is_migrated(
     for service in SERVICES:
         service_class(service)  # Importing a service declares its tables.
         with closing(Database(f"sqlite:///{samtal.home}/{service}.db", service)) as database:
-            found = {(each[0], getattr(each[-1], "name", None)) for each in differences(database)}
+            found = {
+                (difference[0], getattr(difference[-1], "name", None))
+                for difference in differences(database)
+            }
         # Only the column of the made-up migrations is missing from the models.
         assert found == {("remove_column", "added")}, f"{service} needs a new migration."
 

@@ -116,7 +116,7 @@ def test_user_without_password_is_not_created(tmp_path: Path) -> None:
     document = json.loads(definitions(*arguments).stdout)
     (user,) = document["users"]
     assert (user["name"], user["tags"]) == ("mail", "")
-    assert [each["user"] for each in document["permissions"]] == ["samtal", *SERVICES]
+    assert [permission["user"] for permission in document["permissions"]] == ["samtal", *SERVICES]
     (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
     unknown = definitions(*arguments)
     assert unknown.exit_code

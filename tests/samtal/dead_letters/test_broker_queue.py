@@ -110,8 +110,8 @@ def test_discard_deletes_message(site: Site) -> None:
 def test_discard_keeps_erasures_and_reaches_what_is_behind_them(site: Site) -> None:
     erasure = {"source": "/membership", "type": "membership.member_erased.v1"}
     body = orjson.dumps(poison.event() | erasure | {"position": 1, "epoch": "a"})
-    for each in [*[body] * 101, POISON]:
-        site.channel.basic_publish("", DEAD, each)
+    for message_body in [*[body] * 101, POISON]:
+        site.channel.basic_publish("", DEAD, message_body)
     eventually(lambda: site.waiting(DEAD) == 102, "they are there")
     refusal = site.dead("broker", "discard", "training", "--yes", ok=False)
     assert "samtal dead-letters broker retry training" in refusal

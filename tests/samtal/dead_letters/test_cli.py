@@ -90,10 +90,10 @@ def test_list_begins_with_counts_and_is_bounded(running: ServiceProcess) -> None
     shown = samtal(running, "list", "--limit", "2").stdout
     assert shown.startswith("3 dead letters, by type and error:")
     assert "These are the newest 2 of 3." in shown
-    assert sum(each in shown for each in ids) == 2
+    assert sum(dead_letter_id in shown for dead_letter_id in ids) == 2
     report = json.loads(samtal(running, "list", "--json", "--limit", "1").stdout)
     assert (report["total"], len(report["letters"]), report["broker"]) == (3, 1, {})
-    assert [(each["count"], each["type"]) for each in report["counts"]] == [(3, LOGGED)]
+    assert [(group["count"], group["type"]) for group in report["counts"]] == [(3, LOGGED)]
 
 
 def test_discarding_many_without_terminal_needs_yes(running: ServiceProcess) -> None:
@@ -177,8 +177,10 @@ def test_discard_keeps_a_revocation_and_says_to_retry_it(running: ServiceProcess
 
 
 def test_every_handled_erasure_and_revocation_is_a_removal() -> None:
-    handled = {each.event_type for each in subscriptions()}
-    named = {each for each in handled if re.search("erased|revoked|withdrawn", each)}
+    handled = {handler.event_type for handler in subscriptions()}
+    named = {
+        event_type for event_type in handled if re.search("erased|revoked|withdrawn", event_type)
+    }
     assert named | set(ROLE_AND_DEPARTURE_EVENTS) <= dead_letters.REMOVAL_EVENTS <= handled
 
 

@@ -34,4 +34,4 @@ def requests_of(events: list[StoryEvent]) -> list[Request]:
 
 
 def bodies(today: date, path: str) -> list[Any]:
-    return [each.body for each in requests_of(first_run(today)) if each.path == path]
+    return [request.body for request in requests_of(first_run(today)) if request.path == path]

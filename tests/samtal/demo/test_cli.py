@@ -93,7 +93,7 @@ def test_each_step_is_printed_once(interrupted: Path) -> None:
 
 def test_demo_has_only_its_own_branches(filled: ServiceProcess) -> None:
     branches = filled.call("GET", "membership", "/units?kind=branch").json()["items"]
-    assert [each["open"] for each in branches] == [True] * MIN_BRANCHES
+    assert [branch["open"] for branch in branches] == [True] * MIN_BRANCHES
 
 
 def test_complete_demo_is_not_filled_again(filled: ServiceProcess) -> None:
@@ -180,7 +180,7 @@ def test_every_role_can_be_tried_except_through_proxy(filled: ServiceProcess) ->
 def test_first_day_shows_topics_and_invited_chair(filled: ServiceProcess) -> None:
     assert filled.call("GET", "campaign", "/conversations/topics").json()["items"]
     holders = filled.call("GET", "access", "/holders?unit=1082&role=chair").json()["items"]
-    assert [each["state"] for each in holders] == ["passkey"]
+    assert [holder["state"] for holder in holders] == ["passkey"]
 
 
 def test_demo_refuses_installation_with_real_data(tmp_path: Path) -> None:

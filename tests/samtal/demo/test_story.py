@@ -46,7 +46,7 @@ def board(today: date) -> Expected:
 
 def members_of(today: date) -> list[Any]:
     """Return the requests that add members, except those who left before the demo's history."""
-    return [each for each in bodies(today, "/members/batch") if "left_on" not in each]
+    return [member for member in bodies(today, "/members/batch") if "left_on" not in member]
 
 
 def statuses(today: date, key: str, district: str) -> dict[str, str]:
@@ -93,15 +93,15 @@ def test_no_branch_is_behind_on_2_january() -> None:
 def test_many_districts_have_worked_in_the_past_week(today: date) -> None:
     counts = [count for event in first_run(today) for count in event.counts if len(count.path) > 1]
     for key in ("members_recruited", "conversations", "local_activities", "courses_completed"):
-        recent = [each for each in counts if each.name == key and (today - each.on).days < 7]
-        assert len({each.path[-2] for each in recent}) >= BUSY_DISTRICTS, key
+        recent = [count for count in counts if count.name == key and (today - count.on).days < 7]
+        assert len({count.path[-2] for count in recent}) >= BUSY_DISTRICTS, key
 
 
 def test_results_follow_from_roles_and_doors() -> None:
     def per_member(key: str, profile: profiles.Profile) -> float:
-        branches = [each for each in plan_of(YEAR_END).branches if each.profile == profile]
-        total = sum(board(YEAR_END).value(key, each.code, 2026) or 0 for each in branches)
-        return total / sum(each.size for each in branches)
+        branches = [branch for branch in plan_of(YEAR_END).branches if branch.profile == profile]
+        total = sum(board(YEAR_END).value(key, branch.code, 2026) or 0 for branch in branches)
+        return total / sum(branch.size for branch in branches)
 
     assert per_member("members_welcomed", profiles.UNWELCOMING) == 0
     left = [per_member("members_left", p) for p in (profiles.UNWELCOMING, profiles.STEADY)]
@@ -115,18 +115,20 @@ def test_results_follow_from_roles_and_doors() -> None:
 @on_any_day
 def test_demo_branch_has_things_to_do(today: date) -> None:
     paths = {request.path for request in requests_of(first_run(today))}
-    activities = [each for each in bodies(today, "/activities") if each["unit"] == DEMO_BRANCH]
+    activities = [
+        activity for activity in bodies(today, "/activities") if activity["unit"] == DEMO_BRANCH
+    ]
     unreported = [m for m in activities if f"/activities/{m['id']}/attendance" not in paths]
-    coming = [each for each in unreported if each["starts_at"] > str(today)]
+    coming = [activity for activity in unreported if activity["starts_at"] > str(today)]
     assert len(coming) >= 2
     assert len(unreported) - len(coming) == 2
     assert "/interest" in paths
-    own = [each for each in members_of(today) if each["unit"].startswith(DEMO_BRANCH)]
-    new = [each for each in own if (today - each["joined_on"]).days < 30]
-    assert sum(f"/members/{each['id']}/calls" not in paths for each in new) >= 3
-    assert {each["phone"] for each in own} <= {*people.FIXED_NUMBERS, *people.MOBILE_NUMBERS}
-    assert {each["phone"] for each in new} <= set(people.MOBILE_NUMBERS)
-    assert all("email" in each for each in own if (today - each["joined_on"]).days > 180)
+    own = [member for member in members_of(today) if member["unit"].startswith(DEMO_BRANCH)]
+    new = [member for member in own if (today - member["joined_on"]).days < 30]
+    assert sum(f"/members/{member['id']}/calls" not in paths for member in new) >= 3
+    assert {member["phone"] for member in own} <= {*people.FIXED_NUMBERS, *people.MOBILE_NUMBERS}
+    assert {member["phone"] for member in new} <= set(people.MOBILE_NUMBERS)
+    assert all("email" in member for member in own if (today - member["joined_on"]).days > 180)
 
 
 def test_no_three_districts_have_the_same_result() -> None:
@@ -137,7 +139,7 @@ def test_no_three_districts_have_the_same_result() -> None:
 
 @on_any_day
 def test_fees_follow_the_calendar_year(today: date) -> None:
-    days = [each["paid_until"] for each in members_of(today)]
+    days = [member["paid_until"] for member in members_of(today)]
     assert {(day.month, day.day) for day in days} == {(12, 31)}
     assert 0.4 < sum(day >= today for day in days) / len(days) < 0.95
 
@@ -149,17 +151,22 @@ def test_canvass_and_evenings_are_at_plausible_times(today: date) -> None:
 
     batches = bodies(today, "/visits/batch")
     visits = [local(visit["visited_at"]) for batch in batches for visit in batch["items"]]
-    assert all(time(17) < each.time() < time(20) and each.date() < today for each in visits)
+    assert all(
+        time(17) < visited_at.time() < time(20) and visited_at.date() < today
+        for visited_at in visits
+    )
     sessions = [local(s["starts_at"]) for s in bodies(today, "/sessions") if "starts_at" in s]
-    assert not any(is_holiday(each.date()) for each in (*visits, *sessions))
+    assert not any(is_holiday(moment.date()) for moment in (*visits, *sessions))
     (campaign,) = bodies(today, "/campaigns")
     assert campaign["starts_on"] < min(visits).date() < today < campaign["ends_on"]
 
 
 @on_any_day
 def test_canvasses_are_in_the_calendar_and_cover_half_the_map(today: date) -> None:
-    own = [each for each in bodies(today, "/activities") if each["unit"] == DEMO_BRANCH]
-    planned = {each["starts_at"][:10] for each in own if each["kind"] == "door_knocking"}
+    own = [activity for activity in bodies(today, "/activities") if activity["unit"] == DEMO_BRANCH]
+    planned = {
+        activity["starts_at"][:10] for activity in own if activity["kind"] == "door_knocking"
+    }
     assert {
         batch["items"][0]["visited_at"][:10] for batch in bodies(today, "/visits/batch")
     } <= planned
@@ -170,7 +177,9 @@ def test_canvasses_are_in_the_calendar_and_cover_half_the_map(today: date) -> No
 
 @on_any_day
 def test_no_unit_has_two_activities_at_once(today: date) -> None:
-    starts = Counter((each["unit"], each["starts_at"]) for each in bodies(today, "/activities"))
+    starts = Counter(
+        (activity["unit"], activity["starts_at"]) for activity in bodies(today, "/activities")
+    )
     assert max(starts.values()) == 1
 
 
@@ -206,7 +215,7 @@ def test_leaders_are_no_longer_expected_to_count_once_their_terms_have_expired()
 
 def test_full_scale_has_the_programmes_figures() -> None:
     plan = plan_of(YEAR_END, 1)
-    assert (len(plan.branches), sum(each.size for each in plan.branches)) == (290, 95_000)
+    assert (len(plan.branches), sum(branch.size for branch in plan.branches)) == (290, 95_000)
     assert sum(members.yearly_new_members(plan, 2026).values()) == 9_237
     totals = [sum(conversations.yearly_totals(plan, year).values()) for year in plan.years]
     assert totals == [212_000, 1_600_000]

@@ -56,8 +56,10 @@ def said(*, ok: bool) -> dict[str, str]:
 
     With `ok=False`, returns those of the checks that failed.
     """
-    result = [each for each in doctor.findings(config.load()) if "permissions" in each.name]
-    return {each.name: each.text for each in result if each.ok == ok}
+    result = [
+        finding for finding in doctor.findings(config.load()) if "permissions" in finding.name
+    ]
+    return {finding.name: finding.text for finding in result if finding.ok == ok}
 
 
 def test_permissions_check_is_skipped_if_services_share_user(management: ManagementApi) -> None:

@@ -64,7 +64,9 @@ def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> 
     [cause] = list_causes(findings)
     assert "No space left" in cause.text
     assert "samtal doctor" not in cause.text
-    assert [each.name for each in list_causes([*findings, Finding(False, check, "")])] == [check]
+    assert [finding.name for finding in list_causes([*findings, Finding(False, check, "")])] == [
+        check
+    ]
     outage["is_lasting"] = False
     [brief] = services.outage_findings(client, ["mail"])
     assert (brief.ok, brief.remark) == (True, "note")

@@ -66,13 +66,17 @@ def test_subscriber_without_its_bindings_or_its_user_is_named() -> None:
         {"name": name, "scopes": scopes[name], "events": events, "suspended_at": None}
         for name in scopes
     ]
-    next(each for each in connections if each["name"] == "rpc")["events"] = []
+    next(connection for connection in connections if connection["name"] == "rpc")["events"] = []
     keys = ["campaign.area_assigned", "membership.member_joined.v2"]
     bound = {"atlas": keys, "half": keys[:1], "unbound": [], "deaf": [], "parker": keys, "rpc": []}
     queues = [SubscriberQueue(name, name, bound[name], 0, 0, 9) for name in bound]
     queues.append(SubscriberQueue("parker", "parker.parked", [], 0, 0, 9))
     found = find_cut_off(connections, scopes.keys() - {"wiped", "reader"}, queues)
-    texts = {each.name.removeprefix("subscriber "): each.text for each in found if not each.ok}
+    texts = {
+        finding.name.removeprefix("subscriber "): finding.text
+        for finding in found
+        if not finding.ok
+    }
     assert set(texts) == {"half", "unbound", "queueless", "wiped", "deaf"}
     assert "broker user" in texts["wiped"]
     assert "samtal subscriber add half." in texts["half"]

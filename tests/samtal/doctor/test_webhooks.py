@@ -13,7 +13,7 @@ def test_each_suspension_fails_and_names_its_remedy(monkeypatch: pytest.MonkeyPa
     ]
     client = Mock(get_once=Mock(return_value={"items": items}))
     monkeypatch.setattr(webhooks, "client", lambda _: client)
-    failed = {each.name: each.text for each in webhooks.findings(Mock()) if not each.ok}
+    failed = {finding.name: finding.text for finding in webhooks.findings(Mock()) if not finding.ok}
     assert set(failed) == {"connection fees", "webhook fees"}
     assert failed["connection fees"].endswith("samtal connection change fees --new-secret")
 

@@ -250,10 +250,12 @@ def test_script_stops_at_open_question_and_prints_its_flag(
 
     def fees() -> list[str]:
         members = running.call("GET", "membership", "/members?unit=1275").json()["items"]
-        return [each["paid_until"] for each in members]
+        return [member["paid_until"] for member in members]
 
     lines = run_import(running, "members", path, ok=False)
-    (line,) = (each for each in lines if "--answer paid_day:Inbetald=until" in each)
+    (line,) = (
+        output_line for output_line in lines if "--answer paid_day:Inbetald=until" in output_line
+    )
     assert line.endswith(f"Dag Betalsson will have paid until 19 December {year}.")
     assert fees() == []
 
@@ -320,7 +322,7 @@ def test_flags_decide_fields_coverage_and_year(running: ServiceProcess, tmp_path
 
     def fees() -> set[str]:
         members = running.call("GET", "membership", "/members?unit=1273").json()["items"]
-        return {each["paid_until"] for each in members}
+        return {member["paid_until"] for member in members}
 
     send(10, "Bo Ek", year)
     for count, flags, expected in ((9, ["--partial"], 0), (5, [], 0), (5, ["--complete"], 5)):

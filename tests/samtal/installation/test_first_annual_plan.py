@@ -40,7 +40,8 @@ def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
             first_annual_plan.create_first_annual_plan(client, year)
 
     created = [
-        first_annual_plan.create_first_annual_plan(client, each) for each in (year, year, year + 1)
+        first_annual_plan.create_first_annual_plan(client, plan_year)
+        for plan_year in (year, year, year + 1)
     ]
 
     (annual_plan,) = client.pages("campaign", "/annual-plans", unit="1280")

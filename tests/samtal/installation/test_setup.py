@@ -35,7 +35,7 @@ def samtal(system: System, *arguments: str, ok: bool = True) -> subprocess.Compl
 def answer(system: System, *answers: str) -> Any:
     """Run the command without options, and type the answers."""
     return CliRunner().invoke(
-        command, input="".join(f"{each}\n" for each in answers), env=system.running["access"].env
+        command, input="".join(f"{reply}\n" for reply in answers), env=system.running["access"].env
     )
 
 
@@ -45,7 +45,7 @@ def token_in(output: str) -> str:
 
 def roles_of(system: System, member: Member) -> list[str]:
     path = f"/roles?unit=SE&member_id={member.member_id}"
-    return [each["role"] for each in ok(system.call("GET", "membership", path))["items"]]
+    return [role["role"] for role in ok(system.call("GET", "membership", path))["items"]]
 
 
 @pytest.mark.slow
@@ -90,7 +90,7 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     eventually(lambda: count("members_total", "2463", year) == 1, "the correction is counted")
     assert count("members_total", "2039", year) == count("members_recruited", "2463", year) == 0
     roles = ok(browser.post("/access/me/token", {}))["roles"]
-    assert [(each["role"], each["unit"], each["is_open"]) for each in roles] == [
+    assert [(role["role"], role["unit"], role["is_open"]) for role in roles] == [
         ("chair", "SE", True)
     ]
 

@@ -80,7 +80,7 @@ class Operator:
     def bindings(self, queue: str) -> set[str]:
         """Return the routing keys of the events that a queue is bound to."""
         bindings = self.management.get("queues", VHOST, queue, "bindings") or []
-        return {each["routing_key"] for each in bindings if each["source"]}
+        return {binding["routing_key"] for binding in bindings if binding["source"]}
 
     def publish(self, key: str, count: int) -> None:
         """Publish `count` messages with publisher confirms. Raises if one is not confirmed."""
@@ -153,7 +153,7 @@ def test_token_reads_only_the_granted_events_from_the_feeds(
     token = request_token(settings).json()["access_token"]
     for query in ("", "?limit=1", f"?after=1&epoch={uuid4()}", "?names=member_erased"):
         assert granted not in {
-            each["type"] for each in get("membership", f"/events{query}").json()["items"]
+            event["type"] for event in get("membership", f"/events{query}").json()["items"]
         }
     lines = get("membership", "/events.jsonl")
     assert lines.ok
@@ -220,7 +220,7 @@ REFUSED_BY_DEFAULT: list[tuple[str, tuple[Any, ...]]] = [
 
 
 @pytest.mark.parametrize(
-    ("method", "arguments"), REFUSED_BY_DEFAULT, ids=lambda each: str(each)[:30]
+    ("method", "arguments"), REFUSED_BY_DEFAULT, ids=lambda parameter: str(parameter)[:30]
 )
 def test_default_user_can_only_consume_its_queue(
     attacker: dict[str, str], method: str, arguments: tuple[Any, ...]
@@ -303,7 +303,7 @@ def test_narrowing_deletes_what_a_trusted_user_has_declared(
     operator: Operator, *, stays_trusted: bool
 ) -> None:
     def list_names(kind: str) -> set[str]:
-        return {each["name"] for each in operator.management.get(kind, VHOST)}
+        return {resource["name"] for resource in operator.management.get(kind, VHOST)}
 
     name = "nettle" if stays_trusted else "newt"
     events = f"{LOGGED},{HELD}" if stays_trusted else LOGGED
@@ -313,11 +313,13 @@ def test_narrowing_deletes_what_a_trusted_user_has_declared(
     unowned = f"rpc.reply-standalone_rpc_proxy-{uuid4()}"
     connection = connect(settings)
     channel = connection.channel()
-    for each in (name, f"{name}.own", unowned):
-        channel.queue_declare(each, durable=True, arguments={"x-overflow": "reject-publish"})
-        channel.queue_bind(each, "campaign.events", key)
-        channel.exchange_declare(each, "fanout", durable=True)
-        channel.exchange_bind(each, "campaign.events", key)
+    for resource_name in (name, f"{name}.own", unowned):
+        channel.queue_declare(
+            resource_name, durable=True, arguments={"x-overflow": "reject-publish"}
+        )
+        channel.queue_bind(resource_name, "campaign.events", key)
+        channel.exchange_declare(resource_name, "fanout", durable=True)
+        channel.exchange_bind(resource_name, "campaign.events", key)
 
     operator.add(name, *(["--trusted"] if stays_trusted else []))
     with pytest.raises(AMQPConnectionError):
@@ -368,10 +370,12 @@ def test_secrets_from_an_earlier_key_are_named_and_a_rotation_locks_them_out(
     with pytest.raises(AMQPConnectionError):
         pika.BlockingConnection(pika.URLParameters(old["AMQP_URI"]))
     assert noted() == ["subscriber magpie"]
-    for each in (current, operator.add("magpie")):
-        assert request_token(each).ok
-        with pika.BlockingConnection(pika.URLParameters(each["AMQP_URI"])) as connection:
-            assert connection.channel().basic_get(each["AMQP_QUEUE"], auto_ack=True)[2] == b"0"
+    for credentials in (current, operator.add("magpie")):
+        assert request_token(credentials).ok
+        with pika.BlockingConnection(pika.URLParameters(credentials["AMQP_URI"])) as connection:
+            assert (
+                connection.channel().basic_get(credentials["AMQP_QUEUE"], auto_ack=True)[2] == b"0"
+            )
     assert noted() == []
 
 
@@ -436,7 +440,9 @@ def test_reply_queue_that_has_no_owner_is_limited(operator: Operator, broker: Ra
     with connect(operator.add("drift", "--trusted")) as connection:
         connection.channel().queue_declare(queue, durable=True, auto_delete=False)
     policies = requests.get(f"{broker.api}/api/policies/{VHOST}", timeout=90).json()
-    (policy,) = (each for each in policies if re.search(each["pattern"], queue))
+    (policy,) = (
+        listed_policy for listed_policy in policies if re.search(listed_policy["pattern"], queue)
+    )
     assert {"max-length", "expires"} <= policy["definition"].keys()
 
 
@@ -555,7 +561,9 @@ def test_remove_deletes_all_of_one_subscriber_and_repeats(
 ) -> None:
     def list_names() -> set[str]:
         urls = [f"{broker.api}/api/{kind}/{VHOST}" for kind in ("queues", "exchanges", "policies")]
-        return {each["name"] for url in urls for each in requests.get(url, timeout=90).json()}
+        return {
+            resource["name"] for url in urls for resource in requests.get(url, timeout=90).json()
+        }
 
     neighbour = operator.add("comet_2")
     before = list_names()

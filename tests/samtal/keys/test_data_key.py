@@ -119,7 +119,7 @@ def test_doctor_and_import_warn_until_key_is_moved(home: Path) -> None:
             running.stop()
         assert "0 rejected" in outputs[1].stdout
         assert "not ok  data key" not in outputs[2].stdout
-        return ["samtal data-key FILE" in each.stdout + each.stderr for each in outputs]
+        return ["samtal data-key FILE" in output.stdout + output.stderr for output in outputs]
 
     config.load()
     assert warnings(GENERATED) == [False, True, True]

@@ -60,7 +60,9 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
     prospect, signer = create_prospect(database, vault, name="Cia Lind").id, uuid4()
     with database.transaction() as session:
         hashes = {
-            each.name: b"x" for each in Signature.__table__.c if each.type.python_type is bytes
+            column.name: b"x"
+            for column in Signature.__table__.c
+            if column.type.python_type is bytes
         }
         hashes["personal"] = vault.encrypt(PersonalData(name="Siv Berg", email="siv@example.se"))
         row = {"petition_id": uuid4(), "is_mailed": True, "sent_at": clock.now(), "attempts": 0}
@@ -106,8 +108,8 @@ def test_unclear_reader_is_refused(database: Database, tmp_path: Path) -> None:
     vault = Vaults(CIPHER).open(database)
     ids = [create_member(database, vault, name="Bo Alm", email=f"{n}@example.se").id for n in "ab"]
     create_member(database, vault, email="idle@example.se")
-    for each in ids:
-        read_as(database, each, "read", each)
+    for member_id in ids:
+        read_as(database, member_id, "read", member_id)
     path = tmp_path / "people.xlsx"
     for reader, expected in (("Bo Alm", f"{ids[0]}  chair in "), ("Bo Ek", "Nobody in the")):
         result = in_process.samtal(["affected-people", reader, str(path)], tmp_path, {}, ok=False)

@@ -19,7 +19,10 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProcess
     home = tmp_path_factory.mktemp("opening")
     database = create_database(home)
     with database.transaction() as session:
-        deliver(session, [joined(date(2020, 1, 1), each, source="import") for each in people(5)])
+        deliver(
+            session,
+            [joined(date(2020, 1, 1), member_id, source="import") for member_id in people(5)],
+        )
     database.close()
     running = fork_server.start(["training"], home, SHARED)
     yield running

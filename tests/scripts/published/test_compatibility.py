@@ -48,7 +48,9 @@ def without(name: str) -> Callable[[Schema], None]:
 
     def change(found: Schema) -> None:
         del found["properties"][name]
-        found["required"] = [each for each in found["required"] if each != name]
+        found["required"] = [
+            required_name for required_name in found["required"] if required_name != name
+        ]
 
     return change
 
@@ -58,7 +60,9 @@ def renamed(old: str, new: str) -> Callable[[Schema], None]:
 
     def change(found: Schema) -> None:
         found["properties"][new] = found["properties"].pop(old)
-        found["required"] = [new if each == old else each for each in found["required"]]
+        found["required"] = [
+            new if required_name == old else required_name for required_name in found["required"]
+        ]
 
     return change
 

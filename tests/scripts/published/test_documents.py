@@ -34,12 +34,14 @@ def test_asyncapi_lists_every_public_event_and_subscription() -> None:
     types = set(PUBLIC_EVENTS)
     assert set(document["channels"]) == set(document["components"]["messages"]) == types
     documented = {
-        (each["tags"][0]["name"], each["channel"]["$ref"].rsplit("/", 1)[1])
-        for each in document["operations"].values()
-        if each["action"] == "receive"
+        (operation["tags"][0]["name"], operation["channel"]["$ref"].rsplit("/", 1)[1])
+        for operation in document["operations"].values()
+        if operation["action"] == "receive"
     }
     assert documented == {
-        (each.service, each.event_type) for each in subscriptions() if each.event_type in types
+        (handler.service, handler.event_type)
+        for handler in subscriptions()
+        if handler.event_type in types
     }
     for reference in references(document):
         assert resolved(document, reference) is not None
@@ -63,10 +65,10 @@ def test_asyncapi_gives_every_model_a_name_of_its_own() -> None:
 def references(part: Any) -> list[str]:
     """Return every `$ref` in the document."""
     if isinstance(part, list):
-        return [each for item in part for each in references(item)]
+        return [reference for item in part for reference in references(item)]
     if isinstance(part, dict):
         own = [part["$ref"]] if "$ref" in part else []
-        return own + [each for item in part.values() for each in references(item)]
+        return own + [reference for item in part.values() for reference in references(item)]
     return []
 
 

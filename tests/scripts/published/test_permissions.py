@@ -12,7 +12,9 @@ def test_withdrawal_must_name_a_recorded_release(monkeypatch: pytest.MonkeyPatch
         monkeypatch.setattr(permissions, "own_users", lambda: [user])
 
     def list_refused(*releases: str) -> list[str]:
-        return [each.split(":")[0] for each in permissions.early_withdrawals(record, releases)]
+        return [
+            problem.split(":")[0] for problem in permissions.early_withdrawals(record, releases)
+        ]
 
     grant("^(queue|rpc)$", "^_(read)$")
     record = "\n".join(sorted(permissions.record_lines()))

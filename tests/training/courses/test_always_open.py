@@ -73,7 +73,7 @@ def test_always_open_course_can_be_completed_again_next_year(
     travel(monkeypatch, A_YEAR)
     assert record_completion(session, introduction, MEMBER, TODAY + A_YEAR)[1]
     events = [data for name, data in published(session) if name == "course_completed"]
-    assert [each["session_id"] for each in events] == [str(introduction.course_id)] * 2
+    assert [event["session_id"] for event in events] == [str(introduction.course_id)] * 2
 
 
 def test_unit_can_record_completions_only_for_own_members(
@@ -109,9 +109,10 @@ def test_always_open_course_is_listed_as_remote_session_without_a_day(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     upcoming = list_upcoming(session, tree, request_of(UnitPageQuery, {"unit": "1280"}), "1280")
-    assert [(each.id, each.starts_on, each.mode) for each in upcoming.items] == [
-        (introduction.id, None, "remote")
-    ]
+    assert [
+        (course_session.id, course_session.starts_on, course_session.mode)
+        for course_session in upcoming.items
+    ] == [(introduction.id, None, "remote")]
 
 
 def test_course_can_be_closed_and_reopened(session: Session, introduction: CourseSession) -> None:

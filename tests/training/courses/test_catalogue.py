@@ -31,7 +31,8 @@ def listed(session: Session, tree: Tree, unit: str, kind: str | None = None) -> 
     """The titles of the courses that are listed for a unit."""
     query = {"unit": unit, "kind": kind, "limit": 10, "cursor": None}
     return {
-        each.title for each in list_courses(session, tree, request_of(CoursesQuery, query)).items
+        listed_course.title
+        for listed_course in list_courses(session, tree, request_of(CoursesQuery, query)).items
     }
 
 

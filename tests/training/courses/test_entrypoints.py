@@ -23,7 +23,7 @@ Row = dict[str, Any]
 def _twelve_members(module_database: Database) -> None:
     """Store twelve members, one of whom has left."""
     with module_database.transaction() as session:
-        deliver(session, [joined(LONG_AGO, each) for each in people(12)])
+        deliver(session, [joined(LONG_AGO, member_id) for member_id in people(12)])
         deliver(session, [left(clock.today() - timedelta(days=9), GONE)])
 
 
@@ -59,14 +59,14 @@ def all_day_fields(**changes: Any) -> Row:
 
 
 def enrolment_body(*members: UUID) -> Row:
-    return {"member_ids": [str(each) for each in members]}
+    return {"member_ids": [str(member_id) for member_id in members]}
 
 
 def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
     first = post_course(client, unit="1280")
     last = post_course(client, first, kind="study_circle")
     listed = client.call("GET", "/courses?unit=1281&limit=500", unit="1281")[1]["items"]
-    courses = {each["id"]: each for each in listed}
+    courses = {course["id"]: course for course in listed}
     circle = client.call("PUT", f"/courses/{first}/required", {"required": [last]})
     assert courses[last]["required"] == [first]
     assert first not in courses
@@ -101,7 +101,7 @@ def test_invalid_session_returns_field_error(client: Client, changes: Row, field
     [
         {"member_ids": []},
         {"member_ids": [str(ANNA), str(ANNA)]},
-        {"member_ids": [str(UUID(int=each)) for each in range(1001)]},
+        {"member_ids": [str(UUID(int=number)) for number in range(1001)]},
         {"member_ids": "anna"},
         {},
     ],
@@ -118,8 +118,8 @@ def test_enrolment_routes_enforce_capacity(client: Client) -> None:
         client.call("POST", f"{path}/enrolments", enrolment_body(ANNA, BO)) for _ in range(2)
     )
     refused = [
-        client.call("POST", f"{path}/enrolments", enrolment_body(CIA, each))[1]["errors"]
-        for each in (GONE, uuid4())
+        client.call("POST", f"{path}/enrolments", enrolment_body(CIA, member_id))[1]["errors"]
+        for member_id in (GONE, uuid4())
     ]
     fewer = client.call("PATCH", path, {"capacity": 0})[0]
     withdrawn = client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {})
@@ -129,12 +129,12 @@ def test_enrolment_routes_enforce_capacity(client: Client) -> None:
     listed = client.call("GET", f"{path}/enrolments?state=enrolled")[1]["items"]
 
     assert (first[0], again) == (200, first)
-    assert [each["state"] for each in first[1]["items"]] == ["enrolled", "waiting"]
-    assert [list(each) for each in refused] == [["member_ids.1"]] * 2
+    assert [enrolment["state"] for enrolment in first[1]["items"]] == ["enrolled", "waiting"]
+    assert [list(errors) for errors in refused] == [["member_ids.1"]] * 2
     assert (fewer, less) == (422, 409)
     assert (withdrawn[0], withdrawn[1]["state"]) == (200, "withdrawn")
     assert (raised["capacity"], raised["version"]) == (3, 2)
-    assert [each["member_id"] for each in listed] == [str(BO), str(CIA)]
+    assert [enrolment["member_id"] for enrolment in listed] == [str(BO), str(CIA)]
 
 
 def test_enrolment_requires_completed_prerequisite(client: Client) -> None:
@@ -222,7 +222,7 @@ def test_sessions_are_listed_until_a_day(client: Client) -> None:
     day = SOON.astimezone(clock.TIME_ZONE).date()
     for last, is_listed in ((day, True), (day - timedelta(days=1), False)):
         listed = client.call("GET", f"/sessions?unit=skane&to={last}&limit=500")[1]["items"]
-        assert (course_session in [each["id"] for each in listed]) == is_listed
+        assert (course_session in [listed_session["id"] for listed_session in listed]) == is_listed
 
 
 def test_other_units_cannot_access_restricted_session(client: Client) -> None:
@@ -232,8 +232,8 @@ def test_other_units_cannot_access_restricted_session(client: Client) -> None:
         "items"
     ]
     later = client.call("GET", f"/sessions?unit=skane&from={day + timedelta(days=1)}&limit=500")[1]
-    assert course_session in [each["id"] for each in listed]
-    assert course_session not in [each["id"] for each in later["items"]]
+    assert course_session in [listed_session["id"] for listed_session in listed]
+    assert course_session not in [listed_session["id"] for listed_session in later["items"]]
     for path in (
         "/sessions?unit=1280",
         f"/sessions/{course_session}",
@@ -263,7 +263,7 @@ def test_always_open_course_works_end_to_end(client: Client) -> None:
         owed = client.call("GET", "/obligations?kind=digital_introduction&limit=500", unit="1280")[
             1
         ]
-        (one,) = [each for each in owed["items"] if each["member_id"] == str(CIA)]
+        (one,) = [obligation for obligation in owed["items"] if obligation["member_id"] == str(CIA)]
         return str(one["status"])
 
     assert client.call("POST", f"{path}/enrolments", enrolment_body(CIA), unit="1280")[0] == 200
@@ -276,7 +276,7 @@ def test_always_open_course_works_end_to_end(client: Client) -> None:
         {},
     ]
     batch = client.call("POST", "/completions/batch", {"items": items}, unit="1280")[1]
-    assert (created, [each["status"] for each in batch["results"]]) == (
+    assert (created, [result["status"] for result in batch["results"]]) == (
         201,
         ["exists", "rejected", "rejected"],
     )

@@ -27,8 +27,8 @@ def test_successor_gets_courses_and_unfinished_sessions(session: Session, tree: 
 
     hand_over_courses(session, UnitMergeData(code="1280", into="1281", merged_on=day))
 
-    assert {each.unit for each in (course, coming, running, unrecorded)} == {"1281"}
-    assert {each.unit for each in (recorded, cancelled)} == {"1280"}
+    assert {record.unit for record in (course, coming, running, unrecorded)} == {"1281"}
+    assert {course_session.unit for course_session in (recorded, cancelled)} == {"1280"}
 
 
 def test_obligation_of_earlier_year_counts_in_old_unit(session: Session) -> None:
@@ -49,5 +49,5 @@ def test_removed_obligation_is_neither_listed_nor_counted(
     listed = queries.list_obligations(session, tree, ObligationsQuery(unit="SE")).items
     summary = queries.summarise(session, tree, SummaryQuery(unit="SE"))
 
-    assert [each.kind for each in listed] == [EDUCATION]
+    assert [obligation.kind for obligation in listed] == [EDUCATION]
     assert summary.open + summary.overdue == 1

@@ -38,7 +38,7 @@ def unbooked_session(
     session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> CourseSession:
     monkeypatch.setattr(clock, "now", lambda: NOW)
-    joins = [joined(date(2026, 1, 31), each) for each in (MEMBER, OTHER, GONE)]
+    joins = [joined(date(2026, 1, 31), member_id) for member_id in (MEMBER, OTHER, GONE)]
     deliver(session, [*joins, joined(date(2026, 1, 31), ELSEWHERE, unit="0180")])
     deliver(session, [left(date(2026, 2, 1), GONE)])
     return plan_day(session, tree, course(session, tree), STARTS)
@@ -64,7 +64,10 @@ def test_batch_returns_one_result_per_completion(
     ]
     outcomes = complete_courses(session, lambda unit: unit == "1280", requests)
 
-    assert [sorted(each.problem.errors) if each.problem else each.status for each in outcomes] == [
+    assert [
+        sorted(outcome.problem.errors) if outcome.problem else outcome.status
+        for outcome in outcomes
+    ] == [
         "created",
         ["session_id"],
         ["member_id"],
@@ -98,7 +101,9 @@ def test_completion_without_enrolment_still_requires_prerequisites(
         request = request_of(SessionCompletionRequest, values)
         return complete_courses(session, lambda _: True, [request])[0].status
 
-    assert [complete(each.id) for each in (advanced, unbooked_session, advanced)] == [
+    assert [
+        complete(course_session.id) for course_session in (advanced, unbooked_session, advanced)
+    ] == [
         "rejected",
         "created",
         "created",
@@ -128,5 +133,5 @@ def test_each_completion_in_batch_sees_the_earlier_ones(
 
     outcomes = complete_courses(session, lambda _: True, requests)
 
-    results = [each.problem.code if each.problem else each.status for each in outcomes]
+    results = [outcome.problem.code if outcome.problem else outcome.status for outcome in outcomes]
     assert results == [expected for *_, expected in cases]

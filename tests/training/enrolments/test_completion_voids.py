@@ -31,14 +31,14 @@ STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
 
 @pytest.fixture
 def attended_session(session: Session, tree: Tree) -> CourseSession:
-    deliver(session, [joined(date(2026, 1, 31), each) for each in (MEMBER, OTHER)])
+    deliver(session, [joined(date(2026, 1, 31), member_id) for member_id in (MEMBER, OTHER)])
     course_session = plan_day(session, tree, course(session, tree), STARTS)
     enrol(session, course_session, MEMBER, OTHER)
     return course_session
 
 
 def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
-    void_completion(session, lambda each: each == unit, completion_id)
+    void_completion(session, lambda unit_code: unit_code == unit, completion_id)
 
 
 def test_voiding_completion_reopens_obligation(

@@ -135,7 +135,9 @@ def test_obligation_shows_unit_where_course_was_completed(
     described = describe_obligations(
         session, session.scalars(select(Obligation).order_by(*DUE_ORDER)).all()
     )
-    assert {(each.kind, each.unit, each.completed_in) for each in described} == {
+    assert {
+        (obligation.kind, obligation.unit, obligation.completed_in) for obligation in described
+    } == {
         (INTRODUCTION, "0180", None),
         (EDUCATION, "0180", "1280"),
     }
@@ -242,4 +244,7 @@ def test_completion_reads_each_table_about_the_member_once(
         record_completion(session, booked_session, MEMBER, ENDS)
 
     for table in ("membership_start", "membership_end", "training_transfer", "offer", "completion"):
-        assert sum(bool(re.search(f"(FROM|JOIN) {table} ", each)) for each in statements) == 1
+        assert (
+            sum(bool(re.search(f"(FROM|JOIN) {table} ", statement)) for statement in statements)
+            == 1
+        )

@@ -33,7 +33,7 @@ def two_seats(session: Session, tree: Tree, basic_course: Course) -> CourseSessi
 
 
 def published(session: Session, name: str, field: str) -> list[Any]:
-    return [data[field] for each, data in make.published(session) if each == name]
+    return [data[field] for event_name, data in make.published(session) if event_name == name]
 
 
 def change(session: Session, course_session: CourseSession, **changes: Any) -> None:
@@ -47,7 +47,7 @@ def test_new_enrolments_are_published_but_replays_are_not(
     enrol(session, two_seats, ANNA, BO, CILLA)
     withdraw_enrolment(session, two_seats, ANNA)
     enrol(session, two_seats, ANNA, BO, CILLA)
-    members = [str(each) for each in (ANNA, BO, CILLA, ANNA)]
+    members = [str(member_id) for member_id in (ANNA, BO, CILLA, ANNA)]
     assert published(session, "enrolment_recorded", "member_id") == members
     assert published(session, "enrolment_recorded", "waiting") == [False, False, True, True]
 

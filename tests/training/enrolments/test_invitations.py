@@ -49,8 +49,8 @@ def test_day_lists_planned_sessions_with_participants(session: Session, tree: Tr
     join(session, ANNA)
     basic = course(session, tree, always_open=True)
     planned, cancelled, _empty = (plan(session, tree, basic) for _ in range(3))
-    for each in (planned, cancelled, session.get_one(CourseSession, basic.id)):
-        enrol(session, each, ANNA)
+    for course_session in (planned, cancelled, session.get_one(CourseSession, basic.id)):
+        enrol(session, course_session, ANNA)
     cancel_session(session, cancelled, "weather")
     assert invitations.ids_with_participants(session, planned.starts_on) == [planned.id]
     assert invitations.ids_with_participants(session, NOW.date()) == []
@@ -70,7 +70,7 @@ def test_upcoming_sessions_are_own_or_open_in_district(session: Session, tree: T
 
     def offered(caller_unit: str) -> set[UUID]:
         page = invitations.list_upcoming(session, tree, UnitPageQuery(unit="1280"), caller_unit)
-        return {each.id for each in page.items}
+        return {course_session.id for course_session in page.items}
 
     assert offered("1280") == {digital.id, own.id, neighbours.id}
     assert offered("skane") - offered("1280") == {districts.id}

@@ -29,7 +29,10 @@ HELD_ON = date(2023, 5, 20)
 
 def test_member_courses_list_each_seat_or_completion_once(session: Session, tree: Tree) -> None:
     def states() -> list[tuple[str, str]]:
-        return [(each.title, each.state) for each in list_member_courses(session, ANNA)]
+        return [
+            (member_course.title, member_course.state)
+            for member_course in list_member_courses(session, ANNA)
+        ]
 
     join(session, ANNA, BO)
     past = plan_day(session, tree, course(session, tree, title="Förr"), HELD_ON)
@@ -48,4 +51,6 @@ def test_merged_id_lists_the_survivors_courses(session: Session, tree: Tree) -> 
     join(session, ANNA, BO)
     enrol(session, plan(session, tree, course(session, tree)), ANNA)
     deliver(session, [merged(ANNA, BO)])
-    assert [each.state for each in list_member_courses(session, ANNA)] == ["enrolled"]
+    assert [member_course.state for member_course in list_member_courses(session, ANNA)] == [
+        "enrolled"
+    ]

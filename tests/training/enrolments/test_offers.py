@@ -41,7 +41,9 @@ def one_seat_session(
 ) -> CourseSession:
     """A session of the member education course, with one seat."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
-    deliver(session, [joined(TODAY - timedelta(days=10), each) for each in (MEMBER, OTHER)])
+    deliver(
+        session, [joined(TODAY - timedelta(days=10), member_id) for member_id in (MEMBER, OTHER)]
+    )
     return plan(session, tree, course(session, tree), capacity=1)
 
 
@@ -78,7 +80,7 @@ def test_enrolling_in_past_session_creates_no_training_offer(
 @pytest.mark.usefixtures("one_seat_session")
 def test_bulk_enrolment_does_not_block_other_requests(session: Session, tree: Tree) -> None:
     members = people(202)
-    deliver(session, [joined(TODAY - timedelta(days=10), each) for each in members])
+    deliver(session, [joined(TODAY - timedelta(days=10), member_id) for member_id in members])
     planned = plan(session, tree, course(session, tree), capacity=201)
     with count_switches() as switches:
         assert enrol(session, planned, *members) == [*["enrolled"] * 201, "waiting"]

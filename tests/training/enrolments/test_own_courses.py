@@ -42,7 +42,10 @@ def _members(session: Session) -> None:
 
 
 def shown(session: Session, tree: Tree, member_id: UUID) -> dict[UUID, OwnSession]:
-    return {each.id: each for each in list_own_courses(session, tree, member_id, "1280").sessions}
+    return {
+        course_session.id: course_session
+        for course_session in list_own_courses(session, tree, member_id, "1280").sessions
+    }
 
 
 def test_link_is_shown_only_with_a_seat(session: Session, tree: Tree, basic_course: Course) -> None:
@@ -97,9 +100,9 @@ def test_member_cannot_enrol_late_or_unprepared(
     past = plan_day(session, tree, basic_course, HELD_ON)
     advanced = plan(session, tree, course(session, tree, basic_course.id))
     assert shown(session, tree, ANNA)[advanced.id].required == ["Grundkurs"]
-    for each in (past, advanced):
+    for course_session in (past, advanced):
         with pytest.raises(Conflict):
-            enrol_self(session, tree, ANNA, each.id)
+            enrol_self(session, tree, ANNA, course_session.id)
 
 
 def test_former_member_is_refused(session: Session, tree: Tree, basic_course: Course) -> None:

@@ -225,8 +225,10 @@ def test_batch_rejects_only_the_completion_whose_id_is_taken_meanwhile(
         tree = units.load_tree(session)
         first, second = (plan_day(session, tree, course(session, tree), day) for _ in range(2))
     requests = [
-        SessionCompletionRequest(id=each, session_id=second.id, member_id=member, completed_on=day)
-        for each, member in [(None, CIA), (key, BO), (None, BO)]
+        SessionCompletionRequest(
+            id=completion_id, session_id=second.id, member_id=member, completed_on=day
+        )
+        for completion_id, member in [(None, CIA), (key, BO), (None, BO)]
     ]
 
     later = run_overlapping(
@@ -235,7 +237,7 @@ def test_batch_rejects_only_the_completion_whose_id_is_taken_meanwhile(
         lambda session: complete_courses(session, lambda _: True, requests),
     )
 
-    assert [each.status for each in later.result()] == ["created", "rejected", "created"]
+    assert [outcome.status for outcome in later.result()] == ["created", "rejected", "created"]
     with race_database.read_only() as session:
         names = session.scalars(text("SELECT name FROM outbox")).all()
     assert names.count("course_completed") == names.count("completion_changed") == 3

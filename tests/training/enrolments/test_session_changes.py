@@ -39,7 +39,7 @@ JOINED = date(2026, 1, 10)
 
 @pytest.fixture
 def members(session: Session, fixed_now: None) -> None:
-    deliver(session, [make.joined(JOINED, each) for each in (ANNA, BO, CIA)])
+    deliver(session, [make.joined(JOINED, member_id) for member_id in (ANNA, BO, CIA)])
     deliver(session, [make.joined(JOINED, GUEST, unit="0180")])
 
 
@@ -95,12 +95,12 @@ def test_completion_frees_the_seats_of_that_course_and_year(
 ) -> None:
     next_year = plan_day(session, tree, basic_course, COMING + timedelta(days=365))
     other_course = plan_day(session, tree, make.course(session, tree), COMING)
-    for each in (coming, next_year, other_course):
-        enrol(session, each, ANNA, BO)
+    for course_session in (coming, next_year, other_course):
+        enrol(session, course_session, ANNA, BO)
     make.record_completion(session, past, ANNA, PAST)
     assert enrolment_states(session, coming) == {ANNA: "withdrawn", BO: "enrolled"}
-    for each in (next_year, other_course):
-        assert enrolment_states(session, each)[ANNA] == "enrolled"
+    for course_session in (next_year, other_course):
+        assert enrolment_states(session, course_session)[ANNA] == "enrolled"
 
 
 def test_member_who_completed_the_course_is_passed_over_until_that_is_voided(
@@ -133,11 +133,11 @@ def test_organiser_records_completions_of_waiting_and_withdrawn_members(
     enrol(session, past, ANNA, BO, GUEST)
     withdraw_enrolment(session, past, BO)
     requests = [
-        SessionCompletionRequest(session_id=past.id, member_id=each, completed_on=PAST)
-        for each in (BO, GUEST)
+        SessionCompletionRequest(session_id=past.id, member_id=member_id, completed_on=PAST)
+        for member_id in (BO, GUEST)
     ]
     outcomes = complete_courses(session, lambda unit: unit == "1280", requests)
-    assert [each.status for each in outcomes] == ["created", "created"]
+    assert [outcome.status for outcome in outcomes] == ["created", "created"]
 
 
 def test_cancellation_withdraws_every_kind_of_offer(
@@ -147,11 +147,11 @@ def test_cancellation_withdraws_every_kind_of_offer(
     request = OfferRequest(member_id=BO, session_id=coming.id, offered_on=TODAY)
     record_offer(session, lambda _: True, request)
     mail_offer(session, coming.id, CIA)
-    assert {status(session, each) for each in (ANNA, BO, CIA)} == {"met"}
+    assert {status(session, member_id) for member_id in (ANNA, BO, CIA)} == {"met"}
 
     cancel_session(session, coming, "too_few")
     mail_offer(session, coming.id, GUEST)
-    assert {status(session, each) for each in (ANNA, BO, CIA, GUEST)} == {"open"}
+    assert {status(session, member_id) for member_id in (ANNA, BO, CIA, GUEST)} == {"open"}
 
 
 def test_seat_in_another_session_still_counts_after_a_cancellation(

@@ -64,7 +64,7 @@ def test_enrolments_are_numbered_from_one_across_requests(
 ) -> None:
     first = create_enrolments(session, two_seat_session, [BO, ANNA])
     second = create_enrolments(session, two_seat_session, [CIA])
-    assert [each.number for each in first + second] == [1, 2, 3]
+    assert [enrolment.number for enrolment in first + second] == [1, 2, 3]
 
 
 def test_repeated_enrolment_is_idempotent(
@@ -280,8 +280,8 @@ def test_enrolments_are_listed_in_enrolment_order(
     waiting = list_enrolments(
         session, two_seat_session, request_of(EnrolmentsQuery, {**query, "state": "waiting"})
     )
-    assert [each.member_id for each in (*first.items, *rest.items)] == [CIA, ANNA, BO]
-    assert [each.member_id for each in waiting.items] == [BO]
+    assert [enrolment.member_id for enrolment in (*first.items, *rest.items)] == [CIA, ANNA, BO]
+    assert [enrolment.member_id for enrolment in waiting.items] == [BO]
 
 
 def test_merged_member_takes_one_seat_despite_two_ids(

@@ -64,7 +64,7 @@ def test_delayed_transfer_event_does_not_affect_newer_membership(session: Sessio
     deliver(session, [transferred(date(2026, 2, 5), "0180")])
 
     obligations = lock_obligations(session, [MEMBER])[MEMBER]
-    assert [(each.unit, each.status) for each in obligations] == [
+    assert [(obligation.unit, obligation.status) for obligation in obligations] == [
         ("0180", "cancelled"),
         ("0180", "cancelled"),
         ("1281", "open"),

@@ -79,7 +79,7 @@ def test_correcting_registration_updates_obligations(session: Session) -> None:
     earlier = JOINED - timedelta(days=10)
     deliver(session, [revised(joined(earlier, unit="1281"), 2)])
     rows = session.query(Obligation).filter_by(kind=EDUCATION).all()
-    assert {(each.opened_on, each.status) for each in rows} == {
+    assert {(obligation.opened_on, obligation.status) for obligation in rows} == {
         (JOINED, "cancelled"),
         (earlier, "met"),
     }

@@ -80,7 +80,9 @@ def test_obligations_are_cancelled_if_merge_arrives_before_registration(session:
     deliver(session, [joined(JOINED), joined(date(2026, 5, 1), previous_left_on=JOINED)])
 
     obligations = lock_obligations(session, [MEMBER])[MEMBER]
-    assert [(each.status, each.version) for each in obligations] == [("cancelled", 2)] * 4
+    assert [(obligation.status, obligation.version) for obligation in obligations] == [
+        ("cancelled", 2)
+    ] * 4
 
 
 def test_repeated_merge_publishes_no_more_events(session: Session) -> None:

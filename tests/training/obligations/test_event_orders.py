@@ -70,9 +70,9 @@ def histories(
 def statuses_by_join(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
     """Return the statuses of the stored obligations, grouped by membership period."""
     by_join: dict[tuple[UUID, date, date | None], set[str]] = {}
-    for each in session.scalars(select(Obligation)):
-        key = (each.member_id, each.opened_on, each.previous_left_on)
-        by_join.setdefault(key, set()).add(each.status)
+    for obligation in session.scalars(select(Obligation)):
+        key = (obligation.member_id, obligation.opened_on, obligation.previous_left_on)
+        by_join.setdefault(key, set()).add(obligation.status)
     return by_join
 
 
@@ -105,8 +105,8 @@ def check_events(session: Session) -> None:
     for name, payload in published(session):
         events_by_id.setdefault(payload["obligation_id"], []).append((name, payload["version"]))
     expected = [("obligation_opened", 1), ("obligation_cancelled", 2)]
-    for each in session.scalars(select(Obligation)):
-        assert events_by_id.pop(str(each.id)) == expected[: each.version]
+    for obligation in session.scalars(select(Obligation)):
+        assert events_by_id.pop(str(obligation.id)) == expected[: obligation.version]
     assert not events_by_id
 
 
@@ -184,7 +184,7 @@ def final_state(
         session.flush()
         for batch in batches:
             deliver(session, batch)
-        rows = {each.id: each for each in session.scalars(select(Obligation))}
+        rows = {obligation.id: obligation for obligation in session.scalars(select(Obligation))}
         newest: dict[str, dict[str, object]] = {}
         for _, payload in published(session):
             known = newest.setdefault(payload["obligation_id"], payload)

@@ -54,7 +54,9 @@ def test_introduction_obligation_is_due_one_month_after_being_opened(
 
 
 def test_introductions_are_opened_in_batches(session: Session, tree: Tree) -> None:
-    deliver(session, [joined(LONG_AGO, each, source="import") for each in (MEMBER, OTHER)])
+    deliver(
+        session, [joined(LONG_AGO, member_id, source="import") for member_id in (MEMBER, OTHER)]
+    )
 
     assert [opened(session, tree, limit=1) for _ in range(3)] == [1, 1, 0]
 

@@ -68,22 +68,22 @@ def test_obligations_are_cancelled_if_joining_races_with_leaving(
 
 def test_concurrent_overdue_jobs_do_not_block_each_other(postgresql: Database) -> None:
     members = [uuid4(), uuid4()]
-    handle(postgresql, [joined(date(1950, 1, 1), each) for each in members])
+    handle(postgresql, [joined(date(1950, 1, 1), member_id) for member_id in members])
     today = date(1950, 3, 1)
     with postgresql.transaction() as first_session, postgresql.transaction() as another:
         assert mark_overdue(first_session, today, limit=1) == 1
         assert mark_overdue(another, today, limit=1) == 1
     with postgresql.transaction() as session:
         assert mark_overdue(session, today, 500) == 0
-        assert [obligation_statuses(session, each)[INTRODUCTION] for each in members] == [
+        assert [obligation_statuses(session, member_id)[INTRODUCTION] for member_id in members] == [
             "overdue"
         ] * 2
-        for each in members:
+        for member_id in members:
             events = published(session, INTRODUCTION)
             ((name, payload),) = [
-                event for event in events[-2:] if event[1]["member_id"] == str(each)
+                event for event in events[-2:] if event[1]["member_id"] == str(member_id)
             ]
-            overdue = get_obligation(session, INTRODUCTION, each).event(ObligationOverdue)
+            overdue = get_obligation(session, INTRODUCTION, member_id).event(ObligationOverdue)
             assert name == "obligation_overdue"
             assert payload == json.plain(overdue.data())
 

@@ -48,7 +48,7 @@ def test_list_is_sorted_by_deadline_across_pages(session: Session, tree: Tree) -
         page = list_obligations(
             session, tree, request_of(ObligationsQuery, {**QUERY, "limit": 1, "cursor": cursor})
         )
-        due_days += [each.due_on for each in page.items]
+        due_days += [obligation.due_on for obligation in page.items]
         cursor = page.next
     assert cursor is None
     assert due_days == [
@@ -66,7 +66,7 @@ def test_obligations_can_be_filtered_by_unit_kind_and_status(session: Session, t
 
     def members(**change: Any) -> set[UUID]:
         page = list_obligations(session, tree, request_of(ObligationsQuery, {**QUERY, **change}))
-        return {each.member_id for each in page.items}
+        return {obligation.member_id for obligation in page.items}
 
     assert members() == {MEMBER, OTHER}
     assert members(unit="skane") == {MEMBER}

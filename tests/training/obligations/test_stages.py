@@ -34,7 +34,7 @@ def test_member_moves_from_owed_to_offered_to_took_part(
 ) -> None:
     def listed(stage: str) -> set[UUID]:
         query = ObligationsQuery(unit="1280", kind=EDUCATION, stage=stage)
-        return {each.member_id for each in list_obligations(session, tree, query).items}
+        return {obligation.member_id for obligation in list_obligations(session, tree, query).items}
 
     def counts() -> tuple[int, int]:
         summary = summarise(session, tree, ObligationsQuery(unit="SE", kind=EDUCATION))

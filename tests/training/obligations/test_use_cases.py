@@ -97,9 +97,9 @@ def test_delayed_departure_event_does_not_affect_newer_membership(session: Sessi
     deliver(session, [joined(date(2026, 3, 1), previous_left_on=date(2026, 2, 2))])
     deliver(session, [left(date(2026, 2, 2)), joined(JOINED)])
     result = {
-        each.opened_on: each.status
-        for each in lock_obligations(session, [MEMBER])[MEMBER]
-        if each.kind == EDUCATION
+        obligation.opened_on: obligation.status
+        for obligation in lock_obligations(session, [MEMBER])[MEMBER]
+        if obligation.kind == EDUCATION
     }
     assert result == {JOINED: "cancelled", date(2026, 3, 1): "open"}
 
@@ -109,7 +109,7 @@ def test_rejoining_on_same_day_opens_new_obligations(session: Session) -> None:
     again = joined(day, previous_left_on=day)
     deliver(session, [again, left(day), joined(day)])
     result = lock_obligations(session, [MEMBER])[MEMBER]
-    assert sorted((each.kind, each.status) for each in result) == [
+    assert sorted((obligation.kind, obligation.status) for obligation in result) == [
         (INTRODUCTION, "cancelled"),
         (INTRODUCTION, "open"),
         (EDUCATION, "cancelled"),
@@ -144,7 +144,7 @@ def test_oldest_deadline_is_marked_overdue_first(session: Session) -> None:
     days = [date(2026, 1, 10), date(2025, 12, 10)]
     deliver(session, [joined(day, member) for day, member in zip(days, members, strict=True)])
     assert mark_overdue(session, date(2026, 3, 1), limit=1) == 1
-    assert [obligation_statuses(session, each)[INTRODUCTION] for each in members] == [
+    assert [obligation_statuses(session, member_id)[INTRODUCTION] for member_id in members] == [
         "open",
         "overdue",
     ]

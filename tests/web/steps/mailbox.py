@@ -11,7 +11,7 @@ from tests.support.secret_mail import texts_sent_to
 
 
 def wait_for_mail(system: System, address: str, words: str) -> None:
-    eventually(lambda: any(words in each for each in texts_sent_to(system, address)), words)
+    eventually(lambda: any(words in text for text in texts_sent_to(system, address)), words)
 
 
 def mailed_path(system: System, address: str, start: str) -> str:
@@ -23,5 +23,5 @@ def mailed_path(system: System, address: str, start: str) -> str:
 
 def recipients(system: System, subject: str) -> list[str]:
     mailbox = Maildir(Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox")
-    messages = (message_from_bytes(each.as_bytes(), policy=policy.default) for each in mailbox)
-    return sorted(each["To"] for each in messages if subject in each["Subject"])
+    messages = (message_from_bytes(mail.as_bytes(), policy=policy.default) for mail in mailbox)
+    return sorted(message["To"] for message in messages if subject in message["Subject"])

@@ -165,7 +165,7 @@ async function confirmCounted() {
  * @type {(trace: Published, lag: Metrics["Lag"], askedAt: number) => boolean}
  */
 function isHandled({ lane, event, publishedAt }, lag, askedAt) {
-  const source = lag.sources.find((each) => each.source === lane.service);
+  const source = lag.sources.find((sourceLag) => sourceLag.source === lane.service);
   if (lag.dead_letters || !source?.position || source.position < event.position) return false;
   return (source.behind_seconds ?? Infinity) * 1000 <= askedAt - publishedAt;
 }

@@ -62,11 +62,11 @@ function row(unit, year, commitment) {
 
 /** @type {(unit: string, year: number) => Promise<Commitment[]>} */
 const readOwn = async (unit, year) =>
-  (await get("/membership/commitments", { query: { unit, year } })).items.filter((each) => each.own);
+  (await get("/membership/commitments", { query: { unit, year } })).items.filter((commitment) => commitment.own);
 
 /** @param {Commitment[]} all */
 function progress(all) {
-  const done = all.filter((each) => each.fulfilled_on).length;
+  const done = all.filter((commitment) => commitment.fulfilled_on).length;
   return html`<p>${t("plan.progress", { done, count: all.length })}</p>${bar(done / all.length)}`;
 }
 
@@ -83,10 +83,10 @@ export default function commitments({ session, unit: { code: unit }, query }) {
   const asked = Number(query.get("year"));
   const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= LAST_YEAR ? asked : thisYear();
   const own = load(() => readOwn(unit, year));
-  const years = [year + 1, year, year - 1].map((each) => ({
-    label: String(each),
-    address: addressWith({ year: each === thisYear() ? null : each }),
-    isCurrent: each === year,
+  const years = [year + 1, year, year - 1].map((listedYear) => ({
+    label: String(listedYear),
+    address: addressWith({ year: listedYear === thisYear() ? null : listedYear }),
+    isCurrent: listedYear === year,
   }));
   const back = session.scopes.includes("membership:appoint")
     ? { label: t("place.board"), address: addressOf("/roles") }
@@ -97,13 +97,13 @@ export default function commitments({ session, unit: { code: unit }, query }) {
    * @param {Commitment[]} list
    */
   const group = (title, list) =>
-    list.length ? html`<h2>${title}</h2>${rows(list.map((each) => row(unit, year, each)))}` : null;
+    list.length ? html`<h2>${title}</h2>${rows(list.map((commitment) => row(unit, year, commitment)))}` : null;
 
   /** @param {Commitment[]} all */
   function view(all) {
     if (!all.length) return empty(t("plan.no_commitments"));
-    const done = all.filter((each) => each.fulfilled_on);
-    const left = all.filter((each) => !each.fulfilled_on);
+    const done = all.filter((commitment) => commitment.fulfilled_on);
+    const left = all.filter((commitment) => !commitment.fulfilled_on);
     return html`${progress(all)} ${group(t("plan.left"), left)} ${group(t("plan.done"), done)}`;
   }
 

@@ -17,4 +17,4 @@ export async function hasTasks(unit) {
 
 /** @param {Unit} unit */
 export const hasUnits = async (unit) =>
-  (await getAll("/membership/units", { query: { parent: unit.code } })).some((each) => each.open);
+  (await getAll("/membership/units", { query: { parent: unit.code } })).some((childUnit) => childUnit.open);

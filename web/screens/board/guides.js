@@ -72,7 +72,7 @@ function guidePage({ session }, guide) {
  * @param {Guide[]} guides
  */
 function guideLists({ session }, guides) {
-  const isOwn = (/** @type {Guide} */ guide) => session.roles.some((each) => each.role === guide.word);
+  const isOwn = (/** @type {Guide} */ guide) => session.roles.some((role) => role.role === guide.word);
   const sorted = [...guides].sort(
     (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareTexts(titleOf(a), titleOf(b)),
   );

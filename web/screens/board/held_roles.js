@@ -99,7 +99,10 @@ export function evaluate(heldRole) {
   const { id, grade, experience } = heldRole;
   /** @param {Membership["RoleEvaluationRequest"]} body */
   const save = (body) => put("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
-  const grades = GRADES.map((each) => ({ value: String(each), label: t(`activities.grade.${each}`) }));
+  const grades = GRADES.map((gradeOption) => ({
+    value: String(gradeOption),
+    label: t(`activities.grade.${gradeOption}`),
+  }));
   const text = { isOptional: true, maxLength: 1000, hint: t("tasks.experience_hint"), invalid: t("tasks.no_contact") };
   return openForm({
     title: t("tasks.evaluate_title", { title: titleOf(heldRole) }),

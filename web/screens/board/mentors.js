@@ -46,9 +46,12 @@ const mentorButtons = (mentor) => [
 /** @param {Place} unit */
 const mentorList = (unit) =>
   pagedList("mentors", (paging) => get("/membership/mentors", { query: { unit: unit.code, ...paging }, purpose }), [
-    { label: t("role.mentor"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
+    {
+      label: t("role.mentor"),
+      cell: (mentor) => withUnit(personLink(mentor.member_id, mentor.name), mentor.unit, unit),
+    },
     { label: t("tasks.list.mentorships"), cell: menteesCell },
-    { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
+    { label: t("tasks.since"), cell: (mentor) => dayCell(mentor.started_on) },
     { cell: mentorButtons },
   ]);
 
@@ -56,13 +59,16 @@ const mentorList = (unit) =>
 const menteeColumns = (unit) => [
   {
     label: t("mentors.mentee"),
-    cell: (each) => withUnit(personLink(each.mentee_id, each.mentee_name), each.unit, unit),
+    cell: (mentorship) => withUnit(personLink(mentorship.mentee_id, mentorship.mentee_name), mentorship.unit, unit),
   },
-  { label: t("role.mentor"), cell: (each) => personLink(each.mentor_id, each.mentor_name) },
-  { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
+  { label: t("role.mentor"), cell: (mentorship) => personLink(mentorship.mentor_id, mentorship.mentor_name) },
+  { label: t("tasks.since"), cell: (mentorship) => dayCell(mentorship.started_on) },
   {
-    cell: (each) =>
-      moreMenu([button(t("roles.end"), () => askToEnd(each), { isDestructive: true })], shown(each.mentee_name)),
+    cell: (mentorship) =>
+      moreMenu(
+        [button(t("roles.end"), () => askToEnd(mentorship), { isDestructive: true })],
+        shown(mentorship.mentee_name),
+      ),
   },
 ];
 

@@ -141,7 +141,7 @@ function addSeat(rows) {
     choice = value;
     redraw();
   };
-  const chosenSphere = () => SPHERES.find((each) => each === choice) ?? null;
+  const chosenSphere = () => SPHERES.find((sphere) => sphere === choice) ?? null;
   const look = { maxLength: 80, hint: t("board.title_hint") };
   return openForm({
     title: t("board.add"),

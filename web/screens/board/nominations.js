@@ -94,11 +94,11 @@ const nameOf = (mandate) => ("started_on" in mandate ? mandate.contact?.name : m
 
 /** @type {(unit: Place, canEnd: boolean) => Column<Mandate>[]} */
 const mandateColumns = (unit, canEnd) => [
-  { label: t("roles.who"), cell: (each) => personLink(each.member_id, nameOf(each)) },
-  { label: t("roles.role"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
+  { label: t("roles.who"), cell: (mandate) => personLink(mandate.member_id, nameOf(mandate)) },
+  { label: t("roles.role"), cell: (mandate) => withUnit(titleOf(mandate), mandate.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
-  { label: t("nominations.until"), cell: (each) => dayCell(each.mandate_until) },
-  { cell: (each) => canEnd && each.title && endMenu(each, nameOf(each)) },
+  { label: t("nominations.until"), cell: (mandate) => dayCell(mandate.mandate_until) },
+  { cell: (mandate) => canEnd && mandate.title && endMenu(mandate, nameOf(mandate)) },
 ];
 
 /** @type {(unit: Place, canEnd: boolean) => ListView} */
@@ -143,12 +143,12 @@ function candidates(unit, competence, summary, canChange) {
       : countLink(count, addressWith({ competence: word }), `${label} (${count})`);
   return (total) => {
     const groups = summary.value?.candidates ?? [];
-    const links = groups.map((each) =>
-      link(each.competence, `${labelsOf([each.competence], words.value)}`, each.members),
+    const links = groups.map((group) =>
+      link(group.competence, `${labelsOf([group.competence], words.value)}`, group.members),
     );
     const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
       ${total === undefined ? nothing : link(null, t("nominations.all"), total)}${links}</nav>`;
-    const count = competence ? groups.find((each) => each.competence === competence)?.members : total;
+    const count = competence ? groups.find((group) => group.competence === competence)?.members : total;
     return html`${groups.length || competence ? bar : nothing}${list(count)}`;
   };
 }
@@ -171,7 +171,7 @@ async function recordElection(unit) {
       <p class="soft">${t("nominations.no_rights")}</p>`,
     explain: ({ code }) => (code === "role_taken" ? t("nominations.refused.taken") : undefined),
     save: (values) => {
-      const sphere = SPHERES.find((each) => each === values.text("sphere")) ?? "party";
+      const sphere = SPHERES.find((knownSphere) => knownSphere === values.text("sphere")) ?? "party";
       const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };
       return start({ ...seat, title: values.text("title"), sphere, ...days }, name);
     },

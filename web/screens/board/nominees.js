@@ -59,22 +59,22 @@ const nameCell = ({ name, nominee_id, contact }) =>
   nominee_id && contact ? personLink(nominee_id, contact.name) : name;
 
 /** @param {Nomination} each */
-const roleCell = (each) => html`${each.role}
-  ${each.reason ? html`<small class="detail anywhere">${each.reason}</small>` : nothing}`;
+const roleCell = (nomination) => html`${nomination.role}
+  ${nomination.reason ? html`<small class="detail anywhere">${nomination.reason}</small>` : nothing}`;
 
 /** @param {Nomination} each */
-const nominatorCell = (each) =>
-  html`${shown(each.nominator_name)}<small class="detail">${formatDay(each.made_on)}</small>`;
+const nominatorCell = (nomination) =>
+  html`${shown(nomination.nominator_name)}<small class="detail">${formatDay(nomination.made_on)}</small>`;
 
 /** @param {Context} context */
 export function nominees({ session, unit }) {
   /** @param {Nomination} each */
-  function contactOrMatch(each) {
-    if (each.nominee_id)
-      return each.contact ? contactCell(each) : html`<span class="soft">${t("nominees.gone")}</span>`;
-    const isOwn = each.nominator_id === session.subject && !session.scopes.includes("membership:contacts");
+  function contactOrMatch(nomination) {
+    if (nomination.nominee_id)
+      return nomination.contact ? contactCell(nomination) : html`<span class="soft">${t("nominees.gone")}</span>`;
+    const isOwn = nomination.nominator_id === session.subject && !session.scopes.includes("membership:contacts");
     if (isOwn) return html`<span class="soft">${t("nominees.own")}</span>`;
-    return button(t("nominees.match"), () => match(each, unit.code), { about: each.name });
+    return button(t("nominees.match"), () => match(nomination, unit.code), { about: nomination.name });
   }
   return pagedList(
     "nominees",
@@ -85,8 +85,11 @@ export function nominees({ session, unit }) {
       { label: t("nominees.by"), cell: nominatorCell },
       { label: t("nominees.contact"), cell: contactOrMatch },
       {
-        cell: (each) =>
-          moreMenu([button(t("nominees.discard"), () => discard(each), { isDestructive: true })], each.name),
+        cell: (nomination) =>
+          moreMenu(
+            [button(t("nominees.discard"), () => discard(nomination), { isDestructive: true })],
+            nomination.name,
+          ),
       },
     ],
   );

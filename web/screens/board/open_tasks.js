@@ -106,10 +106,14 @@ const assign = ({ id, unit, title }, member_id, name) =>
  */
 async function readSuggestions({ unit, member_ids }) {
   const { items } = await get("/membership/willing-members", { query: { unit, tasks: true, limit: 50 }, purpose });
-  const suits = (/** @type {Willing} */ each) => member_ids.includes(each.member_id);
+  const suits = (/** @type {Willing} */ member) => member_ids.includes(member.member_id);
   return items
     .sort((a, b) => Number(suits(b)) - Number(suits(a)))
-    .map((each) => ({ id: each.member_id, name: each.name, about: t(suits(each) ? "tasks.suits" : "tasks.wants") }));
+    .map((member) => ({
+      id: member.member_id,
+      name: member.name,
+      about: t(suits(member) ? "tasks.suits" : "tasks.wants"),
+    }));
 }
 
 /** @param {Task} task */

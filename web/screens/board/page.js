@@ -57,7 +57,7 @@ export default function officers({ session, unit, query }) {
   const pausedMailings = pausedMailingsCard(unit.code);
   const publicPage = publicPageCards(unit);
   const commitments = commitmentsCard(unit.code);
-  const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((each) => query.get("first") === each);
+  const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((section) => query.get("first") === section);
   const columns = holderColumns(session, states);
   const ownColumns = [{ label: t("roles.role"), cell: seatTitle }, ...columns];
   const [boardTable, otherTable] = [seatTable(t("roles.own"), ownColumns), seatTable(t("roles.others"), ownColumns)];
@@ -175,7 +175,7 @@ function holderColumns(session, states) {
     const needsAddress = shown === "no_address" || shown === "shared";
     const details = needsAddress ? [t("roles.needs_address"), t("roles.enter_address")] : [until];
     return html`${tag(t(`roles.state.${shown}`), COLOURS[shown])}
-      ${details.filter(Boolean).map((each) => html`<small class="detail">${each}</small>`)}`;
+      ${details.filter(Boolean).map((detail) => html`<small class="detail">${detail}</small>`)}`;
   }
   /** @param {Seat} row */
   function buttons(row) {

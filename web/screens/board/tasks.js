@@ -74,8 +74,8 @@ const willing = (unit) =>
   pagedList(
     "willing",
     (paging) => get("/membership/willing-members", { query: { unit: unit.code, tasks: true, ...paging }, purpose }),
-    willingColumns(unit, (each) =>
-      button(t("tasks.choose"), () => chooseTask(each, unit), { variant: "tertiary", about: shown(each.name) }),
+    willingColumns(unit, (member) =>
+      button(t("tasks.choose"), () => chooseTask(member, unit), { variant: "tertiary", about: shown(member.name) }),
     ),
   );
 
@@ -103,9 +103,12 @@ const heldTasks = (unit, open) =>
     open ? "held_tasks" : "ended_tasks",
     (paging) => get("/membership/roles", { query: { unit: unit.code, tasks: true, open, ...paging }, purpose }),
     [
-      { label: t("roles.who"), cell: (each) => personLink(each.member_id, each.contact?.name) },
-      { label: t("tasks.task"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
-      { label: t(open ? "tasks.since" : "tasks.ended_on"), cell: (each) => dayCell(each.ended_on ?? each.started_on) },
+      { label: t("roles.who"), cell: (heldTask) => personLink(heldTask.member_id, heldTask.contact?.name) },
+      { label: t("tasks.task"), cell: (heldTask) => withUnit(titleOf(heldTask), heldTask.unit, unit) },
+      {
+        label: t(open ? "tasks.since" : "tasks.ended_on"),
+        cell: (heldTask) => dayCell(heldTask.ended_on ?? heldTask.started_on),
+      },
       { label: t("tasks.evaluation"), cell: evaluationCell },
       { cell: roleButtons },
     ],

@@ -32,12 +32,12 @@ export function willingColumns(unit, firstButton) {
       about: shown(member.name),
     });
   return [
-    { label: t("roles.who"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
-    { label: t("tasks.interests"), cell: (each) => labelsOf(each.interests, interests.value) },
-    { label: t("tasks.competences"), cell: (each) => labelsOf(each.competences, competences.value) },
+    { label: t("roles.who"), cell: (member) => withUnit(personLink(member.member_id, member.name), member.unit, unit) },
+    { label: t("tasks.interests"), cell: (member) => labelsOf(member.interests, interests.value) },
+    { label: t("tasks.competences"), cell: (member) => labelsOf(member.competences, competences.value) },
     { label: t("tasks.holds"), cell: ({ held_roles: count }) => (count ? t("tasks.held", { count }) : null) },
-    { label: t("tasks.agreed_on"), cell: (each) => dayCell(each.consent_at) },
-    { cell: (each) => [firstButton?.(each), change(each)] },
+    { label: t("tasks.agreed_on"), cell: (member) => dayCell(member.consent_at) },
+    { cell: (member) => [firstButton?.(member), change(member)] },
   ];
 }
 

@@ -256,8 +256,8 @@ function attendanceCard(activity, { canChange, people }) {
   const names = part(people, (all) =>
     rows(
       all
-        .filter((each) => each.came)
-        .map((each) => ({ title: each.name, about: !each.isMember && t("activities.prospect") })),
+        .filter((person) => person.came)
+        .map((person) => ({ title: person.name, about: !person.isMember && t("activities.prospect") })),
     ),
   );
   const title = t("activities.attendees", { count: members + guests });

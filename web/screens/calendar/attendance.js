@@ -38,15 +38,15 @@ class Sheet {
     this.activity = activity;
     this.isHeld = activity.status === "held";
     /** @type {Row[]} */
-    this.rows = people.map(({ signup, ...each }) => {
+    this.rows = people.map(({ signup, ...person }) => {
       const status = signup?.status;
       const place = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
-      const about = [place, !each.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
-      return { ...each, about, isTicked: this.isHeld ? each.came : each.isMember && status === "signed_up" };
+      const about = [place, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
+      return { ...person, about, isTicked: this.isHeld ? person.came : person.isMember && status === "signed_up" };
     });
-    for (const regular of regulars.filter(({ id }) => !people.some((each) => each.id === id)))
+    for (const regular of regulars.filter(({ id }) => !people.some((person) => person.id === id)))
       this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
-    const recorded = idsOf(people.filter((each) => each.came));
+    const recorded = idsOf(people.filter((person) => person.came));
     /** Members who came, and have been erased since. */
     this.erased = activity.members - recorded.member_ids.length;
     this.guests = Math.max(0, activity.guests - recorded.prospect_ids.length);
@@ -76,7 +76,7 @@ class Sheet {
 
   /** @param {{id: string, name: string}} member */
   #add({ id, name }) {
-    const row = this.rows.find((each) => each.id === id);
+    const row = this.rows.find((candidate) => candidate.id === id);
     if (row) row.isTicked = true;
     else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isTicked: true });
     this.#search = {};

@@ -181,8 +181,10 @@ async function planOn({ session, unit }, day) {
   };
   /** @type {Entry["kind"] | undefined} */
   const chosen = await openDialog(t("month.plan_on", { day: formatLongDay(day) }), (close) => {
-    const choice = (/** @type {Entry["kind"]} */ each) =>
-      forms[each] ? button(t(`month.kind.${each}`), () => close(each), { icon: ICONS[each] }) : nothing;
+    const choice = (/** @type {Entry["kind"]} */ entryKind) =>
+      forms[entryKind]
+        ? button(t(`month.kind.${entryKind}`), () => close(entryKind), { icon: ICONS[entryKind] })
+        : nothing;
     return html`<div class="buttons">${KINDS.map(choice)}</div>`;
   });
   if (chosen) await forms[chosen]?.();

@@ -108,7 +108,12 @@ export function loadEntries({ session, unit }, { first, last, own }) {
   // A self-paced course has one session with the course's own id, and belongs to no day.
   const readSessions = async () =>
     (await getAll("/training/sessions", { query }))
-      .filter((each) => each.status !== "cancelled" && each.id !== each.course_id && (!own || each.unit === unit.code))
+      .filter(
+        (courseSession) =>
+          courseSession.status !== "cancelled" &&
+          courseSession.id !== courseSession.course_id &&
+          (!own || courseSession.unit === unit.code),
+      )
       .map(fromSession);
   return [load(readActivities), ...(session.scopes.includes("training:write") ? [load(readSessions)] : [])];
 }

@@ -78,7 +78,7 @@ function stageList({ unit, query }) {
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("activities.file"));
   const total = () =>
     sum(
-      counts.value?.filter((each) => !year || each.year === year),
+      counts.value?.filter((yearCounts) => !year || yearCounts.year === year),
       stage,
     );
   const content = () => html`<div class="toolbar">
@@ -102,10 +102,10 @@ function reminderCard(unit) {
     const [count, { items }] = waiting.value;
     const address = addressOf("/activities", { list: "unreported", own: 1 });
     const title = html`<span data-total=${count}>${t("activities.to_report", { count })}</span>`;
-    const entries = items.map((each) => ({
-      lead: dateBadge(each.starts_at),
-      title: titleLink(each),
-      end: reportButton(each),
+    const entries = items.map((activity) => ({
+      lead: dateBadge(activity.starts_at),
+      title: titleLink(activity),
+      end: reportButton(activity),
     }));
     const actions = count > items.length && countLink(count, address, t("activities.show_all"));
     return card({ title, actions }, rows(entries));
@@ -141,7 +141,7 @@ function stageMenu(filter, years) {
  * @param {Years} counts
  */
 function yearMenu({ stage, year: chosen }, counts) {
-  const years = counts.filter((each) => each[stage]).map((each) => each.year);
+  const years = counts.filter((yearCounts) => yearCounts[stage]).map((yearCounts) => yearCounts.year);
   if (!chosen && (stage === "upcoming" || years.length < 2)) return nothing;
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ { target }) =>
     location.assign(addressWith({ year: target.value }));
@@ -202,7 +202,10 @@ const numberColumn = (label, count) => ({
   isNumber: true,
 });
 
-const signedUp = numberColumn(t("activities.signed_up"), (each) => each.signed_up_members + each.signed_up_prospects);
+const signedUp = numberColumn(
+  t("activities.signed_up"),
+  (activity) => activity.signed_up_members + activity.signed_up_prospects,
+);
 
 /** @type {Record<Stage, Column<Activity>[]>} */
 const STAGE_COLUMNS = {

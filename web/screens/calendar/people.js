@@ -14,8 +14,8 @@ const NAMES_PER_REQUEST = 500;
 
 /** @param {Person[]} people */
 export const idsOf = (people) => ({
-  member_ids: people.filter((each) => each.isMember).map((each) => each.id),
-  prospect_ids: people.filter((each) => !each.isMember).map((each) => each.id),
+  member_ids: people.filter((person) => person.isMember).map((person) => person.id),
+  prospect_ids: people.filter((person) => !person.isMember).map((person) => person.id),
 });
 
 /** Returns the names that the reader may see, by id. @param {Person[]} people */
@@ -39,7 +39,10 @@ async function readNames(people) {
 async function withNames(people) {
   const names = await readNames(people);
   let number = 0;
-  return people.map((each) => ({ ...each, name: names.get(each.id) ?? t("activities.no_name", { number: ++number }) }));
+  return people.map((person) => ({
+    ...person,
+    name: names.get(person.id) ?? t("activities.no_name", { number: ++number }),
+  }));
 }
 
 /** Returns who has signed up, in their order, and then the others who came. @param {string} activity_id */

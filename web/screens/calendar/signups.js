@@ -25,8 +25,8 @@ async function add(activity) {
     title: t("activities.sign_up"),
     label: t("activities.member_name"),
     search: findMembers,
-    name: (each) => each.name,
-    about: (each) => each.unit_name,
+    name: (candidate) => candidate.name,
+    about: (candidate) => candidate.unit_name,
   });
   if (!member) return;
   const request = { path: { activity_id: activity.id }, body: { member_id: member.id } };
@@ -72,7 +72,7 @@ function lists(activity, entries, canChange) {
   };
   const waiting = entries.filter(({ signup }) => signup.status === "waiting");
   const queue = html`<h3>${t("activities.waiting", { count: waiting.length })}</h3>${rows(waiting.map(row))}`;
-  return html`${rows(entries.filter((each) => !waiting.includes(each)).map(row))}${waiting.length ? queue : nothing}`;
+  return html`${rows(entries.filter((entry) => !waiting.includes(entry)).map(row))}${waiting.length ? queue : nothing}`;
 }
 
 /**

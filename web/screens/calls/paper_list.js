@@ -24,7 +24,7 @@ function register(id, unit, values) {
   const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
   if (!person.phone && !person.email) throw new Invalid({ phone: t("paper_list.no_contact") });
   if (!values.isTicked("consent")) throw new Invalid({ consent: t("paper_list.no_consent") });
-  const source = SOURCES.find((each) => each === values.text("source")) ?? "conversation";
+  const source = SOURCES.find((knownSource) => knownSource === values.text("source")) ?? "conversation";
   const consent_at = instantOf(values.text("consent_at"));
   return post("/membership/prospects", { body: { id, unit, source, consent_at, ...person } });
 }

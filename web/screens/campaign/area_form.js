@@ -138,7 +138,7 @@ class Draft {
       return entrance;
     });
     const mode = values.isTicked("mode") ? "visits" : "tally";
-    if (mode === "visits" && entrances.some((each) => !("floors" in each)))
+    if (mode === "visits" && entrances.some((entrance) => !("floors" in entrance)))
       throw new Invalid({ mode: t("doors.count_first") });
     return { entrances, mode };
   }

@@ -27,7 +27,7 @@ const REFRESH_MS = 20_000;
 
 /** @type {Screen} */
 export default function doors({ unit, query }) {
-  const status = STATUSES.find((each) => each === query.get("status"));
+  const status = STATUSES.find((knownStatus) => knownStatus === query.get("status"));
   const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
   const canvass = new Canvass(unit);

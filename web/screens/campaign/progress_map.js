@@ -96,7 +96,10 @@ export function progressMap(unit) {
     return part(districts, (known) => {
       // An area that others may overlap is drawn first, so that it does not cover them.
       const ordered = [...all].sort((a, b) => Number(a.exclusive) - Number(b.exclusive));
-      const places = [...known.map((each) => placeOfDistrict(unit, each, all)), ...ordered.flatMap(placesOfArea)];
+      const places = [
+        ...known.map((district) => placeOfDistrict(unit, district, all)),
+        ...ordered.flatMap(placesOfArea),
+      ];
       if (!places.some(({ borders }) => borders.length)) return nothing;
       const next = places.filter((place) => place.potential && levelOf(place) !== "done").slice(0, SUGGESTIONS);
       return next.length ? html`<div class="split">${drawCard(places)}${nextCard(next)}</div>` : drawCard(places);

@@ -19,7 +19,7 @@ const revoke = ({ id }) => post("/access/sessions/{session_id}/revoke", { path: 
  */
 async function readPhones({ unit, link_id }) {
   const devices = await getAll("/access/sessions", { query: { unit, link_id } });
-  return new Map(devices.map((each) => [each.subject, each]));
+  return new Map(devices.map((device) => [device.subject, device]));
 }
 
 /** @param {Device} device */

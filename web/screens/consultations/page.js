@@ -35,10 +35,10 @@ const chooseList = (isLocal) =>
 /** @param {Consultation[]} unanswered */
 function unansweredCard(unanswered) {
   const { length: count } = unanswered;
-  const entries = unanswered.map((each) => ({
-    lead: coverTile(each.question, "megaphone"),
-    title: link(each),
-    end: dueTag(each),
+  const entries = unanswered.map((consultation) => ({
+    lead: coverTile(consultation.question, "megaphone"),
+    title: link(consultation),
+    end: dueTag(consultation),
   }));
   const about = total(count, t("consultations.unanswered_about", { count }));
   return count ? card({ title: t("consultations.unanswered") }, [about, rows(entries)]) : nothing;
@@ -56,14 +56,14 @@ export default function consultations({ unit, query }) {
     empty: empty(local ? t("consultations.none_local") : t("consultations.none", { button: t("consultations.new") })),
     columns: [
       { label: t("consultations.question"), cell: link },
-      { label: t("consultations.asked_by"), cell: (each) => unitName(each.unit) },
+      { label: t("consultations.asked_by"), cell: (consultation) => unitName(consultation.unit) },
       {
         label: t("consultations.last_day"),
-        cell: (each) => (each.status === "draft" ? null : formatDay(each.closes_at)),
+        cell: (consultation) => (consultation.status === "draft" ? null : formatDay(consultation.closes_at)),
       },
       {
         label: t("consultations.status"),
-        cell: (each) => statusTag(each.board_answer ? { status: "answered" } : each),
+        cell: (consultation) => statusTag(consultation.board_answer ? { status: "answered" } : consultation),
         onPhone: "unlabelled",
       },
     ],

@@ -94,8 +94,8 @@ function openCommitments({ goal, request, load }) {
   return () =>
     part(open, ({ commitments }) => {
       const items = commitments.map(
-        (each) =>
-          html`<li>${translate(each.undertaking)}<small class="detail">${translate(each.fulfilled_by)}</small></li>`,
+        (commitment) =>
+          html`<li>${translate(commitment.undertaking)}<small class="detail">${translate(commitment.fulfilled_by)}</small></li>`,
       );
       if (!items.length) return nothing;
       return card({ title: t("goals.left_to_do") }, html`<ul class="open-commitments">${items}</ul>`);

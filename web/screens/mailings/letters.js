@@ -41,14 +41,14 @@ const [POSTAL_LANGUAGE] = programme.languages;
 function sheet(mailing, all, letter) {
   const { names } = letter;
   const split = () => {
-    all.letters = all.letters.flatMap((each) =>
-      each === letter ? names.map((name) => ({ ...letter, names: [name] })) : [each],
+    all.letters = all.letters.flatMap((otherLetter) =>
+      otherLetter === letter ? names.map((name) => ({ ...letter, names: [name] })) : [otherLetter],
     );
     redraw();
   };
   const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
   const sender = html`${organisation.name ?? t("frame.party")}<br>${mailing.unit_name}`;
-  const files = mailing.files.map((each) => each.name).join(", ");
+  const files = mailing.files.map((file) => file.name).join(", ");
   return html`<article class="sheet">
     <header>
       <p class="sender"><b>${sender}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
@@ -70,8 +70,8 @@ function sheet(mailing, all, letter) {
  * @param {Content} sideField
  */
 function summary(mailing, { letters, without_address }, sideField) {
-  const gone = mailing.without_address - without_address.length - letters.flatMap((each) => each.names).length;
-  const files = mailing.files.map((each) => each.name).join(", ");
+  const gone = mailing.without_address - without_address.length - letters.flatMap((letter) => letter.names).length;
+  const files = mailing.files.map((file) => file.name).join(", ");
   const missing = html`<div class="ds-alert" data-color="warning">
     <p>${t("letters.no_address")}</p><ul>${without_address.map((name) => html`<li>${name}</li>`)}</ul></div>`;
   return card(

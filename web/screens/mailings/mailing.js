@@ -71,7 +71,7 @@ function letterOf(text) {
  * @param {State} state
  */
 function explain(mailing, state) {
-  const reasons = mailing.deliveries.filter((each) => each.state === state && each.reason);
+  const reasons = mailing.deliveries.filter((deliveryGroup) => deliveryGroup.state === state && deliveryGroup.reason);
   const lines = reasons.map(
     ({ reason, count }) => html`<p>${describeReason(reason, mailing)}: ${formatNumber(count)}</p>`,
   );

@@ -43,7 +43,11 @@ async function readMissed({ id: message_id, member_list }, cursor) {
   const body = { [kind]: items.map(({ id }) => id) };
   const people = await post("/membership/names/search", { body, purpose: storedText("purpose.missed") });
   const names = new Map(people.items.map(({ id, name }) => [id, name]));
-  const members = items.map((each) => ({ ...each, name: names.get(each.id), path: `/${kind}/${each.id}` }));
+  const members = items.map((recipient) => ({
+    ...recipient,
+    name: names.get(recipient.id),
+    path: `/${kind}/${recipient.id}`,
+  }));
   return { items: members.sort((a, b) => compareTexts(a.name ?? "", b.name ?? "")), next };
 }
 

@@ -20,11 +20,14 @@ export const nameOf = ({ subject, kind }) => subject ?? t(`mail.kind.${kind}`);
 
 /** @type {(mailing: Mailing, state: State) => number} */
 export const countOf = (mailing, state) =>
-  mailing.deliveries.reduce((sum, each) => sum + (each.state === state ? each.count : 0), 0);
+  mailing.deliveries.reduce((sum, deliveryGroup) => sum + (deliveryGroup.state === state ? deliveryGroup.count : 0), 0);
 
 /** The members who have not got the message, or may not have. @param {Mailing} mailing */
 export const countMissed = (mailing) =>
-  mailing.deliveries.reduce((sum, each) => sum + (["sent", "waiting"].includes(each.state) ? 0 : each.count), 0);
+  mailing.deliveries.reduce(
+    (sum, deliveryGroup) => sum + (["sent", "waiting"].includes(deliveryGroup.state) ? 0 : deliveryGroup.count),
+    0,
+  );
 
 /** @type {(reason: string | null, mailing?: Mailing) => string | null} */
 export function describeReason(reason, mailing) {

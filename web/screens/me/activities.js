@@ -73,10 +73,10 @@ async function signUp(activity, series = false) {
     const undo = () => postCancel(id, series);
     if (!series)
       return { done: t(status === "waiting" ? "own_activities.now_waiting" : "own_activities.now_signed_up"), undo };
-    const isFull = !remote && activity.dates.some((each) => !each.signup && each.free_seats === 0);
+    const isFull = !remote && activity.dates.some((date) => !date.signup && date.free_seats === 0);
     const done = t(isFull ? "own_activities.now_in_full_series" : "own_activities.now_in_series");
     // Undoing would also withdraw the sign-ups that the member had before.
-    return activity.dates.some((each) => each.signup) ? { done } : { done, undo };
+    return activity.dates.some((date) => date.signup) ? { done } : { done, undo };
   }, explain);
 }
 
@@ -92,7 +92,7 @@ async function cancel(activity, signupId) {
     await postCancel(signupId, series);
     return { done: t("own_activities.now_cancelled") };
   };
-  if (activity.dates.filter((each) => each.signup).length < 2) return askAndAct(question, () => change(), explain);
+  if (activity.dates.filter((date) => date.signup).length < 2) return askAndAct(question, () => change(), explain);
   /** @type {boolean | undefined} */
   const series = await openDialog(
     question.title,
@@ -120,7 +120,7 @@ function actionOf(activity, first = async () => {}) {
   if (signup) return button(t("own_activities.cancel"), () => first().then(() => cancel(activity, signup.id)), look);
   const label = t(free_seats === 0 && mode !== "hybrid" ? "own_activities.wait" : "own_activities.come");
   const one = button(label, () => first().then(() => signUp(activity)), look);
-  if (!activity.isNext || activity.dates.filter((each) => !each.signup).length < 2) return one;
+  if (!activity.isNext || activity.dates.filter((date) => !date.signup).length < 2) return one;
   const all = t("own_activities.come_to_series", { count: activity.dates.length });
   return [one, button(all, () => first().then(() => signUp(activity, true)), look)];
 }
@@ -136,8 +136,8 @@ function linkOf({ link, mode, is_cancelled }) {
 /** Names the leader, or else the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Activity} activity */
 async function readAskLine({ unit, organiser, leader }) {
   const [{ items }, { email }] = await Promise.all([get("/membership/me/contacts", {}), readContactAddress(unit)]);
-  const officers = items.filter((each) => each.relation === "officer");
-  const hosts = officers.filter((each) => !organiser || each.unit_name === organiser.name);
+  const officers = items.filter((contact) => contact.relation === "officer");
+  const hosts = officers.filter((officer) => !organiser || officer.unit_name === organiser.name);
   if (leader && (leader.phone || leader.email || email)) return askLine([leader], email);
   return askLine(hosts.length || email ? hosts : officers, email);
 }
@@ -213,15 +213,16 @@ export function shortRow(activity) {
 const withSeries = (activities) =>
   activities.map((activity) => {
     const series = activities.filter(
-      (each) => each.series_id && each.series_id === activity.series_id && !each.is_cancelled,
+      (otherActivity) =>
+        otherActivity.series_id && otherActivity.series_id === activity.series_id && !otherActivity.is_cancelled,
     );
     const dates = series.slice(series.indexOf(activity));
-    return { ...activity, dates, isNext: series.find((each) => !each.signup && !each.is_leader) === activity };
+    return { ...activity, dates, isNext: series.find((date) => !date.signup && !date.is_leader) === activity };
   });
 
 export const loadActivities = () =>
   load(async () =>
-    withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (each) => each.has_leader)),
+    withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (activity) => activity.has_leader)),
   );
 
 /** @returns {Card} */

@@ -40,5 +40,5 @@ function row(canvass) {
 /** A canvass can have several links, which end at the same time, and gets one row. @param {Canvass[]} links */
 export function canvassRows(links) {
   const fullFirst = [...links].sort((a, b) => Number(b.is_full) - Number(a.is_full));
-  return [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()].map(row);
+  return [...new Map(fullFirst.map((link) => [link.unit_name + link.until, link])).values()].map(row);
 }

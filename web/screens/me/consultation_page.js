@@ -13,7 +13,7 @@ export default function consultation({ path: { id } }) {
   const proposals = load(() => getAll("/campaign/me/proposals", {}));
   const content = () =>
     part(questions, ({ items }) => {
-      const question = items.find((each) => each.id === id);
+      const question = items.find((candidate) => candidate.id === id);
       if (!question) return deadEnd(t("questions.gone"), t("questions.gone_about"), button(t("me.say"), "/me/say"));
       const ownIds = proposals.value?.map((proposal) => proposal.statement_id);
       return answeringOf(question.id).page(question, ownIds);

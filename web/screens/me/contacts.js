@@ -53,7 +53,7 @@ export const addressRow = ({ email, unit_name }) => ({
 /** Asks a mentor, a mentee or a contact who cannot be reached to choose. @type {(people: Contact[], name: unknown) => unknown} */
 function reminder(people, name) {
   const isPaired = people.some(({ relation }) => relation !== "officer");
-  if (!isPaired && !people.some((each) => each.name === name)) return nothing;
+  if (!isPaired && !people.some((person) => person.name === name)) return nothing;
   return html`<p class="soft">${t(isPaired ? "me.contacts.both" : "me.contacts.unreachable")}</p>`;
 }
 

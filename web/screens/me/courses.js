@@ -62,7 +62,7 @@ function sessionEnd(session, all) {
   }
   if (required.length)
     return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
-  if (all.some((each) => each.state === "enrolled" && each.course_id === session.course_id))
+  if (all.some((otherSession) => otherSession.state === "enrolled" && otherSession.course_id === session.course_id))
     return html`<span class="soft">${t("courses.own.has_seat")}</span>`;
   return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { about });
 }
@@ -90,7 +90,7 @@ export function coursesCard() {
   /** @param {Training["OwnCoursesResponse"]} response */
   const view = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
-    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map((each) => sessionRow(each, sessions)))}` : empty(t("courses.own.none"))}
+    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map((courseSession) => sessionRow(courseSession, sessions)))}` : empty(t("courses.own.none"))}
       ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${taken(completed.map(completionRow))}` : nothing}`;
   };
   return () => card({ title: t("person.courses") }, part(courses, view));

@@ -19,10 +19,10 @@ import { unionCard } from "./union.js";
 
 /** @param {Session} session */
 function rolesCard({ roles }) {
-  const entries = roles.map((each) => ({
-    title: roleName(each.role),
-    about: each.unit_name,
-    end: each.is_open ? null : tag(t("me.locked"), "warning"),
+  const entries = roles.map((heldRole) => ({
+    title: roleName(heldRole.role),
+    about: heldRole.unit_name,
+    end: heldRole.is_open ? null : tag(t("me.locked"), "warning"),
   }));
   return roles.length ? card({ title: t("me.roles") }, rows(entries)) : nothing;
 }

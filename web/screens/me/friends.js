@@ -53,7 +53,7 @@ export function friendsCard() {
   return () => {
     const pages = [...lists.flatMap(({ value }) => value?.slice(0, MAX_EACH) ?? []), joining()];
     const list = rows(
-      pages.map((each) => ({ title: each.title, about: each.about, end: share(t("friends.share"), each) })),
+      pages.map((page) => ({ title: page.title, about: page.about, end: share(t("friends.share"), page) })),
     );
     return card({ title: t("friends.title") }, html`${list}<p class="soft">${t("friends.about")}</p>`);
   };

@@ -54,7 +54,7 @@ export default function hostPage() {
   /** @param {Fields} fields */
   function templateField(fields) {
     const templates = hosting.value?.templates ?? [];
-    const template = templates.find((each) => each.id === chosen.templateId) ?? templates[0];
+    const template = templates.find((candidate) => candidate.id === chosen.templateId) ?? templates[0];
     const choices = templates.map(({ id, title }) => ({
       value: String(id),
       label: html`${coverTile(title, "messages-square")}${title}`,

@@ -44,7 +44,7 @@ export const activityFacts = (activity, dates = [activity]) =>
   facts([
     [
       t("own_activities.when"),
-      dates.map((each) => html`<div>${capitalise(formatLongDay(each.starts_at))} ${hoursOf(each)}</div>`),
+      dates.map((date) => html`<div>${capitalise(formatLongDay(date.starts_at))} ${hoursOf(date)}</div>`),
     ],
     [t("own_activities.where"), activity.place ?? t(`activities.mode.${activity.mode}`)],
     [
@@ -100,15 +100,15 @@ function entry(activity, dates) {
  */
 export function leadingCard(activities) {
   return () => {
-    const open = (activities.value ?? []).filter((each) =>
-      each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
+    const open = (activities.value ?? []).filter((activity) =>
+      activity.status === "planned" ? activity.leader_answer !== "declined" : activity.has_sheet,
     );
     const entries = open.flatMap((activity) => {
       const dates = open.filter(
-        (each) =>
-          (each.series_id ?? each.id) === (activity.series_id ?? activity.id) &&
-          each.leader_answer === activity.leader_answer &&
-          each.status === activity.status,
+        (otherActivity) =>
+          (otherActivity.series_id ?? otherActivity.id) === (activity.series_id ?? activity.id) &&
+          otherActivity.leader_answer === activity.leader_answer &&
+          otherActivity.status === activity.status,
       );
       return dates[0] === activity ? [entry(activity, dates)] : [];
     });
@@ -124,9 +124,9 @@ const saveOffer = ({ is_offered, topics }) => put("/campaign/me/leader-offer", {
 function changeOffer(stored) {
   const topics = loadOnce(async () => {
     const current = (await getAll("/campaign/me/conversation-topics", {})).filter(
-      (each) => !each.alias_of && !each.retired,
+      (topic) => !topic.alias_of && !topic.retired,
     );
-    return topicOptions([...new Set([...current.map((each) => each.word), ...stored.topics])]);
+    return topicOptions([...new Set([...current.map((topic) => topic.word), ...stored.topics])]);
   });
   const options = { values: stored.topics, isOptional: true, hint: t("leading.topics_hint") };
   const form = new Form({

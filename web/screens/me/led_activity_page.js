@@ -26,10 +26,10 @@ import { t } from "./texts/index.js";
 /** The leader comes first. People of other units are numbered. @param {Sheet} sheet */
 function people({ entries }) {
   let number = 0;
-  return entries.map((each, index) => ({
-    ...each,
-    name: index ? (each.name ?? t("activities.no_name", { number: ++number })) : t("leading.self"),
-    about: [each.is_waiting && t("activities.in_queue"), !each.is_member && t("activities.prospect")]
+  return entries.map((person, index) => ({
+    ...person,
+    name: index ? (person.name ?? t("activities.no_name", { number: ++number })) : t("leading.self"),
+    about: [person.is_waiting && t("activities.in_queue"), !person.is_member && t("activities.prospect")]
       .filter(Boolean)
       .join(" · "),
   }));
@@ -37,7 +37,9 @@ function people({ entries }) {
 
 /** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
 function sheetFields(fields, { status }, sheet) {
-  const ticked = sheet.entries.filter((each) => (status === "held" ? each.came : each.is_member && !each.is_waiting));
+  const ticked = sheet.entries.filter((person) =>
+    status === "held" ? person.came : person.is_member && !person.is_waiting,
+  );
   const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
   const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
   return html`

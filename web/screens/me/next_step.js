@@ -29,7 +29,8 @@ export function nextStepRows() {
   const introduction = programme.obligations.digital_introduction && loadIntroduction();
   const [course, tasks] = [loadNextCourse(), loadTasks()];
   return (/** @type {Membership["MeResponse"] | undefined} */ me) => {
-    if ([introduction, course, tasks].some((each) => each && each.value === undefined && !each.error)) return [];
+    if ([introduction, course, tasks].some((source) => source && source.value === undefined && !source.error))
+      return [];
     if (isNew(me) && introduction?.value?.is_open && !introduction.value.completed_on) {
       const title = t("me.step.introduction");
       const end = button(t("me.step.begin"), "/me/introduction", { about: title });

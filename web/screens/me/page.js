@@ -47,13 +47,14 @@ function listCard(led) {
   const consultations = load(() => get("/campaign/me/consultations", {}));
   return (/** @type {Parameters<typeof rows>[0]} */ first) => {
     const waiting = consultations.value?.items.find(
-      (each) => each.status === "open" && !each.has_answered && !each.has_imposed_address,
+      (consultation) =>
+        consultation.status === "open" && !consultation.has_answered && !consultation.has_imposed_address,
     );
     const answered = answerRows(consultations.value?.items ?? []);
     const ledIds = (led.value ?? [])
-      .filter((each) => each.status === "planned" && each.leader_answer !== "declined")
-      .map((each) => each.id);
-    const others = (activities.value ?? []).filter((each) => !ledIds.includes(each.id));
+      .filter((activity) => activity.status === "planned" && activity.leader_answer !== "declined")
+      .map((activity) => activity.id);
+    const others = (activities.value ?? []).filter((activity) => !ledIds.includes(activity.id));
     const coming = [...(waiting ? [questionRow(waiting)] : []), ...answered, ...others.map(shortRow)];
     const host = hostRows(hosting.value);
     const none = part(activities, (all) =>

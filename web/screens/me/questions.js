@@ -53,7 +53,7 @@ function view(questions) {
   const closed = questions.filter(({ status }) => status === "closed");
   // Statements come first. The order does not depend on the answers, so that no card moves when it is answered.
   open.sort((a, b) => Number(b.kind === "statements") - Number(a.kind === "statements"));
-  const first = open.find((each) => each.kind === "statements" && !each.has_answered);
+  const first = open.find((question) => question.kind === "statements" && !question.has_answered);
   return [
     open.map((question) => openCard(question, question === first)),
     closed.length ? card({ title: t("answer.results") }, rows(closed.map(closedRow))) : nothing,

@@ -86,7 +86,9 @@ function openReport(unit) {
   const [id, day] = [unansweredId ?? newId(), today()];
   const topics = loadOnce(async () => {
     const all = await getAll("/campaign/me/conversation-topics", {});
-    return topicOptions(all.filter((each) => !each.alias_of && !each.retired).map((each) => each.word));
+    return topicOptions(
+      all.filter((listedTopic) => !listedTopic.alias_of && !listedTopic.retired).map((listedTopic) => listedTopic.word),
+    );
   });
   const campaigns = loadOnce(() => get("/campaign/me/campaigns", {}));
   let isOnline = false;

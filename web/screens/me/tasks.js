@@ -23,7 +23,7 @@ const end = (id) => post("/membership/me/tasks/{role_id}/end", { path: { role_id
 function take({ id, title }) {
   const change = async () => {
     const { held } = await post("/membership/me/tasks", { body: { task_id: id } });
-    const own = held.find((each) => each.task_id === id);
+    const own = held.find((heldTask) => heldTask.task_id === id);
     return { done: t("me.task_taken", { title }), ...(own && { undo: () => end(own.id) }) };
   };
   return act(change, ({ code, errors }) =>

@@ -60,7 +60,7 @@ function filters(list) {
   const units = list.children.value?.map(({ code, name }) => ({ value: code, label: name })) ?? [];
   const words = [...(list.words.value ?? [])].sort((a, b) => compareTexts(a.label, b.label));
   const wordMenus = WORD_KINDS.map((kind) => {
-    const choices = words.filter((each) => each.kind === kind).map(({ word, label }) => ({ value: word, label }));
+    const choices = words.filter((word) => word.kind === kind).map(({ word, label }) => ({ value: word, label }));
     return list.words.value && !choices.length ? nothing : filterMenu(list, kind, t(`members.filter.${kind}`), choices);
   });
   const orders = /** @type {const} */ (["name", "joined"]).map((value) => ({

@@ -25,7 +25,7 @@ function feeCell({ has_paid, paid_until, is_fee_exempt }) {
 
 /** @type {(roll: Membership["VotingRoll"], unit: Unit) => Content} */
 function sheet({ day, voters, unnamed }, unit) {
-  const paid = voters.filter((each) => each.has_paid).length;
+  const paid = voters.filter((voter) => voter.has_paid).length;
   const rows = voters.map(
     (voter, index) => html`<tr>
       <td>${index + 1}</td>
@@ -38,7 +38,7 @@ function sheet({ day, voters, unnamed }, unit) {
     <h2>${t("roll.heading", { unit: unit.name, day: formatDay(day) })}</h2>
     <p>${t("roll.counts", { members: formatNumber(voters.length), paid: formatNumber(paid), day: formatDay(today()) })}</p>
     ${unnamed ? html`<p>${t("roll.unnamed", { count: unnamed })}</p>` : nothing}
-    <table><thead><tr>${headings.map((each) => html`<th scope="col">${each}</th>`)}</tr></thead>
+    <table><thead><tr>${headings.map((heading) => html`<th scope="col">${heading}</th>`)}</tr></thead>
       <tbody>${rows}</tbody></table>
   </article></div>`;
 }

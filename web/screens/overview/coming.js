@@ -49,7 +49,7 @@ export function comingCard({ session, unit }, isAbove) {
   const activities = load(async () => {
     const query = /** @type {const} */ ({ unit: unit.code, stage: "upcoming", own: isAbove, limit: MAX_READ });
     const { items } = await get("/campaign/activities", { query });
-    return items.filter((each) => items.find((first) => seriesOf(first) === seriesOf(each)) === each);
+    return items.filter((activity) => items.find((first) => seriesOf(first) === seriesOf(activity)) === activity);
   });
   const canPlan = session.scopes.includes("campaign:activities");
   const all = canPlan && html`<a href=${addressOf("/activities")}>${t("overview.all_activities")}</a>`;

@@ -57,8 +57,10 @@ async function readChairsStep(unit) {
     getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
     get("/membership/support-needs", { query: { unit } }),
   ]);
-  const led = new Set(chairs.filter((each) => !isUninvited(each)).map((each) => each.unit));
-  const remaining = items.filter((each) => each.members > 0 && !led.has(each.unit)).map((each) => each.name);
+  const led = new Set(chairs.filter((chair) => !isUninvited(chair)).map((chair) => chair.unit));
+  const remaining = items
+    .filter((childUnit) => childUnit.members > 0 && !led.has(childUnit.unit))
+    .map((childUnit) => childUnit.name);
   return {
     isDone: led.size > 0 && !remaining.length,
     address: addressOf("/roles", { first: "chairs" }),
@@ -72,8 +74,8 @@ async function hasCourse(unit) {
     getAll("/training/sessions", { query: { unit } }),
     getAll("/training/upcoming-sessions", { query: { unit } }),
   ]);
-  const held = own.filter((each) => each.status !== "cancelled");
-  return [...held, ...upcoming].some((each) => each.kind === "member_education");
+  const held = own.filter((courseSession) => courseSession.status !== "cancelled");
+  return [...held, ...upcoming].some((courseSession) => courseSession.kind === "member_education");
 }
 
 /** @param {string} code */
@@ -114,7 +116,10 @@ const READERS = {
   },
   async activity(unit) {
     const activities = await getAll("/campaign/activities", { query: { unit } });
-    return { isDone: activities.some((each) => each.status !== "cancelled"), address: addressOf("/activities") };
+    return {
+      isDone: activities.some((activity) => activity.status !== "cancelled"),
+      address: addressOf("/activities"),
+    };
   },
   course: async (unit) => ({ isDone: await hasCourse(unit), address: addressOf("/courses/sessions") }),
   async mentor(unit) {

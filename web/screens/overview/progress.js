@@ -61,7 +61,7 @@ export const rankedChart = (goal, units) => html`
     ${repeat(
       units,
       ({ unit }) => unit,
-      (each) => html`<li>${unitProgress(goal, each)}</li>`,
+      (rankedUnit) => html`<li>${unitProgress(goal, rankedUnit)}</li>`,
     )}
   </ol>`;
 
@@ -114,7 +114,7 @@ export function progressMap(goal, { areas, viewBox, radius }, units, pinned) {
 export function legend({ areas }, units) {
   const blank = [...areas.keys()].filter((code) => !units.some(({ unit }) => unit === code)).length;
   const entries = ALL_STATES.map((state) => {
-    const count = units.filter((each) => each.state === state).length;
+    const count = units.filter((rankedUnit) => rankedUnit.state === state).length;
     return count ? html`<li data-state=${state}>${t(`goals.state.${state}`)} <b>${count}</b></li>` : nothing;
   });
   return html`<ul class="map-legend">${entries}

@@ -19,7 +19,7 @@ async function findMember({ session, unit }) {
       if (!query || !("name" in query || hasContacts)) return null;
       const body = { ...query, unit: unit.code };
       const { items } = await post("/membership/member-list/search", { body, purpose: PURPOSES.search });
-      return items.filter((each) => !each.left_on);
+      return items.filter((candidate) => !candidate.left_on);
     },
     name: (hit) => hit.name,
     about: (hit) => hit.unit_name,

@@ -27,11 +27,11 @@ const SAME_THINGS = { officers: "fill_role", activity: "plan_activity", course: 
 
 /** @type {(things: Mail["Thing"][], unit: Unit) => Line[]} */
 const linesOf = (things, unit) =>
-  things.map((each) => ({
-    ...thingRow(each),
-    key: each.kind,
-    state: each.state,
-    action: (isMain) => opener(each, unit, isMain),
+  things.map((thing) => ({
+    ...thingRow(thing),
+    key: thing.kind,
+    state: thing.state,
+    action: (isMain) => opener(thing, unit, isMain),
   }));
 
 /** @param {Unit} unit */
@@ -61,7 +61,7 @@ async function readProgress(context) {
   ]);
   if (noted && step && !step.isDone && step.key === nextKey(noted.steps, week)) {
     // The noted address may have been built for another role.
-    return noted.steps.map((each) => (each.key === step.key ? step : each));
+    return noted.steps.map((notedStep) => (notedStep.key === step.key ? step : notedStep));
   }
   const all = await (await readers).readSteps(context);
   const steps = all.map(({ key, isDone, address }) => ({ key, isDone, address }));
@@ -124,7 +124,7 @@ export function toDoCard(context, week) {
     const first = firstSteps?.value ? firstLines(firstSteps.value, value, unit) : [];
     const next = first.find(({ state }) => state === "open");
     const things = value.things.filter(({ kind }) => kind !== SAME_THINGS[next?.key ?? ""]);
-    const lines = linesOf(things, unit).map((each) => asStep(each, "year_turn", linesOf(value.year_turn ?? [], unit)));
+    const lines = linesOf(things, unit).map((line) => asStep(line, "year_turn", linesOf(value.year_turn ?? [], unit)));
     if (next) lines.splice(MAX_LINES - 1, 0, asStep(next, "first_day", first));
     return lines;
   }
@@ -133,9 +133,9 @@ export function toDoCard(context, week) {
     const count = lines.length - MAX_LINES;
     const actions =
       count > 0 && button(t(showsAll ? "week.fewer" : "week.more", { count }), toggle, { variant: "tertiary" });
-    const shown = (showsAll ? lines : lines.slice(0, MAX_LINES)).map((each, n) => ({
-      ...each,
-      end: each.action(n === 0),
+    const shown = (showsAll ? lines : lines.slice(0, MAX_LINES)).map((line, n) => ({
+      ...line,
+      end: line.action(n === 0),
     }));
     const list = part(week, ({ missing, not_started }) => {
       if (lines.length || missing.length) return html`${missingNotice(missing)}${rows(shown)}`;
@@ -174,7 +174,7 @@ export function allSteps(context, list) {
     const next = steps.find(({ state }) => state === "open");
     return html`<div class="week all-steps stack">
       <p class="soft">${t("week.progress", { done, count: steps.length })}</p>
-      ${bar(done / steps.length)}${rows(steps.map((each) => stepRow(each, each === next, context)))}</div>`;
+      ${bar(done / steps.length)}${rows(steps.map((step) => stepRow(step, step === next, context)))}</div>`;
   }
   /** @param {Mail["WeekResponse"]} value */
   const content = (value) =>

@@ -18,7 +18,10 @@ async function readUnplanned(unit) {
     get("/metrics/member-counts", { query: { unit, level: "branch" } }),
   ]);
   const codes = new Set(things.find(({ kind }) => kind === "support_branches")?.branches);
-  return { missing, branches: children.filter((each) => codes.has(each.unit)).sort((a, b) => b.members - a.members) };
+  return {
+    missing,
+    branches: children.filter((branch) => codes.has(branch.unit)).sort((a, b) => b.members - a.members),
+  };
 }
 
 /** @type {Screen} */

@@ -116,7 +116,7 @@ async function connect(party) {
   const kinds = KIND_NAMES.map((name) => ({ value: name, label: t(`connections.kind.${name}`) }));
   /** @param {string} name */
   function chooseKind(name) {
-    kind = KIND_NAMES.find((each) => each === name) ?? kind;
+    kind = KIND_NAMES.find((kindName) => kindName === name) ?? kind;
     redraw();
   }
   await openForm({
@@ -228,11 +228,11 @@ export function connectionCards(party) {
   /** @param {[Connection[], Access["WebhookList"], Names]} loaded */
   const view = ([all, webhooks, names]) => html`
     ${card({ title: t("connections.title"), actions: add }, html`${about}${all.length ? nothing : empty(t("connections.none"))}`)}
-    ${all.map((each) =>
+    ${all.map((connection) =>
       connectionCard(
-        each,
+        connection,
         party,
-        webhooks.items.find(({ name }) => name === each.name),
+        webhooks.items.find(({ name }) => name === connection.name),
         names,
       ),
     )}`;

@@ -35,6 +35,6 @@ export function harassmentCard() {
   return () =>
     card(
       { title: t("settings.tab.harassment"), actions },
-      html`<p class="soft">${t("settings.harassment_about")}</p>${part(form, (each) => keyed(each, each.view()))}`,
+      html`<p class="soft">${t("settings.harassment_about")}</p>${part(form, (loadedForm) => keyed(loadedForm, loadedForm.view()))}`,
     );
 }

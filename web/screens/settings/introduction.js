@@ -40,6 +40,6 @@ export function introductionCard() {
   return () =>
     card(
       { title: t("me.introduction"), actions },
-      html`<p class="soft">${t("settings.introduction_about")}</p>${part(form, (each) => keyed(each, each.view()))}`,
+      html`<p class="soft">${t("settings.introduction_about")}</p>${part(form, (loadedForm) => keyed(loadedForm, loadedForm.view()))}`,
     );
 }

@@ -56,6 +56,6 @@ export function privacyCard() {
       { title: t("privacy.title"), actions },
       html`<div class="stack">${part(notice, status)}<p>${t("settings.privacy_review")}</p>
         <p class="soft">${t("settings.privacy_format", PLACEHOLDERS)}</p>
-        ${part(form, (each) => keyed(each, each.view()))}</div>`,
+        ${part(form, (loadedForm) => keyed(loadedForm, loadedForm.view()))}</div>`,
     );
 }

@@ -70,10 +70,13 @@ const view = (status) =>
     { title: t("settings.tab.status") },
     html`${summary(status)}
       ${rows(
-        failingFirst(status.parts).map((each) => ({
-          title: t(`status.${each.name}`),
-          about: each.state === "unknown" ? null : html`${describe(each, status.watcher === "demo")}${remedies(each)}`,
-          end: tag(t(`status.state.${each.state}`), COLOURS[each.state]),
+        failingFirst(status.parts).map((statusPart) => ({
+          title: t(`status.${statusPart.name}`),
+          about:
+            statusPart.state === "unknown"
+              ? null
+              : html`${describe(statusPart, status.watcher === "demo")}${remedies(statusPart)}`,
+          end: tag(t(`status.state.${statusPart.state}`), COLOURS[statusPart.state]),
         })),
       )}
       ${status.checked_at ? html`<p class="soft">${t("status.checked_at", { time: formatInstant(status.checked_at) })}</p>` : nothing}

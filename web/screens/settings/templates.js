@@ -148,15 +148,15 @@ export function templatesCard() {
   });
   /** @param {Template[]} all */
   const view = (all) => {
-    const inLanguage = all.filter((each) => each.language === chosen.language);
-    const stored = inLanguage.find((each) => each.kind === chosen.kind);
+    const inLanguage = all.filter((template) => template.language === chosen.language);
+    const stored = inLanguage.find((template) => template.kind === chosen.kind);
     const key = `${chosen.kind} ${chosen.language}`;
     if (stored && JSON.stringify(stored) !== JSON.stringify(editors.get(key)?.stored))
       editors.set(key, new Editor(stored));
     const editor = editors.get(key);
-    const kinds = inLanguage.map((each) => ({
-      value: each.kind,
-      label: `${t(`mail.kind.${each.kind}`)}${each.is_replaced ? ` ${t("templates.changed")}` : ""}`,
+    const kinds = inLanguage.map((template) => ({
+      value: template.kind,
+      label: `${t(`mail.kind.${template.kind}`)}${template.is_replaced ? ` ${t("templates.changed")}` : ""}`,
     }));
     return html`<div class="split">
         ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}

@@ -45,7 +45,7 @@ function addWord(kind) {
       const label = capitalise(values.text("word").normalize().replace(/\s+/g, " "));
       const word = label.toLowerCase();
       const known = await readWords(kind);
-      if (known.some((each) => [each.word, each.label.toLowerCase()].includes(word)))
+      if (known.some((knownWord) => [knownWord.word, knownWord.label.toLowerCase()].includes(word)))
         throw new Invalid({ word: t("words.exists") });
       if (kind === "topic") await post("/campaign/topics", { body: { words: [word] } });
       else await post("/membership/vocabulary", { body: { kind, word, label } });
@@ -65,7 +65,7 @@ function chooseTopics(topics) {
   const choices = topics
     .map(({ word, label }) => ({ value: word, label }))
     .sort((a, b) => compareTexts(a.label, b.label));
-  const values = topics.filter((each) => !each.retired).map((each) => each.word);
+  const values = topics.filter((topic) => !topic.retired).map((topic) => topic.word);
   return openForm({
     title: t("words.topic.choose"),
     fields: (fields) =>
@@ -88,10 +88,10 @@ function wordCard(kind, words) {
   /** @param {Word[]} all */
   const list = (all) => {
     const labels = all
-      .filter((each) => !each.retired)
-      .map((each) => each.label)
+      .filter((word) => !word.retired)
+      .map((word) => word.label)
       .sort(compareTexts);
-    const retired = all.filter((each) => each.retired).map((each) => topicName(each.word));
+    const retired = all.filter((word) => word.retired).map((word) => topicName(word.word));
     return html`<ul class="words">${labels.map((label) => html`<li>${tag(label)}</li>`)}</ul>
       ${retired.length ? html`<p class="soft">${t("words.topic.retired", { words: retired.join(", ") })}</p>` : nothing}
       ${kind === "topic" ? html`<div>${button(t("words.topic.choose"), () => chooseTopics(all))}</div>` : nothing}`;

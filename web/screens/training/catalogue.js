@@ -29,18 +29,18 @@ export default function catalogue({ unit }) {
   /** @type {Table<Course>} */
   const table = new Table({
     label: t("tab.catalogue"),
-    key: (each) => each.id ?? "",
+    key: (course) => course.id ?? "",
     empty: empty(t("courses.no_course")),
     columns: [
-      { label: t("invite.which.course"), cell: titleCell, sortBy: (each) => each.title },
+      { label: t("invite.which.course"), cell: titleCell, sortBy: (course) => course.title },
       {
         label: t("courses.kind"),
-        cell: (each) => courseKindName(each.kind),
-        sortBy: (each) => each.kind,
+        cell: (course) => courseKindName(course.kind),
+        sortBy: (course) => course.kind,
         onPhone: "unlabelled",
       },
-      { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
-      { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : aboutButton(each)) },
+      { label: t("courses.owner"), cell: (course) => unitName(course.unit ?? "") },
+      { cell: (course) => (course.unit === unit.code ? changeButton(course, courses) : aboutButton(course)) },
     ],
   });
   return () => {
@@ -73,7 +73,9 @@ const changeButton = (course, { value: all }) =>
 
 /** @type {(fields: Fields, course: Partial<Course>, all: Course[]) => unknown} */
 function courseFields(fields, { id, description, partner_names, always_open, link, required = [] }, all) {
-  const others = all.filter((each) => each.id !== id).map((each) => ({ value: each.id ?? "", label: each.title }));
+  const others = all
+    .filter((otherCourse) => otherCourse.id !== id)
+    .map((otherCourse) => ({ value: otherCourse.id ?? "", label: otherCourse.title }));
   const linkOptions = {
     type: "url",
     value: link,
@@ -108,7 +110,7 @@ function create(unit, all) {
     fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}
       ${fields.select("kind", t("courses.kind"), kinds, { value: OWED_KINDS[0], hint: t("courses.kind_hint") })}${courseFields(fields, {}, all)}`,
     save: async (values) => {
-      const kind = KINDS.find((each) => each === values.text("kind")) ?? KINDS[0];
+      const kind = KINDS.find((knownKind) => knownKind === values.text("kind")) ?? KINDS[0];
       const body = { id, unit: unit.code, kind, required: values.all("required"), ...readCourse(values) };
       await post("/training/courses", { body });
       return { done: t("courses.created") };

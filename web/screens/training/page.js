@@ -34,7 +34,7 @@ const STAGES = /** @type {const} */ (["owed", "offered"]);
 /** @type {Screen} */
 export default function owed(context) {
   const { unit, query } = context;
-  const kind = OWED_KINDS.find((each) => each === query.get("kind")) ?? OWED_KINDS[0];
+  const kind = OWED_KINDS.find((knownKind) => knownKind === query.get("kind")) ?? OWED_KINDS[0];
   if (!kind) return sessionsScreen(context);
   /** @type {Filter} */
   const filter = { unit: unit.code, kind, stage: query.get("stage") === "offered" ? "offered" : "owed" };
@@ -115,8 +115,10 @@ const deadline = ({ due_on }) =>
  * @type {(filter: Filter) => Column<Owed>}
  */
 const dayColumn = ({ kind, stage }) => {
-  if (stage === "offered") return { label: t("courses.offered_on"), cell: (each) => dayCell(each.offered_on) };
-  if (kind === "leader_education") return { label: t("courses.owed_since"), cell: (each) => dayCell(each.opened_on) };
+  if (stage === "offered")
+    return { label: t("courses.offered_on"), cell: (obligation) => dayCell(obligation.offered_on) };
+  if (kind === "leader_education")
+    return { label: t("courses.owed_since"), cell: (obligation) => dayCell(obligation.opened_on) };
   return { label: t("courses.offer_by"), cell: deadline };
 };
 
@@ -129,8 +131,11 @@ function columns(filter, unit, invited) {
   const day = dayColumn(filter);
   const mark = html` ${tag(t("courses.just_invited"), "success")}`;
   return [
-    { label: t("calls.name"), cell: (each) => nameCell(each, unit) },
-    { ...day, cell: (each) => (invited.has(each.id) ? html`${day.cell(each)}${mark}` : day.cell(each)) },
+    { label: t("calls.name"), cell: (obligation) => nameCell(obligation, unit) },
+    {
+      ...day,
+      cell: (obligation) => (invited.has(obligation.id) ? html`${day.cell(obligation)}${mark}` : day.cell(obligation)),
+    },
   ];
 }
 
@@ -152,8 +157,8 @@ class MemberList {
     /** @type {Table<Owed>} */
     this.table = new Table({
       label: t(`courses.stage.${filter.stage}`),
-      key: (each) => each.id,
-      selectAs: (each) => (this.invited.has(each.id) ? null : (each.name ?? t("courses.moved_away"))),
+      key: (obligation) => obligation.id,
+      selectAs: (obligation) => (this.invited.has(obligation.id) ? null : (obligation.name ?? t("courses.moved_away"))),
       columns: columns(filter, unit, this.invited),
       empty: empty(t(`courses.empty.${filter.stage}`)),
     });

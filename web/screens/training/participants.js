@@ -90,13 +90,15 @@ function newTable(state, latest) {
   const columns = [
     {
       label: t("calls.name"),
-      cell: (each) => html`${each.name ? personLink(each.member_id ?? "", each.name) : nameOf(each)}
-        ${each.completion_id ? tag(t("courses.has_completed"), "success") : nothing}`,
+      cell: (
+        participant,
+      ) => html`${participant.name ? personLink(participant.member_id ?? "", participant.name) : nameOf(participant)}
+        ${participant.completion_id ? tag(t("courses.has_completed"), "success") : nothing}`,
     },
-    { label: t("courses.enrolled_on"), cell: (each) => dayCell(each.enrolled_at), onPhone: "hidden" },
-    { cell: (each) => rowButtons(latest(), each) },
+    { label: t("courses.enrolled_on"), cell: (participant) => dayCell(participant.enrolled_at), onPhone: "hidden" },
+    { cell: (participant) => rowButtons(latest(), participant) },
   ];
-  const key = (/** @type {Participant} */ each) => String(each.number);
+  const key = (/** @type {Participant} */ participant) => String(participant.number);
   return new Table({ label: t(`courses.list.${state}`), key, columns, empty: empty(t("courses.no_participants")) });
 }
 
@@ -113,7 +115,7 @@ export function participantCards(first) {
     session = latest;
     return part(participants, (all) => {
       const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) =>
-        all.filter((each) => (each.completion_id ? "enrolled" : each.state) === state),
+        all.filter((participant) => (participant.completion_id ? "enrolled" : participant.state) === state),
       );
       const actions = hasBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
       const about = isQueueClosed(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;

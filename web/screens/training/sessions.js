@@ -32,18 +32,26 @@ const recordButton = ({ id, title }) => button(t("courses.record"), () => openCo
 const LAST_COLUMNS = {
   unreported: [{ cell: recordButton }],
   upcoming: [],
-  begun: [{ label: t("courses.has_completed"), cell: (each) => each.completed }],
+  begun: [{ label: t("courses.has_completed"), cell: (courseSession) => courseSession.completed }],
 };
 
 /** @type {(unit: Unit, stage: Stage) => Column<Session>[]} */
 const columns = (unit, stage) => [
   {
     label: t("invite.which.course"),
-    cell: (each) =>
-      withUnit(html`<a href=${addressOf(`/courses/sessions/${each.id}`)}>${each.title}</a>`, each.unit, unit),
+    cell: (courseSession) =>
+      withUnit(
+        html`<a href=${addressOf(`/courses/sessions/${courseSession.id}`)}>${courseSession.title}</a>`,
+        courseSession.unit,
+        unit,
+      ),
   },
   { label: t("courses.when"), cell: whenOf, onPhone: "unlabelled" },
-  { label: t("courses.where"), cell: (each) => each.address ?? t(`courses.mode.${each.mode}`), onPhone: "unlabelled" },
+  {
+    label: t("courses.where"),
+    cell: (courseSession) => courseSession.address ?? t(`courses.mode.${courseSession.mode}`),
+    onPhone: "unlabelled",
+  },
   { label: t("courses.list.enrolled"), cell: seats },
   ...LAST_COLUMNS[stage],
 ];
@@ -64,12 +72,13 @@ const loadStage = (unit, stage) =>
 function stageCard(unit, stage, unreported) {
   const list = stage === "unreported" ? unreported : loadStage(unit, stage);
   /** @param {Session} session */
-  const belongsHere = ({ id }) => stage !== "begun" || !unreported.value?.items.some((each) => each.id === id);
+  const belongsHere = ({ id }) =>
+    stage !== "begun" || !unreported.value?.items.some((unreportedSession) => unreportedSession.id === id);
   const title = stage === "unreported" ? t("courses.to_record") : t(`courses.stage.${stage}`);
   /** @type {Table<Session>} */
   const table = new Table({
     label: title,
-    key: (each) => each.id ?? "",
+    key: (courseSession) => courseSession.id ?? "",
     columns: columns(unit, stage),
     empty: stage === "unreported" ? nothing : empty(t(`courses.empty.${stage}`)),
   });

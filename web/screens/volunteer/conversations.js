@@ -107,7 +107,7 @@ export function reportForm(form, last, onSave, redraw) {
       <div class="field">
         <label for="arena">${t("form.where")}</label>
         <select id="arena" @change=${setArena}>
-          ${ARENAS.map((each) => html`<option value=${each} .selected=${each === arena}>${t(`arena.${each}`)}</option>`)}
+          ${ARENAS.map((listedArena) => html`<option value=${listedArena} .selected=${listedArena === arena}>${t(`arena.${listedArena}`)}</option>`)}
         </select>
       </div>
       ${countField(count, setCount)}

@@ -37,11 +37,11 @@ const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
  */
 export function doorsLeft({ doors, round, entrances }) {
   const all = new Set(entrances.flatMap((entrance, index) => floorsOf(entrance, index + 1).flat()));
-  const listed = doors.filter((each) => all.has(each.door));
+  const listed = doors.filter((listedDoor) => all.has(listedDoor.door));
   return {
     door_count: all.size,
-    open: listed.filter((each) => each.round !== round).map((each) => each.door),
-    later: listed.filter((each) => each.round === round).map((each) => each.door),
+    open: listed.filter((listedDoor) => listedDoor.round !== round).map((listedDoor) => listedDoor.door),
+    later: listed.filter((listedDoor) => listedDoor.round === round).map((listedDoor) => listedDoor.door),
   };
 }
 

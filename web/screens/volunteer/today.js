@@ -112,7 +112,9 @@ export async function undo() {
 export async function chooseTopic(topic) {
   const { last } = today;
   if (!last) return "";
-  const topics = last.topics.includes(topic) ? last.topics.filter((each) => each !== topic) : [...last.topics, topic];
+  const topics = last.topics.includes(topic)
+    ? last.topics.filter((otherTopic) => otherTopic !== topic)
+    : [...last.topics, topic];
   const isChanged = await setTopics(last.ids[0], topics);
   if (isChanged) await change({ last: { ...last, topics } });
   sendSoon(true);

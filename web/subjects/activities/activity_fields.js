@@ -123,7 +123,7 @@ export function templateField(fields, draft, templates) {
   const choices = templates.map(({ id, title }) => ({ value: id, label: title }));
   choices.sort((a, b) => compareTexts(a.label, b.label));
   const onChange = (/** @type {string} */ id) => {
-    const template = templates.find((each) => each.id === id);
+    const template = templates.find((candidate) => candidate.id === id);
     const isUntouched = !draft.title || templates.some(({ title }) => title === draft.title);
     if (template && isUntouched) draft.title = template.title;
     update(draft, { template_id: id || null, kind: template?.kind ?? draft.kind });
@@ -141,7 +141,8 @@ export function repeatFields(fields, draft) {
     { value: "", label: t("activities.once") },
     ...INTERVALS.map((value) => ({ value, label: t(`activities.every.${value}`) })),
   ];
-  const onChange = (/** @type {string} */ value) => update(draft, { every: INTERVALS.find((each) => each === value) });
+  const onChange = (/** @type {string} */ value) =>
+    update(draft, { every: INTERVALS.find((interval) => interval === value) });
   const count = { type: "number", min: 2, max: 53, value: 10 };
   return html`<div class="columns">
     ${fields.select("every", t("activities.repeat"), choices, { isOptional: true, onChange })}

@@ -17,7 +17,7 @@ export const readDates = async ({ unit, series_id }) =>
 /** Returns the dates that a change of the series reaches from this one. @param {Activity} activity */
 export const readLaterDates = async (activity) =>
   (await readDates(activity)).filter(
-    (each) => each.status === "planned" && Date.parse(each.starts_at) >= Date.parse(activity.starts_at),
+    (date) => date.status === "planned" && Date.parse(date.starts_at) >= Date.parse(activity.starts_at),
   );
 
 /**
@@ -40,15 +40,15 @@ export function reachField(fields, activity, hint) {
  * @param {Activity[]} dates
  */
 export function seriesCard(activity, dates) {
-  const listed = dates.filter((each) => each.cancel_reason !== "mistake" || each.id === activity.id);
-  const entries = listed.map((each) => {
-    const when = `${capitalise(formatDate(each.starts_at, { weekday: "long" }))} ${startTimeOf(each)}`;
-    const day = formatDate(each.starts_at, { day: "numeric", month: "long" });
-    const link = html`<a href=${addressOf(`/activities/${each.id}`)}>${when}<span class="ds-sr-only">, ${day}</span></a>`;
-    const status = each.status === "planned" ? null : tag(t(`activities.status.${each.status}`));
-    const isThis = each.id === activity.id;
+  const listed = dates.filter((date) => date.cancel_reason !== "mistake" || date.id === activity.id);
+  const entries = listed.map((date) => {
+    const when = `${capitalise(formatDate(date.starts_at, { weekday: "long" }))} ${startTimeOf(date)}`;
+    const day = formatDate(date.starts_at, { day: "numeric", month: "long" });
+    const link = html`<a href=${addressOf(`/activities/${date.id}`)}>${when}<span class="ds-sr-only">, ${day}</span></a>`;
+    const status = date.status === "planned" ? null : tag(t(`activities.status.${date.status}`));
+    const isThis = date.id === activity.id;
     return {
-      lead: dateBadge(each.starts_at),
+      lead: dateBadge(date.starts_at),
       title: isThis ? when : link,
       end: isThis ? tag(t("activities.this_date"), "info") : status,
     };

@@ -168,7 +168,7 @@ export class CallForm {
       const session_id = values.text(step);
       if (session_id) entries.set(ids[step], offerEntry(person, step, { session_id, offered_on: day }));
     }
-    const answer = answersFor(person).find((each) => each === this.#answer);
+    const answer = answersFor(person).find((possibleAnswer) => possibleAnswer === this.#answer);
     if (answer) entries.set(ids.call, callEntry(person, { called_on: day, answer }, this.caller));
     return entries;
   }

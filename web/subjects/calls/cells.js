@@ -115,7 +115,8 @@ const fee = ({ member }) =>
 function mainReason(person) {
   const { prospect, member } = person;
   if (prospect) {
-    const wish = URGENT_WISHES.find((urgent) => prospect.wishes.some((each) => each.wish === urgent)) ?? "know_more";
+    const wish =
+      URGENT_WISHES.find((urgent) => prospect.wishes.some((statedWish) => statedWish.wish === urgent)) ?? "know_more";
     const about = t("calls.prospect_since", { day: formatDay(prospectSince(prospect)) });
     return { text: t(`calls.reason.${wish}`), about };
   }

@@ -45,14 +45,14 @@ export class InterestsField {
         ({ word, label }) => !this.#chosen.has(word) && label.toLowerCase().includes(text.toLowerCase()),
       );
     const [title, label] = [t("calls.interest_add"), t("calls.interest_search")];
-    const picked = await pick({ title, label, search, name: (each) => each.label });
+    const picked = await pick({ title, label, search, name: (interest) => interest.label });
     if (picked) this.#chosen.add(picked.word);
     redraw();
   }
 
   /** @param {string} word */
   #removeButton(word) {
-    const label = this.#words?.find((each) => each.word === word)?.label ?? topicName(word);
+    const label = this.#words?.find((interest) => interest.word === word)?.label ?? topicName(word);
     const remove = () => {
       this.#chosen.delete(word);
       redraw();

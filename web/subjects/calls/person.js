@@ -85,10 +85,10 @@ function removeRecorded(person, { id, title, entry }) {
  * @param {(recorded: Recorded) => unknown} remove
  */
 function history(all, remove) {
-  const entries = all.map((each) => ({
-    title: each.title,
-    about: [formatDay(each.day), each.by].filter(Boolean).join(", "),
-    end: button(t("calls.remove"), () => remove(each), { variant: "tertiary", about: each.title }),
+  const entries = all.map((recorded) => ({
+    title: recorded.title,
+    about: [formatDay(recorded.day), recorded.by].filter(Boolean).join(", "),
+    end: button(t("calls.remove"), () => remove(recorded), { variant: "tertiary", about: recorded.title }),
   }));
   return all.length ? html`<section><h3>${t("calls.so_far")}</h3>${rows(entries)}</section>` : nothing;
 }
@@ -144,7 +144,8 @@ export async function openPerson(person, { subject: caller, scopes }) {
   let mentorName;
   if (member?.mentorship) {
     const showName = (/** @type {Membership["Mentor"][]} */ mentors) => {
-      mentorName = mentors.find((each) => each.member_id === member.mentorship?.mentor_id)?.contact?.name ?? undefined;
+      mentorName =
+        mentors.find((mentor) => mentor.member_id === member.mentorship?.mentor_id)?.contact?.name ?? undefined;
       redraw();
     };
     readMentors(person.id).then(showName, () => {});

@@ -23,7 +23,8 @@ const MAX_OPTION_LENGTH = 200;
 function readOptions(values) {
   const lines = values.text("options").split("\n");
   const options = lines.map((line) => line.trim()).filter(Boolean);
-  const isValid = new Set(options).size === options.length && options.every((each) => each.length <= MAX_OPTION_LENGTH);
+  const isValid =
+    new Set(options).size === options.length && options.every((option) => option.length <= MAX_OPTION_LENGTH);
   if (isValid && options.length >= 2 && options.length <= MAX_OPTIONS) return options;
   throw new Invalid({ options: t("consultations.options_invalid", { limit: MAX_OPTIONS }) });
 }

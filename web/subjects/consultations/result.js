@@ -32,7 +32,9 @@ export function arrange({ statements, statement_result: { shares, uniting, divid
     const id = share.statement_id;
     /** @type {Row["verdict"]} */
     const verdict = uniting.includes(id) ? "uniting" : dividing.includes(id) ? "dividing" : null;
-    return statements.filter((each) => each.id === id).map((statement) => ({ ...statement, ...share, verdict }));
+    return statements
+      .filter((statement) => statement.id === id)
+      .map((statement) => ({ ...statement, ...share, verdict }));
   });
   const pick = (/** @type {string[]} */ ids) => ids.flatMap((id) => all.filter((row) => row.id === id));
   const hasShares = all.some((row) => row.agree !== null);

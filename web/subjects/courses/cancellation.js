@@ -16,7 +16,7 @@ export function cancelSession(session_id) {
     fields: (fields) =>
       html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
     save: async (values) => {
-      const reason = REASONS.find((each) => each === values.text("reason")) ?? "other";
+      const reason = REASONS.find((knownReason) => knownReason === values.text("reason")) ?? "other";
       await post("/training/sessions/{session_id}/cancel", { path: { session_id }, body: { reason } });
       return { done: t("courses.cancelled") };
     },

@@ -85,15 +85,17 @@ const setNobodyCompleted = (session_id, nobody_completed) =>
 
 /** @type {(session: Session, participants: Participant[], close: () => Promise<unknown>) => Form} */
 function completionForm(session, participants, close) {
-  const left = participants.filter((each) => each.member_id && !each.completion_id).slice(0, MAX_BATCH);
-  const choices = left.map((each) => ({
-    value: each.member_id ?? "",
-    label: nameOf(each),
-    hint: each.state === "waiting" ? t("courses.was_waiting") : "",
+  const left = participants
+    .filter((participant) => participant.member_id && !participant.completion_id)
+    .slice(0, MAX_BATCH);
+  const choices = left.map((participant) => ({
+    value: participant.member_id ?? "",
+    label: nameOf(participant),
+    hint: participant.state === "waiting" ? t("courses.was_waiting") : "",
   }));
   // Once some are recorded, the others were probably absent.
   const seated = session.completed ? [] : left.filter(({ state }) => state === "enrolled");
-  const ticked = seated.map((each) => each.member_id ?? "");
+  const ticked = seated.map((participant) => participant.member_id ?? "");
   const add = async () => {
     const member = await pickParticipant(t("courses.somebody_else"));
     if (!member) return;
@@ -124,7 +126,7 @@ function completionForm(session, participants, close) {
       const chosen = values.all("members");
       if (!chosen.length) throw new Invalid({ members: t("courses.tick_somebody") });
       // The session's page lists enrolments, so a completion without one could not be seen or removed there.
-      const member_ids = chosen.filter((id) => !participants.some((each) => each.member_id === id));
+      const member_ids = chosen.filter((id) => !participants.some((participant) => participant.member_id === id));
       const path = { session_id: session.id };
       if (member_ids.length) await post("/training/sessions/{session_id}/enrolments", { path, body: { member_ids } });
       const members = chosen.map((member_id) => ({ member_id }));

@@ -53,7 +53,7 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
       await extras.invite({ id, unit, kind: "course", about_id, member_ids: chosen });
       return { done: extras.done(t("courses.invited")) };
     },
-    talked: (session_id) => recordOffers(offers.map((each) => ({ ...each, session_id, offered_on: today() }))),
+    talked: (session_id) => recordOffers(offers.map((offer) => ({ ...offer, session_id, offered_on: today() }))),
     enrol: (session_id) => enrolMembers(session_id, chosen),
   };
   const form = new Form({

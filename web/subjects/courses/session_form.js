@@ -88,23 +88,23 @@ export function planSession(unit, kind = "member_education", day = undefined) {
       getAll("/training/courses", { query: { unit: unit.code } }),
       readPlaces(),
     ]);
-    const courses = all.filter((each) => !each.always_open).sort((a, b) => compareTexts(a.title, b.title));
+    const courses = all.filter((course) => !course.always_open).sort((a, b) => compareTexts(a.title, b.title));
     return { courses, places };
   });
   const id = newId();
   /** @type {Mode} */
   let mode = "physical";
   const onChange = (/** @type {string} */ value) => {
-    mode = MODES.find((each) => each === value) ?? mode;
+    mode = MODES.find((knownMode) => knownMode === value) ?? mode;
     redraw();
   };
   const form = new Form({
     submit: t("courses.plan"),
     fields: (fields) => {
       const { courses = [], places = [] } = choices.value ?? {};
-      const titles = courses.map((each) => ({ value: each.id ?? "", label: each.title }));
+      const titles = courses.map((course) => ({ value: course.id ?? "", label: course.title }));
       const modes = MODES.map((value) => ({ value, label: t(`courses.mode.${value}`) }));
-      return html`${fields.select("course_id", t("invite.which.course"), titles, { value: courses.find((each) => each.kind === kind)?.id })}
+      return html`${fields.select("course_id", t("invite.which.course"), titles, { value: courses.find((course) => course.kind === kind)?.id })}
         ${timeFields(fields, day ? { starts_on: day } : {})}${fields.select("mode", t("courses.mode"), modes, { onChange })}
         ${venueFields(fields, mode, places, { municipality: unit.code })}`;
     },

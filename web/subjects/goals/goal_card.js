@@ -65,7 +65,7 @@ export const appliesTo = (goal, { value, status } = goal) =>
  * @param {Result[]} results
  */
 export const withMembers = (results) =>
-  results.some((each) => each.members) ? results.filter((each) => each.members || each.value) : results;
+  results.some((result) => result.members) ? results.filter((result) => result.members || result.value) : results;
 
 /** The name of a figure without a target, or of an arena, a source or a reason for leaving. @param {string} key */
 export function labelOf(key) {

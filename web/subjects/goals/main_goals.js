@@ -50,7 +50,7 @@ async function readPoints(board, { key, kind }) {
 function weekWords({ key, kind, counts }, points) {
   const count = points.slice(-WEEK_DAYS).reduce((sum, { value }) => sum + (value ?? 0), 0);
   if (kind !== "flow" || count <= 0) return [];
-  const worded = WORDED.find((each) => each === counts);
+  const worded = WORDED.find((counter) => counter === counts);
   if (!worded) return [`${nameOf(key)} +${formatNumber(count)}`];
   // A line break must not separate the number from its noun.
   return [t(`overview.week.${worded}`, { count }).replace(" ", "\u00a0")];

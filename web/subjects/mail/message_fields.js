@@ -99,8 +99,8 @@ export class Extras {
     this.#refusals = [];
     for (const file of [...(input.files ?? [])]) {
       const { name, size } = file;
-      const others = this.#files.filter((each) => each.name !== name);
-      const isTooLarge = others.reduce((sum, each) => sum + each.size, size) > MAX_BYTES;
+      const others = this.#files.filter((otherFile) => otherFile.name !== name);
+      const isTooLarge = others.reduce((sum, otherFile) => sum + otherFile.size, size) > MAX_BYTES;
       const cause = isTooLarge ? "size" : others.length >= MAX_FILES ? "count" : null;
       const content = cause ? null : await readBase64(file);
       if (content === null) this.#refusals.push(refusal(name, cause ?? "unreadable"));
@@ -112,7 +112,7 @@ export class Extras {
 
   /** @param {string} name */
   #remove(name) {
-    this.#files = this.#files.filter((each) => each.name !== name);
+    this.#files = this.#files.filter((file) => file.name !== name);
     this.#refusals = [];
     redraw();
   }

@@ -82,7 +82,7 @@ export const readWords = async () => withLabels(await getAll("/membership/vocabu
 export function describeSelection(selection, words = []) {
   if (selection.member_ids) return t("mailings.chosen", { count: selection.member_ids.length });
   const filters = WORD_KINDS.filter((kind) => selection[kind]).map((kind) => {
-    const known = words.find((each) => each.kind === kind && each.word === selection[kind]);
+    const known = words.find((word) => word.kind === kind && word.word === selection[kind]);
     return `${t(`members.filter.${kind}`)}: ${known?.label ?? selection[kind]}`;
   });
   const list = selection.role

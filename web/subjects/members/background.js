@@ -51,6 +51,6 @@ function unionIn(values, before) {
 /** @type {(values: Values, before: Background) => Background} */
 export const backgroundIn = (values, before) => ({
   birth_date: values.optional("birth_date"),
-  gender: GENDERS.find((each) => each === values.text("gender")) ?? null,
+  gender: GENDERS.find((gender) => gender === values.text("gender")) ?? null,
   union: isInUse("union") ? unionIn(values, before.union) : before.union,
 });

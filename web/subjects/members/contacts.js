@@ -12,7 +12,7 @@ import { t } from "../../texts/app/index.js";
  * @param {string | null | undefined} address
  */
 export function whomToAsk(people, address) {
-  const { name, phone, email } = people.find((each) => each.phone || each.email) ?? people[0] ?? {};
+  const { name, phone, email } = people.find((person) => person.phone || person.email) ?? people[0] ?? {};
   const mail = email ?? address;
   const way = phone ? phoneLink(phone) : mail && mailLink(mail);
   return name || way ? html`${name ?? nothing}${name && way ? ", " : nothing}${way || nothing}` : null;
@@ -27,5 +27,5 @@ export function askLine(...contacts) {
 /** Returns the officers whom a unit's members are told to ask. Only its own members learn of any. @param {string} unit */
 export async function readOfficers(unit) {
   const [{ items }, { name }] = await Promise.all([get("/membership/me/contacts", {}), getUnit(unit)]);
-  return items.filter((each) => each.relation === "officer" && each.unit_name === name);
+  return items.filter((contact) => contact.relation === "officer" && contact.unit_name === name);
 }

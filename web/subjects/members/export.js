@@ -45,7 +45,7 @@ function describe(reader, field, value) {
   if (value === null || value === undefined || field === "revision") return "";
   if (Array.isArray(value))
     return value
-      .map((each) => describe(reader, field, each))
+      .map((element) => describe(reader, field, element))
       .filter(Boolean)
       .join(", ");
   if (isRow(value)) {
@@ -122,7 +122,7 @@ function chapter(reader, name, sections) {
  */
 export function readableExport({ member, prospect, unit_names, ...sections }) {
   const person = simplified(member ?? prospect ?? {});
-  const language = programme.languages.find((each) => each === person.language) ?? pageLanguage;
+  const language = programme.languages.find((languageCode) => languageCode === person.language) ?? pageLanguage;
   /** @type {Reader} */
   const reader = { language, units: unit_names };
   const title = titleFor("document", language);

@@ -34,13 +34,17 @@ async function readActivities(unit) {
     getAll("/campaign/activities/open", { query: { unit }, token: null }),
   ]);
   const ownIds = new Set(own.map(({ id }) => id));
-  const others = open.filter(({ id }) => !ownIds.has(id)).map((each) => ({ ...each, unit_name: each.organiser?.name }));
-  return [...own.filter((each) => !each.board_only), ...others].map(({ id, title, starts_at, unit_name, place }) => ({
-    id,
-    title,
-    when: formatInstant(starts_at),
-    where: [place, unit_name].filter(Boolean).join(", "),
-  }));
+  const others = open
+    .filter(({ id }) => !ownIds.has(id))
+    .map((activity) => ({ ...activity, unit_name: activity.organiser?.name }));
+  return [...own.filter((activity) => !activity.board_only), ...others].map(
+    ({ id, title, starts_at, unit_name, place }) => ({
+      id,
+      title,
+      when: formatInstant(starts_at),
+      where: [place, unit_name].filter(Boolean).join(", "),
+    }),
+  );
 }
 
 /**

@@ -8,7 +8,8 @@ import { programme } from "../../texts/programme.js";
 export const HAS_LANGUAGES = programme.languages.length > 1;
 
 /** Returns the programme's language with this code, or else its first. @param {unknown} code */
-export const knownLanguage = (code) => programme.languages.find((each) => each === code) ?? programme.languages[0];
+export const knownLanguage = (code) =>
+  programme.languages.find((language) => language === code) ?? programme.languages[0];
 
 /**
  * A programme with one language has no such field.

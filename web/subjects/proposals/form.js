@@ -26,7 +26,7 @@ export function propose(send, { about, done }) {
   const form = new Form({
     submit: t("proposals.send"),
     fields: (fields) => {
-      const words = (topics.value ?? []).filter((each) => !each.alias_of && !each.retired).map(({ word }) => word);
+      const words = (topics.value ?? []).filter((topic) => !topic.alias_of && !topic.retired).map(({ word }) => word);
       return html`${fields.textarea("text", t("proposals.text"), text)}
         ${fields.select("topic", t("proposals.topic"), [{ value: "", label: "–" }, ...topicOptions(words)])}
         <p class="soft">${about}</p>`;

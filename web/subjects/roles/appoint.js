@@ -59,13 +59,13 @@ export function openAppointment(member, top, role) {
   let succession = readSuccession();
   /** @param {string} value */
   const chooseRole = (value) => {
-    role = ROLES.find((each) => each === value);
+    role = ROLES.find((knownRole) => knownRole === value);
     succession = readSuccession();
     redraw();
   };
   /** @param {string} code */
   const chooseUnit = (code) => {
-    unit = places.value?.find((each) => each.code === code) ?? top;
+    unit = places.value?.find((place) => place.code === code) ?? top;
     succession = readSuccession();
     redraw();
   };

@@ -42,7 +42,7 @@ export function readHolders(level, filter, extras = {}) {
  * @returns {Seat[]}
  */
 function seatsOf(role, unit, holders) {
-  const held = holders.filter((each) => each.role === role && each.unit === unit.code);
+  const held = holders.filter((holder) => holder.role === role && holder.unit === unit.code);
   held.sort((a, b) => compareTexts(nameOf(a), nameOf(b)));
   return held.length ? held.map((holder) => ({ role, unit, holder })) : [{ role, unit }];
 }
@@ -51,7 +51,7 @@ function seatsOf(role, unit, holders) {
 export async function readOwnSeats(unit) {
   const holders = await readHolders("own", { unit: unit.code, open: true }, { purpose: PURPOSE });
   const roles = ROLES.flatMap((role) => seatsOf(role, unit, holders));
-  const titles = holders.filter((each) => each.title);
+  const titles = holders.filter((holder) => holder.title);
   titles.sort((a, b) => compareTexts(a.title ?? "", b.title ?? ""));
   return [...roles, ...titles.map((holder) => ({ role: holder.role, unit, holder }))];
 }
@@ -81,5 +81,5 @@ export async function readStates(unit) {
     getAll("/access/holders", { query: { unit, own: true } }),
     getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
   ]);
-  return new Map(lists.flat().map((each) => [each.role_id, each]));
+  return new Map(lists.flat().map((holder) => [holder.role_id, holder]));
 }

@@ -14,9 +14,9 @@ export function roleName(role) {
 
 /** Says why some of the person's roles give no access, and what to do. @param {Session} session */
 export function lockedRoles({ roles, method }) {
-  const locked = roles.filter((each) => !each.is_open);
+  const locked = roles.filter((heldRole) => !heldRole.is_open);
   if (!locked.length) return nothing;
-  const names = locked.map((each) => `${roleName(each.role)}, ${each.unit_name}`).join("; ");
+  const names = locked.map((heldRole) => `${roleName(heldRole.role)}, ${heldRole.unit_name}`).join("; ");
   const signIn = `/start?again&next=${encodeURIComponent(location.pathname + location.search)}`;
   return html`<div class="ds-alert" data-color="info"><div class="stack">
     <p><b>${t("locked.title", { count: locked.length, roles: names })}</b></p>

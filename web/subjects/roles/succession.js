@@ -28,7 +28,7 @@ export class Succession {
       const query = { unit: unit.code, role: known, own: true, open: true };
       const all = await getAll("/membership/roles", { query, purpose: PURPOSE });
       // The service refuses a member who has the role already, and nobody else must lose it then.
-      return all.some((each) => each.member_id === memberId) ? [] : all;
+      return all.some((holder) => holder.member_id === memberId) ? [] : all;
     });
   }
 
@@ -36,9 +36,9 @@ export class Succession {
   view(fields) {
     return part(this.holders, (holders) => {
       if (!holders.length) return nothing;
-      const replacements = holders.map((each) => ({
-        value: each.id,
-        label: t("roles.replace", { name: nameOf(each) }),
+      const replacements = holders.map((holder) => ({
+        value: holder.id,
+        label: t("roles.replace", { name: nameOf(holder) }),
         hint: t("roles.replace_about"),
       }));
       const addition = { value: "nobody", label: t("roles.add"), hint: t("roles.add_about") };

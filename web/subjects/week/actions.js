@@ -43,7 +43,7 @@ export async function inviteOwed({ code: unit }) {
  * @param {string | null | undefined} vacancy
  */
 export async function chooseWilling(unit, vacancy) {
-  const role = ROLES.find((each) => each === vacancy);
+  const role = ROLES.find((knownRole) => knownRole === vacancy);
   const query = { unit: unit.code, tasks: true, limit: MAX_WILLING };
   const willing = loadOnce(() => get("/membership/willing-members", { query, purpose: PURPOSE }));
   const all = html`<p><a href=${addressOf("/roles/tasks", { list: "willing" })}>${t("week.all_willing")}</a></p>`;
@@ -52,10 +52,10 @@ export async function chooseWilling(unit, vacancy) {
     t("roles.appoint_to", { role: roleInSentence(role ?? ""), unit: placeName(unit) }),
     (close) =>
       part(willing, ({ items, next }) => {
-        const entries = items.map((each) => ({
-          title: shown(each.name),
-          about: each.held_roles ? t("tasks.held", { count: each.held_roles }) : undefined,
-          end: button(t("roles.appoint"), () => close(each), { about: shown(each.name) }),
+        const entries = items.map((candidate) => ({
+          title: shown(candidate.name),
+          about: candidate.held_roles ? t("tasks.held", { count: candidate.held_roles }) : undefined,
+          end: button(t("roles.appoint"), () => close(candidate), { about: shown(candidate.name) }),
         }));
         return entries.length ? html`${rows(entries)}${next ? all : nothing}` : empty(t("tasks.empty.willing"));
       }),

@@ -23,14 +23,16 @@ ELECTING_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.
 
 
 def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
-    dates = [each for each in (activity, *later) if each.status != "cancelled"]
-    leaders = {each.leader_id if _names_leader(each) else None for each in dates}
+    dates = [series_date for series_date in (activity, *later) if series_date.status != "cancelled"]
+    leaders = {
+        series_date.leader_id if _names_leader(series_date) else None for series_date in dates
+    }
     return from_attributes(
         OccasionDetails,
         activity,
         uid=activity.calendar_uid,
         version=activity.version + activity.seat_changes,
-        later_dates=[from_attributes(SeriesDate, each) for each in later],
+        later_dates=[from_attributes(SeriesDate, series_date) for series_date in later],
         starts_on=clock.day_of(activity.starts_at),
         is_formal=activity.kind in FORMAL_KINDS,
         leader_id=leaders.pop() if len(leaders) == 1 else None,

@@ -165,11 +165,12 @@ def sign_up_prospect(
         return
     later = lock_later_dates(session, first) if series else []
     first = get_activity(session, activity_id, lock=True)
-    is_this_signup = Signup.activity_id.in_([each.id for each in (first, *later)]) & (
+    is_this_signup = Signup.activity_id.in_([activity.id for activity in (first, *later)]) & (
         public_id == signup_id
     )
     stored = {
-        each.activity_id: each for each in session.scalars(select(Signup).where(is_this_signup))
+        stored_signup.activity_id: stored_signup
+        for stored_signup in session.scalars(select(Signup).where(is_this_signup))
     }
     if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
         return

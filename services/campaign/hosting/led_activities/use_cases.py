@@ -118,7 +118,7 @@ def _has_sheet(activity: Activity) -> bool:
 def list_led(session: Session, tree: Tree, member_id: UUID, query: Paging) -> Page[LedActivity]:
     key = (Activity.starts_at, Activity.id)
     activities = page(session, _select_led(member_id), key, query, ascending=True)
-    items = [describe_led(session, tree, each) for each in activities.items]
+    items = [describe_led(session, tree, activity) for activity in activities.items]
     return Page(items, activities.next)
 
 
@@ -200,19 +200,22 @@ def report_sheet(
         )
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
     entries, present = sheet.entries, set(report.present)
-    is_same = (present, report.guests) == ({each.id for each in entries if each.came}, sheet.guests)
+    is_same = (present, report.guests) == (
+        {entry.id for entry in entries if entry.came},
+        sheet.guests,
+    )
     if activity.status == "held" and report.version != activity.version and not is_same:
         raise Conflict(
             "attendance_changed",
             "Somebody has recorded the attendance meanwhile. Read the sheet again.",
         )
-    if not present <= {each.id for each in entries}:
+    if not present <= {entry.id for entry in entries}:
         raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
-    prospects = [each.id for each in entries if each.id in present and not each.is_member]
+    prospects = [entry.id for entry in entries if entry.id in present and not entry.is_member]
     request = AttendanceRequest(
-        member_ids=[each.id for each in entries if each.id in present and each.is_member],
+        member_ids=[entry.id for entry in entries if entry.id in present and entry.is_member],
         prospect_ids=prospects,
-        absent=[each.id for each in entries if each.id not in present],
+        absent=[entry.id for entry in entries if entry.id not in present],
         guests=report.guests + len(prospects),
         held_on=activity.held_on,
     )

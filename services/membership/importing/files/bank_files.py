@@ -38,5 +38,5 @@ def check_not_bank_statement(sheets: list[Sheet]) -> None:
         if any(map(names_member, cells)):
             return
         headers = list(map(fold_words, cells))
-        if all(any(map(WORDS[each].match, headers)) for each in ("amount", "transaction")):
+        if all(any(map(WORDS[meaning].match, headers)) for meaning in ("amount", "transaction")):
             raise TableError("bank_file", ADVICE)

@@ -56,7 +56,9 @@ FITS: dict[str, Test] = {
         or WORDS["exempt"].fullmatch(text)
         or WORDS["fee_not_paid"].fullmatch(text)
     ),
-    "gender": lambda text: any(WORDS[each].fullmatch(text) for each in ("woman", "man", "other")),
+    "gender": lambda text: any(
+        WORDS[gender].fullmatch(text) for gender in ("woman", "man", "other")
+    ),
     "country": find_country,
     "language": lambda text: fold_words(text) in LANGUAGES,
     "source": lambda text: text in SOURCES,
@@ -132,9 +134,12 @@ def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) ->
     words = fold_header(header)
     if not values or WORDS["irrelevant"].search(words) or WORDS["exempt"].search(words):
         return IRRELEVANT
-    field = next((each for each in TOPICS if each in fields and _is_about(each, header)), None)
+    field = next(
+        (candidate for candidate in TOPICS if candidate in fields and _is_about(candidate, header)),
+        None,
+    )
     if field is None:
-        has_payments = any(WORDS["paid"].fullmatch(each) for each in values)
+        has_payments = any(WORDS["paid"].fullmatch(cell) for cell in values)
         return Topic("paid_until", "ask_if_left_out") if has_payments else IRRELEVANT
     propose, ask = Topic(field, "propose"), Topic(field, "ask_if_left_out")
     if field == "paid_until":
@@ -149,9 +154,9 @@ def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) ->
     _, mark = read_header(field, header)
     if _at_least_half(values, WORDS["date"].fullmatch):
         return propose if mark is Mark.AFFIRMS else IRRELEVANT
-    if all(_is_mark(each) or not _is_filled(each) for each in values):
+    if all(_is_mark(cell) or not _is_filled(cell) for cell in values):
         return ask if mark is Mark.UNCLEAR else propose
-    if any(find_wish(fold_words(each)) for each in values):
+    if any(find_wish(fold_words(cell)) for cell in values):
         return propose
     return ask if mark is not Mark.UNCLEAR or WORDS["status"].search(words) else IRRELEVANT
 
@@ -176,7 +181,7 @@ def _is_filled(text: str) -> bool:
 
 
 def _at_least_half(values: Sequence[str], test: Test) -> bool:
-    return sum(bool(test(each)) for each in values) * 2 >= len(values)
+    return sum(bool(test(cell)) for cell in values) * 2 >= len(values)
 
 
 @cache

@@ -112,7 +112,7 @@ def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
     if re.fullmatch(r"20\d\d", text) and "paiduntil" in known:
         return Guess(Likeness.SIMILAR, 0, "paid_until")
     # A header such as "Unpaid" resembles one that means the opposite.
-    if any(WORDS[each].search(fold_words(header)) for each in ("unpaid_header", "exempt")):
+    if any(WORDS[meaning].search(fold_words(header)) for meaning in ("unpaid_header", "exempt")):
         return None
     # A year or a remark in brackets says nothing about the field.
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
@@ -156,7 +156,10 @@ def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
     level = PROGRAMME.levels["branch"]
     branch = ("unit", (*level.one.values(), *(level.place or {}).values()))
     local = [PROGRAMME.levels[kind] for kind in ("association", "club") if kind in PROGRAMME.levels]
-    association = ("association", [name for each in local for name in each.one.values()])
+    association = (
+        "association",
+        [name for local_level in local for name in local_level.one.values()],
+    )
     for field, names in (*exported, *HEADERS.items(), association, branch):
         if field in targets:
             known |= {_normalise(name): field for name in names}

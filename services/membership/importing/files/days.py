@@ -26,7 +26,10 @@ SERIAL_ZERO = date(1899, 12, 30)
 ENGLISH_MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec"
 MONTHS = {
     name[:3].casefold(): number
-    for names in (ENGLISH_MONTHS, *(each["mail_phrases"]["months"] for each in CATALOGUES.values()))
+    for names in (
+        ENGLISH_MONTHS,
+        *(catalogue["mail_phrases"]["months"] for catalogue in CATALOGUES.values()),
+    )
     for number, name in enumerate(names.split(), start=1)
 }
 

@@ -175,7 +175,9 @@ class FeeCells:
 
     def ask_if_owed(self) -> None:
         """Ask whether the fee is paid, if one cell says so and another shows a debt."""
-        is_undecided = any(each.cause == "paid_day" and each.is_open for each in self.findings)
+        is_undecided = any(
+            finding.cause == "paid_day" and finding.is_open for finding in self.findings
+        )
         if is_undecided or not (day := self.values.get("paid_until")):
             return
         may_be_owed = "" in self.unpaid_years and (self._has_amount or day >= clock.today())

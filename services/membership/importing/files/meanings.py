@@ -173,4 +173,4 @@ def find_wish(words: str) -> str | None:
 def find_remarks(text: str) -> list[Reading]:
     """Return a reading for each phrase in a free text that may concern membership or contact."""
     matches = REMARK.finditer(text.lower())
-    return [Reading(each[0], str(each.lastgroup), "doubtful") for each in matches]
+    return [Reading(match[0], str(match.lastgroup), "doubtful") for match in matches]

@@ -79,7 +79,9 @@ class MemberRows:
             if any(WORDS[w].search(fold_header(header)) for w in ("paid_header", "unpaid_header"))
         ]
         self._union_columns = {
-            n for n, each in enumerate(table.columns) if columns.get(each) == "union.organisation"
+            n
+            for n, header in enumerate(table.columns)
+            if columns.get(header) == "union.organisation"
         }
         self._people = People()
         self._holders_by_role: dict[tuple[str, str | None], set[str]] = defaultdict(set)
@@ -227,10 +229,10 @@ class MemberRows:
         if place.unit:
             values["unit"] = place.unit
         if roles := self._read_roles(row, place, cells.findings):
-            for each in roles:
-                role, unit = self._role_and_unit(each, place)
+            for row_role in roles:
+                role, unit = self._role_and_unit(row_role, place)
                 if unit and is_for_one(role, unit) and len(self._holders_by_role[role, unit]) > 1:
-                    each["is_doubtful"] = True
+                    row_role["is_doubtful"] = True
             values["roles"] = roles
         return cells
 
@@ -296,7 +298,7 @@ class People:
             number, name.split(), values.get("personal_number"), values.get("birth_date")
         )
         keys = []
-        for field in [each for each in MEMBER_KEYS if each in values]:
+        for field in [key_field for key_field in MEMBER_KEYS if key_field in values]:
             is_contact = field in ("email", "phone")
             key = (
                 field,

@@ -166,7 +166,11 @@ class UnitNames:
                 for unit in self._by_stem[keys[index]]:
                     if within is None or self._is_within(unit, within):
                         scores[unit["code"]] = max(score, scores.get(unit["code"], 0))
-        return dict(sorted(scores.items(), key=lambda each: (-each[1], each[0]))[:MAX_SIMILAR])
+        return dict(
+            sorted(scores.items(), key=lambda unit_score: (-unit_score[1], unit_score[0]))[
+                :MAX_SIMILAR
+            ]
+        )
 
 
 def names_association(text: str) -> bool:

@@ -37,7 +37,11 @@ def start_roles(run: Run, row: WorkingRow) -> None:
         unit = _unit_of(run.tree, member, row_role)
         # If the cell names no unit, it may mean a role that the member holds in a higher unit.
         units = (unit.code,) if row_role.unit or row_role.level else run.tree.path(unit.code)
-        ends = [each.ended_on for each in earlier if each.unit in units and _is_it(each, row_role)]
+        ends = [
+            held_role.ended_on
+            for held_role in earlier
+            if held_role.unit in units and _is_it(held_role, row_role)
+        ]
         is_still_held = None in ends
         if is_still_held:
             continue
@@ -62,7 +66,9 @@ def start_roles(run: Run, row: WorkingRow) -> None:
 def started_roles(findings: Iterable[Finding]) -> set[str]:
     """Return the description of each role that a row with these findings starts."""
     return {
-        each.detail for each in findings if each.cause in ROLE_QUESTIONS and each.answer != SKIP
+        finding.detail
+        for finding in findings
+        if finding.cause in ROLE_QUESTIONS and finding.answer != SKIP
     }
 
 
@@ -72,7 +78,8 @@ def _unit_of(tree: Tree, member: Member, row_role: RowRole) -> Node:
         return unit
     path = map(tree.check_known, tree.path(member.unit))
     return next(
-        (each for each in path if each.kind == row_role.level), tree.check_known(member.unit)
+        (path_unit for path_unit in path if path_unit.kind == row_role.level),
+        tree.check_known(member.unit),
     )
 
 
@@ -85,7 +92,7 @@ def _question(
         if row_role.is_doubtful or has_rival:
             return Finding("doubtful_roles", "roles", detail, choices=[SKIP, ADD])
         # An existing passkey would get the role's permissions at once, without an invitation.
-        if any(each.role in OFFICER_ROLES for each in earlier):
+        if any(held_role.role in OFFICER_ROLES for held_role in earlier):
             return Finding("more_roles", "roles", detail, choices=[SKIP, ADD])
     return Finding("roles", "roles", detail, choices=[ADD, INVITE, SKIP])
 
@@ -119,8 +126,10 @@ def _with_free_title(run: Run, request: RoleRequest, row_role: RowRole) -> RoleR
     query = select(HeldRole.single_role).filter_by(unit=request.unit, ended_on=None)
     taken = set(run.session.scalars(query))
     titles = (row_role.title if n == 1 else f"{row_role.title} {n}" for n in count(1))
-    requests = (replace(request, title=each, sphere=row_role.sphere) for each in titles)
-    return next(each for each in requests if single_role_of(each) not in taken)
+    requests = (replace(request, title=title, sphere=row_role.sphere) for title in titles)
+    return next(
+        titled_request for titled_request in requests if single_role_of(titled_request) not in taken
+    )
 
 
 def _name_of(role: str) -> str:

@@ -29,9 +29,9 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
     )
     members: dict[object, Member] = {}
     # Sort current members last, so that they replace former members with the same number.
-    for each in run.session.scalars(query.order_by(Member.is_current())):
-        if run.can_access(each.unit):
-            members[each.id] = members[each.member_number_index] = each
+    for candidate in run.session.scalars(query.order_by(Member.is_current())):
+        if run.can_access(candidate.unit):
+            members[candidate.id] = members[candidate.member_number_index] = candidate
     for row, blind_index in zip(rows, blind_indexes, strict=True):
         values = row.values
         member = members.get(blind_index) or (values.id and members.get(values.id))

@@ -43,12 +43,16 @@ def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
         row.indexes = identity_indexes_of(run.vault, personal_part(row.values))
     indexes = [row.indexes for row in rows]
     matches, renamed = Matches(run.session, indexes), _find_renamed(run.session, indexes)
-    chairs = [each for each in find_awaiting(run.session, indexes) if run.can_access(each.unit)]
+    chairs = [
+        awaiting_chair
+        for awaiting_chair in find_awaiting(run.session, indexes)
+        if run.can_access(awaiting_chair.unit)
+    ]
     ids = [_id_of(run, row.values) for row in rows]
     by_id = rows_by_id(run.session, Member, set(filter(None, ids)))
     for row, member_id in zip(rows, ids, strict=True):
         candidates = matches.of(row.indexes) or renamed.get(row.indexes[FORMER_IDENTITY], [])
-        visible = [(index, each) for index, each in candidates if run.can_access(each.unit)]
+        visible = [(index, member) for index, member in candidates if run.can_access(member.unit)]
         if member_id in by_id and run.can_access(by_id[member_id].unit):
             row.link(by_id[member_id])
         elif best := _choose(run.tree, row.values, visible):
@@ -122,8 +126,8 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> list[Match]:
         is_retired_number = index in NUMBER_INDEXES and index not in unmerged_indexes
         if member.status == "merged" and (is_retired_number or not unmerged):
             return [(index, member)]
-    candidates = [each for each in unmerged if each in trusted]
-    candidates = candidates or [each for each in unmerged if each in uncontradicted]
+    candidates = [match for match in unmerged if match in trusted]
+    candidates = candidates or [match for match in unmerged if match in uncontradicted]
     return [(index, m) for index, m in candidates if index in NUMBER_INDEXES] or candidates
 
 

@@ -49,6 +49,6 @@ def drop_faulty_cells(row: WorkingRow, problem: Problem, fields: Iterable[str]) 
     cause = "guarded" if isinstance(problem, Forbidden) else "impossible"
     row.findings += [Finding(cause, name) for name in faults]
     if not set(faults).isdisjoint(DEPARTURE_FIELDS):
-        row.findings = [each for each in row.findings if each.cause not in LEAVING]
+        row.findings = [finding for finding in row.findings if finding.cause not in LEAVING]
         faults += DEPARTURE_FIELDS
     row.values = values.without(*faults)

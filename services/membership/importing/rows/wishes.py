@@ -53,7 +53,7 @@ def store_wishes(run: Run, rows: list[WorkingRow]) -> None:
 def _store_opt_outs(session: Session, rows: dict[UUID, WorkingRow]) -> None:
     query = select(OptOut.member_id, OptOut.channel)
     stored = session.execute(query.where(is_among(session, OptOut.member_id, rows)))
-    known = {tuple(each) for each in stored}
+    known = {tuple(opt_out) for opt_out in stored}
     opt_outs = [
         (member_id, channel)
         for member_id, row in rows.items()

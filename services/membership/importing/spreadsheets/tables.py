@@ -135,17 +135,19 @@ def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: 
     if not sheets:
         raise TableError("empty", f"{path.name} is empty.")
     if layout.sheet is not None:
-        candidates = [each for each in sheets if each.name.casefold() == layout.sheet.casefold()]
+        candidates = [sheet for sheet in sheets if sheet.name.casefold() == layout.sheet.casefold()]
         problem = f"has no sheet “{layout.sheet}” with cells"
     else:
         visible = [sheet for sheet in sheets if not sheet.is_hidden]
-        known = [find_header(each, is_header, layout.header_row).known_columns for each in visible]
+        known = [
+            find_header(sheet, is_header, layout.header_row).known_columns for sheet in visible
+        ]
         enough = min(max(known, default=0), MIN_KNOWN_COLUMNS)
-        candidates = [each for each, count in zip(visible, known, strict=True) if count >= enough]
+        candidates = [sheet for sheet, count in zip(visible, known, strict=True) if count >= enough]
         problem = "has several sheets with a table" if visible else "has only hidden sheets"
     if len(candidates) == 1:
         return candidates[0]
-    names = ", ".join(f"“{each.name}”{' (hidden)' * each.is_hidden}" for each in sheets)
+    names = ", ".join(f"“{sheet.name}”{' (hidden)' * sheet.is_hidden}" for sheet in sheets)
     remedy = f"Choose one: {names}." if sheets[0].name else "Choose no sheet."
     raise TableError("sheet", f"{path.name} {problem}. {remedy}")
 
@@ -166,7 +168,7 @@ def find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header
     best = max(headers, key=lambda header: header.known_columns)
     if best.known_columns >= MIN_KNOWN_COLUMNS:
         return best
-    return next((each for each in headers if sum(map(bool, each.texts)) > 1), best)
+    return next((header for header in headers if sum(map(bool, header.texts)) > 1), best)
 
 
 def _check_no_records_above(path: File, sheet: Sheet, header: Header) -> None:

@@ -55,11 +55,11 @@ def read_workbook(path: File) -> list[Sheet]:
         markup = read_markup(path)
         sheets = [
             _sheet(
-                workbook.get_sheet_by_name(each.name),
-                markup.get(each.name),
-                is_hidden=each.visible != SheetVisibleEnum.Visible,
+                workbook.get_sheet_by_name(metadata.name),
+                markup.get(metadata.name),
+                is_hidden=metadata.visible != SheetVisibleEnum.Visible,
             )
-            for each in workbook.sheets_metadata
+            for metadata in workbook.sheets_metadata
         ]
     except READ_ERRORS as error:
         raise TableError(
@@ -86,10 +86,10 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
     if markup.has_comments:
         notes.append("Comments on cells are not imported.")
     problems = {
-        row + 1: HIDDEN_ROW for each in markup.hidden_rows for row in _within(each, len(rows))
+        row + 1: HIDDEN_ROW for span in markup.hidden_rows for row in _within(span, len(rows))
     }
     width = max((row.count(SEPARATOR) + 1 for row in rows), default=0)
-    columns = {column for each in markup.hidden_columns for column in _within(each, width)}
+    columns = {column for span in markup.hidden_columns for column in _within(span, width)}
 
     def read_rows() -> Iterator[list[str]]:
         return (_cells(row, width) for row in rows)

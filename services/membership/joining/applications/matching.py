@@ -58,7 +58,7 @@ def find_member(
         if visible_unit is None or tree.within(member.unit, visible_unit)
     ]
     name = fold_name(details["name"])
-    namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
+    namesakes = [member for member in members if fold_name(_name(vault, member.personal)) == name]
     for member in namesakes:
         if member.status == "member" and blocks_registration(
             tree, member, application.unit, visible_unit
@@ -90,14 +90,14 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     query = select(Prospect).where(is_same, Prospect.personal.is_not(None)).order_by(Prospect.id)
     first_name = fold_name(details["name"]).split()[:1]
     prospects = [
-        each
-        for each in session.scalars(query.with_for_update()).all()
-        if each.email_index == email_index
-        or fold_name(_name(vault, each.personal)).split()[:1] == first_name
+        prospect
+        for prospect in session.scalars(query.with_for_update()).all()
+        if prospect.email_index == email_index
+        or fold_name(_name(vault, prospect.personal)).split()[:1] == first_name
     ]
-    own_ids = without_members(session, [each.id for each in prospects])
-    own = (each for each in prospects if each.id in own_ids)
-    return sorted(own, key=lambda each: (each.registered_on, each.consent_at))
+    own_ids = without_members(session, [prospect.id for prospect in prospects])
+    own = (prospect for prospect in prospects if prospect.id in own_ids)
+    return sorted(own, key=lambda prospect: (prospect.registered_on, prospect.consent_at))
 
 
 def find_likely_members(

@@ -91,13 +91,13 @@ def list_waiting(
     )
     items = [
         ApplicationResponse(
-            id=each.id,
-            unit=each.unit,
-            unit_name=tree.check_known(each.unit).name,
-            sent_on=clock.day_of(each.sent_at),
-            applicant=_applicant(session, tree, vault, each) if vault else None,
+            id=application.id,
+            unit=application.unit,
+            unit_name=tree.check_known(application.unit).name,
+            sent_on=clock.day_of(application.sent_at),
+            applicant=_applicant(session, tree, vault, application) if vault else None,
         )
-        for each in waiting.items
+        for application in waiting.items
     ]
     total = session.scalars(select(func.count()).where(*where)).one()
     return ApplicationsResponse(items=items, next=waiting.next, total=total)
@@ -115,7 +115,11 @@ def _applicant(session: Session, tree: Tree, vault: Vault, application: Applicat
         email=details["email"],
         phone=details["phone"],
         known=known,
-        likely=[each for each in likely if not known or each.member_id != known.member_id],
+        likely=[
+            likely_member
+            for likely_member in likely
+            if not known or likely_member.member_id != known.member_id
+        ],
     )
 
 

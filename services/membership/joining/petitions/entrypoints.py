@@ -168,7 +168,7 @@ class PetitionEntrypoints(EntrypointsBase):
         """List the signers' names, oldest first. This also needs the scope `membership:names`."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         signatures = signers.list_signers(session, vault, petition, query)
-        view.log([each.id for each in signatures.items], "list")
+        view.log([signature.id for signature in signatures.items], "list")
         return signatures
 
     @http(

@@ -46,11 +46,11 @@ def list_signers(
     items = [
         from_attributes(
             ListedSignature,
-            each,
-            name=vault.decrypt_as(SignerData, each.personal)["name"],
-            signed_on=not_none(each.signed_on),
+            signature,
+            name=vault.decrypt_as(SignerData, signature.personal)["name"],
+            signed_on=not_none(signature.signed_on),
         )
-        for each in rows.items
+        for signature in rows.items
     ]
     return Page(items, rows.next)
 
@@ -65,7 +65,7 @@ def describe_own(session: Session, vault: Vault, signature: Signature | None) ->
     if signature is None:
         raise NotFound("There is no such signature. It is unconfirmed, withdrawn or deleted.")
     readings = session.scalars(select(Access.at).filter_by(member_id=signature.id))
-    read_on = sorted({clock.day_of(each) for each in readings})
+    read_on = sorted({clock.day_of(read_at) for read_at in readings})
     details = vault.decrypt_as(SignerData, signature.personal)
     return OwnSignature(
         name=details["name"],
@@ -127,8 +127,12 @@ def export_signatures(
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(has_sender(vault, person, Signature), IS_SIGNED).order_by(Signature.id)
     return [
-        {"title": petition.title, "unit": petition.unit, **vars(describe_own(session, vault, each))}
-        for each, petition in session.execute(query).all()
+        {
+            "title": petition.title,
+            "unit": petition.unit,
+            **vars(describe_own(session, vault, signature)),
+        }
+        for signature, petition in session.execute(query).all()
         if is_trusted_in(tree, entering_unit, petition.unit)
         and tree.within(petition.unit, callers_unit or ROOT)
     ]
@@ -145,6 +149,6 @@ def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -
         pass
     known = session.scalars(select(Signature.id).where(Signature.sent_at <= known_until, IS_SIGNED))
     removed = set(known) - kept
-    for each in removed:
-        withdraw_signature(session, session.get_one(Signature, each))
+    for signature_id in removed:
+        withdraw_signature(session, session.get_one(Signature, signature_id))
     return len(removed)

@@ -110,12 +110,12 @@ def take_down_petition(session: Session, petition: Petition, part: str) -> None:
 
 
 def _find_update(petition: Petition, key: str) -> StoredUpdate | None:
-    return next((each for each in petition.updates if each["id"] == key), None)
+    return next((update for update in petition.updates if update["id"] == key), None)
 
 
 def _replace_update(petition: Petition, key: str, text: str) -> None:
     petition.updates = [
-        {**each, "text": text} if each["id"] == key else each for each in petition.updates
+        {**update, "text": text} if update["id"] == key else update for update in petition.updates
     ]
 
 
@@ -157,7 +157,7 @@ def delete_update(petition: Petition, update_id: UUID) -> None:
     if stored is None:
         raise NotFound("The petition has no such update.")
     check_not_removed(stored["text"])
-    petition.updates = [each for each in petition.updates if each != stored]
+    petition.updates = [update for update in petition.updates if update != stored]
 
 
 def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionResponse]:
@@ -181,16 +181,16 @@ def describe_petition(session: Session, tree: Tree, petition: Petition) -> Petit
 def describe_petitions(
     session: Session, tree: Tree, petitions: Sequence[Petition]
 ) -> list[PetitionResponse]:
-    pictures = find_pictures(session, (each.picture_owner for each in petitions))
+    pictures = find_pictures(session, (petition.picture_owner for petition in petitions))
     return [
         from_attributes(
             PetitionResponse,
-            each,
-            unit_name=tree.check_known(each.unit).name,
-            unit_kind=tree.check_known(each.unit).kind,
-            is_open=each.is_open(tree),
-            updates=[load(PetitionUpdate, update) for update in each.updates],
-            picture=pictures.get(each.picture_owner),
+            petition,
+            unit_name=tree.check_known(petition.unit).name,
+            unit_kind=tree.check_known(petition.unit).kind,
+            is_open=petition.is_open(tree),
+            updates=[load(PetitionUpdate, update) for update in petition.updates],
+            picture=pictures.get(petition.picture_owner),
         )
-        for each in petitions
+        for petition in petitions
     ]

@@ -105,7 +105,9 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
                 "consent_at": None if consent_at is None else clock.rfc3339(consent_at),
                 "notice_version": prospect.notice_version,
                 "interests": prospect.interests,
-                "asks": [{"asked_on": each.asked_on, "answer": each.answer} for each in contacts],
+                "asks": [
+                    {"asked_on": contact.asked_on, "answer": contact.answer} for contact in contacts
+                ],
             }
         )
     return rows
@@ -117,7 +119,9 @@ def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None
     delete_flags(session, non_member_ids)
     # A withdrawal publishes ProspectWithdrawn instead.
     if others.get("status") != WITHDRAWN:
-        outbox.append(session, *(ProspectErased(prospect_id=each) for each in non_member_ids))
+        outbox.append(
+            session, *(ProspectErased(prospect_id=prospect_id) for prospect_id in non_member_ids)
+        )
     session.execute(delete(InterestToken).where(InterestToken.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)

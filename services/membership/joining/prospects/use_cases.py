@@ -284,7 +284,9 @@ def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID, member_id: UUID
 
 def inherit_recruiters(session: Session, members: Collection[Member]) -> None:
     """Copy each new member's recruiter from their prospect record, if they have none yet."""
-    by_prospect = {each.prospect_id: each for each in members if each.prospect_id}
+    by_prospect = {
+        new_member.prospect_id: new_member for new_member in members if new_member.prospect_id
+    }
     query = select(Prospect.id, Prospect.invited_by).where(Prospect.id.in_(by_prospect))
     for prospect_id, recruiter in session.execute(query):
         member = by_prospect[prospect_id]
@@ -309,12 +311,16 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
 
 def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
     """Mark as joined a new member's prospect records beyond the first. The caller locks them."""
-    _hand_over_to_members(session, {each.id: member.id for each in prospects})
-    for each in prospects:
-        each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on
+    _hand_over_to_members(session, {prospect.id: member.id for prospect in prospects})
+    for prospect in prospects:
+        prospect.status, prospect.member_id, prospect.joined_on = (
+            "joined",
+            member.id,
+            member.joined_on,
+        )
         for name, value in CLEARED_ON_JOINING.items():
-            setattr(each, name, value)
-        outbox.append(session, ProspectLinked(prospect_id=each.id, member_id=member.id))
+            setattr(prospect, name, value)
+        outbox.append(session, ProspectLinked(prospect_id=prospect.id, member_id=member.id))
 
 
 def _hand_over_to_members(session: Session, member_of_prospect: dict[UUID, UUID]) -> None:

@@ -49,9 +49,11 @@ def list_audience(
             session, tree, replace(request, units=request.units + successors), *only
         )
     return AudiencePage(
-        reachable=[each for each, has_address, bounced in rows if has_address and not bounced],
-        no_address=[each for each, has_address, _ in rows if not has_address],
-        bounced_before=[each for each, _, bounced in rows if bounced],
+        reachable=[
+            person_id for person_id, has_address, bounced in rows if has_address and not bounced
+        ],
+        no_address=[person_id for person_id, has_address, _ in rows if not has_address],
+        bounced_before=[person_id for person_id, _, bounced in rows if bounced],
         next=rows[-1].id if len(rows) == AUDIENCE_PAGE_SIZE else None,
     )
 
@@ -63,7 +65,11 @@ def _find_successors(session: Session, request: AudienceRequest) -> list[str]:
         return []
     is_latest = (UnitVersion.unit == Unit.code) & (UnitVersion.version == Unit.version)
     merges = select(UnitVersion.merged_into).where(is_latest, Unit.code.in_(request.units))
-    return [each for each in session.scalars(merges) if each and each not in request.units]
+    return [
+        successor
+        for successor in session.scalars(merges)
+        if successor and successor not in request.units
+    ]
 
 
 def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudienceCounts:

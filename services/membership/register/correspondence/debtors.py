@@ -28,15 +28,15 @@ def list_debtors(session: Session, tree: Tree, request: AudienceRequest) -> Debt
     rows = session.execute(query.where(Member.id.in_(page.ids))).all()
     recording = session.scalars(fee_status.units_with_fees(clock.today() - RECENT_FEES))
     recent = {code for unit in recording for code in tree.branch_units(unit)}
-    listed = {each for each, unit, _, _ in rows if unit in recent}
+    listed = {member_id for member_id, unit, _, _ in rows if unit in recent}
     return DebtorPage(
-        reachable=[each for each in page.reachable if each in listed],
-        no_address=[each for each in page.no_address if each in listed],
-        bounced_before=[each for each in page.bounced_before if each in listed],
+        reachable=[member_id for member_id in page.reachable if member_id in listed],
+        no_address=[member_id for member_id in page.no_address if member_id in listed],
+        bounced_before=[member_id for member_id in page.bounced_before if member_id in listed],
         next=page.next,
-        due_on={str(each): _due_on(day) for each, _, day, _ in rows},
+        due_on={str(member_id): _due_on(day) for member_id, _, day, _ in rows},
         stale=len(rows) - len(listed),
-        to_end=[each for each, _, _, is_to_end in rows if is_to_end],
+        to_end=[member_id for member_id, _, _, is_to_end in rows if is_to_end],
         fee=get_fee(session),
     )
 

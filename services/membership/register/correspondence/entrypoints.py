@@ -152,8 +152,11 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             tree = self.authorise_unit(session, ROOT)
             contacts = cache(partial(describe_contacts, session, tree, vault))
-            letters = [read_notice(session, vault, each, contacts, who) for each in body.notice_ids]
-            return NoticeLetters(letters=[each for each in letters if each])
+            letters = [
+                read_notice(session, vault, notice_id, contacts, who)
+                for notice_id in body.notice_ids
+            ]
+            return NoticeLetters(letters=[letter for letter in letters if letter])
 
     @internal_rpc(GET_AUTHORITY, "membership:mail")
     def internal_get_authority(self, body: AuthorityRequest) -> Authority:

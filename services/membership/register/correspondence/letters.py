@@ -73,7 +73,7 @@ def address_letters(
     """
     households: dict[tuple[str, ...], list[PersonalData]] = defaultdict(list)
     without_address = []
-    for person in sorted(people, key=lambda each: name_key(each["name"])):
+    for person in sorted(people, key=lambda addressee: name_key(addressee["name"])):
         street, code, city = person.get("street"), person.get("postal_code"), person.get("city")
         if street and (code or city):
             # "Main Street 1, 2nd floor" is not "Main Street 12".
@@ -84,7 +84,9 @@ def address_letters(
             without_address.append(person["name"])
     letters: list[Letter] = []
     for household in households.values():
-        groups = [household] if len(household) <= MAX_NAMES else [[each] for each in household]
+        groups = (
+            [household] if len(household) <= MAX_NAMES else [[housemate] for housemate in household]
+        )
         letters += map(_address_letter, groups)
     return LettersResponse(
         details=details, is_formal=is_formal, letters=letters, without_address=without_address
@@ -99,7 +101,7 @@ def _simplify(text: str) -> str:
 def _address_letter(household: list[PersonalData]) -> Letter:
     first = household[0]
     return Letter(
-        names=[each["name"] for each in household],
+        names=[person["name"] for person in household],
         street=first["street"] or "",
         postal_code=first.get("postal_code"),
         city=first.get("city"),

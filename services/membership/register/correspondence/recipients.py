@@ -135,7 +135,7 @@ def get_recipients(
     """Return people's e-mail addresses. If `request.is_logged`, write to members' access logs."""
     people = find_people(session, request.person_ids, despite_departure=request.despite_departure)
     households = _find_households(session, people.values())
-    current_ids = [each.id for each in people.values()]
+    current_ids = [current_person.id for current_person in people.values()]
     opt_outs = mail_opt_out_times(session, current_ids, request.choice)
     asked = select(Member.id).where(Member.id.in_(current_ids), is_asked_to_pay())
     fees = dict.fromkeys(session.scalars(asked), get_fee(session))
@@ -147,14 +147,16 @@ def get_recipients(
             household = households.get((person.email_index, person.unit), ())
             recipient = replace(
                 outcome,
-                housemate_ids=[each for each in household if each != person.id],
+                housemate_ids=[
+                    housemate_id for housemate_id in household if housemate_id != person.id
+                ],
                 opted_out_at=opt_outs.get(person.id),
                 fee=fees.get(person.id, Fee()),
             )
             recipients.append(recipient)
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
-    reached = (people[each.person_id] for each in recipients)
+    reached = (people[reached_recipient.person_id] for reached_recipient in recipients)
     members = {person.id for person in reached if person.is_member}
     if request.is_logged:
         log_access(session, who=who, members=members, purpose=request.purpose, what="mail")
@@ -169,7 +171,7 @@ def _find_households(
     A household never spans units. An officer could otherwise invent a member with somebody's e-mail
     address, and tell from the deliveries and mail choices that they are a member elsewhere.
     """
-    blind_indexes = {each.email_index for each in people if each.email_index}
+    blind_indexes = {person.email_index for person in people if person.email_index}
     query = select(Member.email_index, Member.unit, Member.id)
     query = query.where(Member.email_index.in_(blind_indexes), Member.is_current())
     households = defaultdict(list)
@@ -306,8 +308,10 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
     query = query.where(Member.email_index == blind_index, Member.status == "member")
     rows = session.execute(query.order_by(sharers).limit(MAX_IDS))
     owners = [
-        AddressOwner(member_id=each, address_id=address_id(each, blind_index), has_bounced=bounced)
-        for each, count, bounced in rows
+        AddressOwner(
+            member_id=member_id, address_id=address_id(member_id, blind_index), has_bounced=bounced
+        )
+        for member_id, count, bounced in rows
         if count <= MAX_OWNERS
     ]
     return AddressOwners(
@@ -344,7 +348,7 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
 
 def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
     """Flag e-mail addresses that bounced, unless replaced or cleared since the bounces began."""
-    for bounce in sorted(bounces, key=lambda each: each.person_id):
+    for bounce in sorted(bounces, key=lambda reported_bounce: reported_bounce.person_id):
         if owner := _lock_owner(session, bounce.person_id, bounce.address_id):
             row = session.get(BouncedAddress, (owner.id, owner.email_index))
             row = row or BouncedAddress(person_id=owner.id, email_index=owner.email_index)
@@ -355,8 +359,8 @@ def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
 
 
 def clear_confirmed_bounces(session: Session, confirmations: Iterable[ConfirmedAddress]) -> None:
-    for each in sorted(confirmations, key=lambda each: each.member_id):
-        if owner := _lock_owner(session, each.member_id, each.address_id):
+    for confirmation in sorted(confirmations, key=lambda confirmed: confirmed.member_id):
+        if owner := _lock_owner(session, confirmation.member_id, confirmation.address_id):
             remove_bounces_of_address(session, owner.email_index, owner.unit)
 
 
@@ -368,13 +372,13 @@ def apply_withdrawals(
     Without that exception, an officer could give a prospect the officer's own address, get a mail
     with the withdrawal link, and use the link to erase the prospect later.
     """
-    for each in sorted(withdrawals, key=lambda each: each.prospect_id):
-        owner = _lock_person(session, each.prospect_id)
+    for withdrawal in sorted(withdrawals, key=lambda withdrawn: withdrawn.prospect_id):
+        owner = _lock_person(session, withdrawal.prospect_id)
         if isinstance(owner, Prospect) and owner.email_index:
             # The mail may have been sent before a key rotation.
             email = (vault.decrypt(owner.personal or b"").get("email") or "").casefold()
             indexes = [owner.email_index, *(old.index("email", email) for old in vault.earlier())]
-            if each.address_id in [address_id(owner.id, index) for index in indexes]:
+            if withdrawal.address_id in [address_id(owner.id, index) for index in indexes]:
                 withdraw_consent(session, owner)
 
 
@@ -388,7 +392,7 @@ def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Pr
 
 def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> None:
     """Store whether each person declines phone calls. The choice with the highest version wins."""
-    for choice in sorted(choices, key=lambda each: each.person_id):
+    for choice in sorted(choices, key=lambda call_choice: call_choice.person_id):
         if _lock_person(session, choice.person_id) is None:
             continue
         stored = session.get(CallChoice, choice.person_id)
@@ -399,7 +403,7 @@ def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> N
 
 def apply_mailing_choices(session: Session, choices: Iterable[MailingChoiceData]) -> None:
     """Store when each person's mailings were last turned off, and last turned on."""
-    for choice in sorted(choices, key=lambda each: each.person_id):
+    for choice in sorted(choices, key=lambda mailing_choice: mailing_choice.person_id):
         if _lock_person(session, choice.person_id) is None:
             continue
         key = {"member_id": choice.person_id, "channel": TURNED_ON if choice.wanted else TURNED_OFF}

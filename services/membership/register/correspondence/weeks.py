@@ -224,7 +224,7 @@ def _day(when: date) -> date:
 
 
 def _sum(groups: Iterable[Group | None]) -> Group | None:
-    parts = [each for each in groups if each]
+    parts = [group for group in groups if group]
     if not parts:
         return None
     return Group(count=sum(p.count for p in parts), first_on=min(p.first_on for p in parts))

@@ -151,7 +151,9 @@ def _retired_ids(session: Session, member_id: UUID) -> list[str]:
 def read_retired_numbers(session: Session, vault: Vault, member_id: UUID) -> list[str]:
     """Return the member number that went out of use when this duplicate was merged, if any."""
     contents = session.scalars(select(RetiredNumber.content).filter_by(id=member_id))
-    return [vault.decrypt_as(RetiredNumberContent, each)["member_number"] for each in contents]
+    return [
+        vault.decrypt_as(RetiredNumberContent, content)["member_number"] for content in contents
+    ]
 
 
 def _store(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:

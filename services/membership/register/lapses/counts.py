@@ -63,10 +63,10 @@ def count_by_month(
     next_year = date(clock.today().year + 1, 1, 1)
     members = select(Member.unit, Member.moved_on, last_paid_day().label("last_paid"))
     members = members.where(condition, has_not_paid_for(next_year))
-    each = members.cte().prefix_with("MATERIALIZED").c
-    day = departure_day(each.last_paid, each.moved_on)
-    groups = (each.unit, extract("year", day).cast(Integer), extract("month", day).cast(Integer))
-    lapsed = func.count().filter(each.last_paid < lapsed_before())
+    member = members.cte().prefix_with("MATERIALIZED").c
+    day = departure_day(member.last_paid, member.moved_on)
+    groups = (member.unit, extract("year", day).cast(Integer), extract("month", day).cast(Integer))
+    lapsed = func.count().filter(member.last_paid < lapsed_before())
     rows = session.execute(select(*groups, func.count(), lapsed).group_by(*groups))
     return {(row[0], date(row[1], row[2], 1)): (row[3], row[4]) for row in rows}
 

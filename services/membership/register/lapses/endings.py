@@ -170,7 +170,7 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
         unknown=fees.unknown,
         fees_recorded_on=recorded_on,
         are_fees_stale=recorded_on is None or recorded_on + STALE_FEES <= clock.today(),
-        endings=[from_attributes(EndingResponse, each) for each in session.scalars(endings)],
+        endings=[from_attributes(EndingResponse, ending) for ending in session.scalars(endings)],
     )
 
 

@@ -64,7 +64,7 @@ class ListEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             ids = named_lists.list_ids(session, tree, vault, query)
             members = describe_members(session, tree, vault, ids.items, with_details=with_details)
-        self._log_listed((each.id for each in members), headers.purpose, "list")
+        self._log_listed((member.id for member in members), headers.purpose, "list")
         return Page(members, ids.next)
 
     @http("GET", "/member-list/counts", "membership:read")
@@ -90,7 +90,7 @@ class ListEntrypoints(EntrypointsBase):
         unit = body.unit or self.caller.unit
         with self.database.read_only() as session:
             hits = search_members(session, tree, vault, unit, body)
-            ids = [each.id for each in hits if with_details or each.status == "member"]
+            ids = [hit.id for hit in hits if with_details or hit.status == "member"]
             shown = ids[:MAX_FOUND]
             members = describe_members(session, tree, vault, shown, with_details=with_details)
         self._log_listed(shown, headers.purpose, "search")
@@ -133,7 +133,7 @@ class ListEntrypoints(EntrypointsBase):
             roll = voting_roll.read_roll(session, tree, vault, query, can_access)
         with self.database.transaction() as session:
             report_export(session, tree, self.caller, query.unit)
-        self._log_listed((each.id for each in roll.voters), headers.purpose, "export")
+        self._log_listed((voter.id for voter in roll.voters), headers.purpose, "export")
         return roll
 
     @http("GET", "/letters/<uuid:message_id>", "membership:letters", manual_auth=("message_id",))
@@ -230,7 +230,7 @@ class ListEntrypoints(EntrypointsBase):
         """List members and the last day that each has paid for. The access log records each."""
         with self.database.read_only() as session:
             page = fees.list_fees(session, tree, vault, query)
-        self._log_listed((each.id for each in page.items), headers.purpose, "list")
+        self._log_listed((member.id for member in page.items), headers.purpose, "list")
         return page
 
     @http(
@@ -257,8 +257,8 @@ class ListEntrypoints(EntrypointsBase):
         unit = body.unit or self.caller.unit
         hits = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
         view = self.member_view(session, headers.purpose, FEES_SCOPE)
-        view.log([each.id for each in hits], "search")
-        return Page([fees.describe_fee(each) for each in hits], None)
+        view.log([member.id for member in hits], "search")
+        return Page([fees.describe_fee(member) for member in hits], None)
 
     @http("GET", "/fees/counts", FEES_SCOPE)
     def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
@@ -295,7 +295,9 @@ class ListEntrypoints(EntrypointsBase):
         def read(cursor: str | None) -> Page[list[Any]]:
             paging = FeeSystemQuery(unit=query.unit, limit=exports.PAGE_ROWS, cursor=cursor)
             page = self._send_changes(tree, vault, paging, headers.purpose, is_reported=not cursor)
-            return Page([outgoing.row_of(tree, each, columns) for each in page.items], page.next)
+            return Page(
+                [outgoing.row_of(tree, member, columns) for member in page.items], page.next
+            )
 
         with self.database.read_only() as session:
             outgoing.check_size(session, tree, query.unit, self.caller.scopes)
@@ -307,7 +309,7 @@ class ListEntrypoints(EntrypointsBase):
         caller = self.caller
         with self.database.transaction() as session:
             page = outgoing.send_changes(session, tree, vault, query, caller.scopes)
-            ids = [each.id for each in page.items]
+            ids = [change.id for change in page.items]
             log_access(session, who=caller.subject, members=ids, purpose=purpose, what="export")
             if ids and is_reported:
                 report_export(session, tree, caller, query.unit)

@@ -175,7 +175,7 @@ def _is_listed(tree: Tree, unit: str) -> ColumnElement[bool]:
 
 
 def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> FeeCounts:
-    counts = (func.count().filter(each).label(name) for name, each in _lists().items())
+    counts = (func.count().filter(condition).label(name) for name, condition in _lists().items())
     query = select(*counts).select_from(Member).where(_is_listed(tree, unit))
     lacking = count_unsent_changes(session, tree, unit, scopes)
     return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)

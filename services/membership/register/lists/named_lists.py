@@ -290,7 +290,7 @@ def describe_members(
             next_step=next_step,
             details=details if with_details else None,
         )
-    return [described[each] for each in ids if each in described]
+    return [described[member_id] for member_id in ids if member_id in described]
 
 
 def _next_step() -> Case[str | None]:

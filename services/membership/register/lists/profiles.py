@@ -142,9 +142,9 @@ def describe_member_profile(
     may_see_opt_out = has_contacts and not member.has_code_name
     opt_out = mail_opt_out_times(view.session, [member.id]).get(member.id)
     held_roles = [
-        from_attributes(ProfileRole, each)
-        for each in _held_roles(view.session, member.id)
-        if caller.can_access(tree, each.unit)
+        from_attributes(ProfileRole, held_role)
+        for held_role in _held_roles(view.session, member.id)
+        if caller.can_access(tree, held_role.unit)
     ]
     return from_attributes(
         MemberProfile,
@@ -195,7 +195,9 @@ def _read_contacts(
     people = describe_people(view, tree, person.unit, [person.id], "read")
     # API clients choose ids, so a prospect and a member can have the same id.
     is_member = isinstance(person, Member)
-    return next((each for each in people if (each.member is not None) == is_member), None)
+    return next(
+        (candidate for candidate in people if (candidate.member is not None) == is_member), None
+    )
 
 
 def _held_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
@@ -227,13 +229,15 @@ def read_names(
     query = select(Prospect).where(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))
     )
-    prospects = [each for each in view.session.scalars(query) if can_access(each.unit)]
+    prospects = [prospect for prospect in view.session.scalars(query) if can_access(prospect.unit)]
     names: dict[UUID, object] = {
-        each.id: decrypt_prospect(vault, each)["name"] for each in prospects if not each.member_id
+        prospect.id: decrypt_prospect(vault, prospect)["name"]
+        for prospect in prospects
+        if not prospect.member_id
     }
     view.log(list(names), "list")
-    member_ids = {each: each for each in request.members}
-    member_ids |= {each.id: each.member_id for each in prospects if each.member_id}
+    member_ids = {member_id: member_id for member_id in request.members}
+    member_ids |= {prospect.id: prospect.member_id for prospect in prospects if prospect.member_id}
     members = {
         **view.names(set(member_ids.values()) - seated, can_access),
         **view.names(seated, lambda _: True),

@@ -113,7 +113,10 @@ def _has_number(
 ) -> ColumnElement[bool]:
     """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous."""
     exact = vault.index("member_number", number)
-    spellings = [exact, *(vault.index("member_number", each) for each in other_paddings(number))]
+    spellings = [
+        exact,
+        *(vault.index("member_number", padded_number) for padded_number in other_paddings(number)),
+    ]
     query = select(Member.member_number_index).where(Member.member_number_index.in_(spellings))
     in_use = set(session.scalars(query.where(is_searched, Member.status != "merged")))
     return Member.member_number_index == (in_use.pop() if len(in_use) == 1 else exact)

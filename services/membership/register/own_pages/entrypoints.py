@@ -207,7 +207,7 @@ class LeaderEntrypoints(EntrypointsBase):
             officer_unit=self.caller.unit if "campaign:calendar" in self.caller.scopes else None,
         )
         items = self.rpc.ask(LIST_LEADERS, request).items
-        is_logged = not all(each.has_accepted for each in items)
+        is_logged = not all(leader.has_accepted for leader in items)
         with (self.database.transaction if is_logged else self.database.read_only)() as session:
             view, can_access = (
                 self._view(session, vault, leaders.FINDING),

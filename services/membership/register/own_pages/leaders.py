@@ -158,12 +158,14 @@ def name_sheet(view: MemberView, vault: Vault, units: Collection[str], sheet: Sh
     others = sheet.entries[1:]
     # Hide prospects that several people's requests share, or a leader could submit an e-mail
     # address and see who owns it.
-    reused = reused_prospects(view.session, [each.id for each in others])
+    reused = reused_prospects(view.session, [entry.id for entry in others])
     request = NamesRequest(
-        members=[each.id for each in others if each.is_member],
-        prospects=[each.id for each in others if not each.is_member and each.id not in reused],
+        members=[entry.id for entry in others if entry.is_member],
+        prospects=[entry.id for entry in others if not entry.is_member and entry.id not in reused],
     )
     people = read_names(view, vault, lambda unit: unit in units, request, frozenset()).items
     names = {person.id: person.name for person in people}
-    entries = [from_attributes(NamedEntry, each, name=names.get(each.id)) for each in sheet.entries]
+    entries = [
+        from_attributes(NamedEntry, entry, name=names.get(entry.id)) for entry in sheet.entries
+    ]
     return NamedSheet(entries=entries, guests=sheet.guests)

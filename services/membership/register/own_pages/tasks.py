@@ -96,10 +96,14 @@ def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> Ow
     held_roles = _held(member).outerjoin(LocalTask, LocalTask.id == HeldRole.task_id)
     rows = held_roles.add_columns(LocalTask.description)
     held = [
-        from_attributes(OwnTask, each, description=text, unit_name=tree.check_known(each.unit).name)
-        for each, text in session.execute(rows.order_by(HeldRole.started_on, HeldRole.id))
+        from_attributes(
+            OwnTask, held_role, description=text, unit_name=tree.check_known(held_role.unit).name
+        )
+        for held_role, text in session.execute(rows.order_by(HeldRole.started_on, HeldRole.id))
     ]
-    asked = {each.unit for each in offered} | {each.unit for each in held if each.unit in units}
+    asked = {offered_task.unit for offered_task in offered} | {
+        held_task.unit for held_task in held if held_task.unit in units
+    }
     roles = select(HeldRole.role).filter_by(member_id=member.id, ended_on=None)
     return OwnTasks(
         held=held,

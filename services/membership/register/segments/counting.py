@@ -191,7 +191,11 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
     if state.counted_on is not None and state.counted_on >= today.replace(day=1):
         # Update the counts of elected officials only once a month. Otherwise a district could
         # appoint different members each day and learn their segments from the counts.
-        numbers = {cell: each for cell, each in numbers.items() if cell.population != "holders"}
+        numbers = {
+            cell: by_district
+            for cell, by_district in numbers.items()
+            if cell.population != "holders"
+        }
     publication.update(numbers)
     session.execute(delete(PublishedNumbers))
     insert_all(session, PublishedNumbers, publication.rows())

@@ -206,8 +206,8 @@ class Publication:
     def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
         """Select from `numbers` one separately published district, or those in the POOL."""
         return {
-            district: each
-            for district, each in numbers.items()
+            district: district_numbers
+            for district, district_numbers in numbers.items()
             if group == (district if district in self._alone else POOL)
         }
 
@@ -233,12 +233,16 @@ class Publication:
     def _hides_individuals(self, districts: set[str], sizes: Counter[str]) -> bool:
         """Return whether statistics for just these districts would hide every individual."""
         published = [
-            total(each for district, each in numbers.items() if district in districts)
+            total(
+                district_numbers
+                for district, district_numbers in numbers.items()
+                if district in districts
+            )
             for cell, numbers in self._numbers.items()
             if cell.segment in BASES
         ]
         is_large = sum(sizes[district] for district in districts) >= MIN_MEMBERS
-        return is_large and all(count >= MIN_PEOPLE for each in published for count in each)
+        return is_large and all(count >= MIN_PEOPLE for totals in published for count in totals)
 
 
 def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:

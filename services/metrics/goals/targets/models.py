@@ -126,7 +126,7 @@ class EffectiveTargets:
         self._year = year
         self._year_before = year_before
         self._first_waves = first_waves
-        self._targets = {key: each for key, each in targets.items() if each.value is not None}
+        self._targets = {key: target for key, target in targets.items() if target.value is not None}
         self._baselines = {(b.goal, b.unit): b for b in baselines}
 
     def assigned(self, goal: Goal, unit: str) -> float | None:

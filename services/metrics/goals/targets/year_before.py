@@ -38,7 +38,7 @@ def results_to_exceed(
     year = period.year
     first = date(year if goal.stocks else year - 1, 1, 1)
     handovers = _handovers(session, first, period.as_of, merges)
-    moved = {each.unit for each in handovers}
+    moved = {handover.unit for handover in handovers}
     results = year_sums(session, [*units, *moved], goal.measures, year - 1)
     if not handovers:
         return results
@@ -68,4 +68,4 @@ def _handovers(
     for day, unit in history.moves(first, last):
         old, new = history.path(unit, day - ONE_DAY)[1:], history.path(unit, day)[1:]
         handovers.append(Handover(day - ONE_DAY, unit, old, new))
-    return sorted(handovers, key=lambda each: each.last_day)
+    return sorted(handovers, key=lambda handover: handover.last_day)

@@ -37,7 +37,7 @@ def test_birth_date_is_read_without_the_library(module: str, number: str, born: 
 
 
 def test_countries_are_found_by_code_or_name() -> None:
-    assert {find_country(each) for each in ("de", "Tyskland", "GERMANY")} == {"DE"}
+    assert {find_country(text) for text in ("de", "Tyskland", "GERMANY")} == {"DE"}
     assert find_country("Skåne") is None
 
 
@@ -52,7 +52,7 @@ def test_arabic_keyboard_finds_persian_name() -> None:
 
 def test_countries_are_found_as_other_registers_write_them() -> None:
     texts = ("SWE", "deu", "U.S.A.", "USA", "Suomi", "Nej", "752")
-    assert [find_country(each) for each in texts] == ["SE", "DE", "US", "US", "FI", None, None]
+    assert [find_country(text) for text in texts] == ["SE", "DE", "US", "US", "FI", None, None]
 
 
 def test_landline_pattern_matches_neither_mobile_nor_foreign_numbers() -> None:

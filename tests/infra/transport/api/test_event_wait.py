@@ -104,7 +104,9 @@ def test_batch_waits_once_and_stores_each_item_once() -> None:
 
     response = service.store_all([{"member": member} for member in members])
 
-    assert [each.status == "rejected" for each in response.results] == [m == WRONG for m in members]
+    assert [result.status == "rejected" for result in response.results] == [
+        m == WRONG for m in members
+    ]
     assert response.results[1].type == "unknown_member"
     assert sorted(service.stored) == [KNOWN] * PART_ITEMS + [LATE] * 2
     assert service.wait.call_count == 1
@@ -126,7 +128,7 @@ def test_unavailable_batch_logs_no_rejected_items() -> None:
 def test_batch_that_a_retry_would_duplicate_rejects_only_the_late_items() -> None:
     response = Service(is_current=False).store_all([{"member": KNOWN}, {"member": WRONG}])
 
-    assert [each.status for each in response.results] == ["created", "rejected"]
+    assert [result.status for result in response.results] == ["created", "rejected"]
     assert response.results[1].type == "unavailable"
 
 

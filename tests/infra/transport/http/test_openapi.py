@@ -88,5 +88,7 @@ def closed_parts(part: Any, schemas: dict[str, Any], path: str = "") -> Iterator
 @EACH_SERVICE
 def test_stable_responses_admit_new_values_and_fields(service: str) -> None:
     document = openapi.document(service_class(service), stable=True)
-    responses = [each["responses"] for path in document["paths"].values() for each in path.values()]
+    responses = [
+        operation["responses"] for path in document["paths"].values() for operation in path.values()
+    ]
     assert list(closed_parts(responses, dict(document["components"]["schemas"]))) == []

@@ -141,8 +141,10 @@ def test_excess_batches_get_503_while_small_requests_flow(
             for body in [batch_of_reports() for _ in range(admission.MAX_HEAVY + excess)]
         ]
         assert system.call("GET", "campaign", "/areas?limit=1").status_code == 200
-        refused = [each.result() for each in islice(as_completed(sent), excess)]
+        refused = [future.result() for future in islice(as_completed(sent), excess)]
         holding.rollback()
-    assert {(each.status_code, each.headers["Retry-After"]) for each in refused} == {(503, "1")}
-    stored = [each.result().json()["created"] for each in sent if each.result().ok]
+    assert {(response.status_code, response.headers["Retry-After"]) for response in refused} == {
+        (503, "1")
+    }
+    stored = [future.result().json()["created"] for future in sent if future.result().ok]
     assert stored == [100] * admission.MAX_HEAVY

@@ -109,9 +109,14 @@ def test_reference_begins_with_its_purpose_and_core_operation(service: str) -> N
 def test_every_stable_field_has_a_description(service: str) -> None:
     document, fields = reference(service), {}
     for name, operation in operations(document).items():
-        fields |= {f"{name}({each['name']})": each for each in operation["parameters"]}
+        fields |= {
+            f"{name}({parameter['name']})": parameter for parameter in operation["parameters"]
+        }
     for name, schema in document["components"]["schemas"].items():
-        fields |= {f"{name}.{field}": each for field, each in schema.get("properties", {}).items()}
+        fields |= {
+            f"{name}.{field}": field_schema
+            for field, field_schema in schema.get("properties", {}).items()
+        }
 
     texts = {name: field.get("description") for name, field in fields.items()}
     missing = [name for name, text in texts.items() if not text or text.startswith(GENERATED_NOTES)]
@@ -119,7 +124,11 @@ def test_every_stable_field_has_a_description(service: str) -> None:
 
 
 def parts_with_example(operation: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    yield from (each for each in operation["parameters"] if each["required"] or "example" in each)
+    yield from (
+        parameter
+        for parameter in operation["parameters"]
+        if parameter["required"] or "example" in parameter
+    )
     yield from operation.get("requestBody", {}).get("content", {}).values()
     if not operation["path"].endswith(".xlsx"):
         yield from operation["responses"]["200"]["content"].values()
@@ -139,7 +148,7 @@ def test_every_stable_operation_has_a_valid_example(service: str) -> None:
 
 def send(system: System, service: str, name: str, example: Example) -> requests.Response:
     operation = operations(reference(service))[name]
-    places = {each["name"]: each["in"] for each in operation["parameters"]}
+    places = {parameter["name"]: parameter["in"] for parameter in operation["parameters"]}
     values: dict[str, Any] = {"path": {}, "query": {}, "header": {}}
     for parameter, value in example.get("parameters", {}).items():
         values[places[parameter]][parameter] = value

@@ -32,7 +32,7 @@ def declared_calls() -> Iterator[Call[Any, Any]]:
     for module in walk_packages(contracts.__path__, "infra.contracts."):
         for value in vars(import_module(module.name)).values():
             values = value.values() if isinstance(value, dict) else [value]
-            yield from (each for each in values if isinstance(each, Call))
+            yield from (candidate for candidate in values if isinstance(candidate, Call))
 
 
 def ignores_unknown(field: object) -> bool:

@@ -95,7 +95,9 @@ def test_result_is_returned_and_correlation_id_passed_on(access: ServiceProcess)
     assert get_unit(access)["result"]["name"] == "Malmö"
     logs = "".join(log.read_text(encoding="utf-8") for log in access.log.parent.glob("*.log"))
     calls = [json.loads(line) for line in logs.splitlines() if "asked-for-get_unit" in line]
-    assert ("call_answered", "membership") in [(each["event"], each["service"]) for each in calls]
+    assert ("call_answered", "membership") in [
+        (log_line["event"], log_line["service"]) for log_line in calls
+    ]
 
 
 def test_problems_keep_their_type_and_fields(access: ServiceProcess) -> None:
@@ -179,7 +181,7 @@ def test_pool_keeps_few_connections_after_a_burst(callee: Callee) -> None:
     with closing(ChannelPool(callee.uri("access"))) as pool:
         with ExitStack() as burst:
             used = [burst.enter_context(pool.borrow()).connection for _ in range(MAX_IDLE + 4)]
-        assert sum(bool(each.connected) for each in used) == MAX_IDLE
+        assert sum(bool(connection.connected) for connection in used) == MAX_IDLE
         with pool.borrow() as channel:
             assert channel.connection in used
 

@@ -138,4 +138,4 @@ def test_change_needs_a_passkey_and_is_recorded(callee: Callee, membership: Any)
     with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
         assert "passkey" in refusal(rpc.membership.leave, member_id=member_id, **departure).value
         changes = rpc.membership.list_my_changes(routine=True)["items"]
-    assert [each["operation"] for each in changes] == ["join"]
+    assert [change["operation"] for change in changes] == ["join"]

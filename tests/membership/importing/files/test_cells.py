@@ -112,7 +112,7 @@ def test_date_order_is_asked_only_if_unclear(other: str, day: int, is_asked: boo
 def test_fee_is_paid_until_year_end(header: str, text: str, year: int, causes: list) -> None:
     cells = read(header, paid_until=text)
     assert cells.values.get("paid_until") == (year and date(year, 12, 31))
-    assert [each.cause for each in cells.findings] == causes
+    assert [finding.cause for finding in cells.findings] == causes
 
 
 @pytest.mark.parametrize(
@@ -174,7 +174,10 @@ def test_header_says_whether_cell_is_a_departure(
     header: str, text: str, values: dict, is_asked: bool
 ) -> None:
     cells = read(header, reason=text)
-    assert (cells.values, [each.is_open for each in cells.findings]) == (values, [True] * is_asked)
+    assert (cells.values, [finding.is_open for finding in cells.findings]) == (
+        values,
+        [True] * is_asked,
+    )
 
 
 def test_short_date_gets_back_its_zero() -> None:

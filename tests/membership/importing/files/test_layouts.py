@@ -22,7 +22,7 @@ def outcome(header: str, text: str, *others: str) -> str:
     else:
         cells.read_free_text(text, header)
     cells.combine()
-    return "asked" if any(each.is_open for each in cells.findings) else " ".join(cells.values)
+    return "asked" if any(finding.is_open for finding in cells.findings) else " ".join(cells.values)
 
 
 CELLS = {

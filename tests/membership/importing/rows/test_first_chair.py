@@ -45,7 +45,7 @@ def test_only_the_first_row_corrects_the_joining_unit(register: Register) -> Non
 def test_relative_with_same_address_is_not_the_chair(register: Register) -> None:
     relative = {**ROW, "name": "Kristian Öberg", "member_number": "7002"}
     outcomes = register.store(relative, {**ROW, "name": "Christina Öberg"})
-    assert [each.status for each in outcomes] == ["created", "changed"]
+    assert [outcome.status for outcome in outcomes] == ["created", "changed"]
 
 
 def test_row_of_a_former_member_is_no_first_row(register: Register) -> None:

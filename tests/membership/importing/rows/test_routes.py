@@ -107,7 +107,7 @@ def test_name_with_line_break_is_refused_on_every_route(
         membership.import_rows(member | name)
     results.append({"errors": refusal.value.errors})
 
-    assert ["line break" in each["errors"]["name"][0] for each in results] == [True] * 6
+    assert ["line break" in result["errors"]["name"][0] for result in results] == [True] * 6
 
 
 def test_address_with_swedish_letters_is_stored(membership: Client) -> None:

@@ -47,9 +47,9 @@ def confirm(session: Session, vault: Vault, token: str | None) -> None:
 
 def confirm_all(session: Session, vault: Vault) -> None:
     """Use every prospect's link, which is refused unless their request for mailings was taken."""
-    for each in recipients(session, vault):
+    for recipient in recipients(session, vault):
         with suppress(NotFound):
-            confirm(session, vault, each.subscription_token)
+            confirm(session, vault, recipient.subscription_token)
 
 
 def withdrawal_of(prospect: Prospect) -> WithdrawalData:
@@ -80,7 +80,10 @@ def test_form_lists_for_calls_at_once_but_for_mail_after_confirmation(
     show_interest(session, vault)
     [person] = recipients(session, vault)
     to_call = list_prospects_to_contact(session, lock_tree(session), ProspectsQuery(unit="1281"))
-    assert ([each.id for each in to_call.items], listed(session)) == ([person.person_id], [])
+    assert ([prospect.id for prospect in to_call.items], listed(session)) == (
+        [person.person_id],
+        [],
+    )
     with pytest.raises(NotFound):
         confirm(session, vault, person.invitation_token)
     confirm(session, vault, person.subscription_token)
@@ -136,7 +139,12 @@ def test_mailbox_gets_one_copy_in_any_spelling(session: Session, vault: Vault) -
     asa = enter(session, vault, name="Bo", email="asa@gmail.com")
     everybody = [*session.scalars(select(Prospect.id))]
     assert listed(session) == listed(session, member_ids=everybody) == [asa.id]
-    assert listed(session, member_ids=[each for each in everybody if each != asa.id]) == []
+    assert (
+        listed(
+            session, member_ids=[prospect_id for prospect_id in everybody if prospect_id != asa.id]
+        )
+        == []
+    )
 
 
 def test_form_lists_a_mailbox_five_times_a_day(session: Session, vault: Vault) -> None:

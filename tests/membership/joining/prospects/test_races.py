@@ -63,7 +63,7 @@ def test_concurrent_registrations_of_same_person_create_one_prospect(
 
     ids: list[UUID] = []
     second = run_overlapping(
-        small_postgresql, lambda each: ids.append(register_person(each)), register_person
+        small_postgresql, lambda session: ids.append(register_person(session)), register_person
     )
     assert ids == [second.result()]
 
@@ -105,7 +105,7 @@ def test_two_replicas_delete_different_prospects(small_postgresql: Database, vau
     for _ in range(4):
         create_prospect(small_postgresql, vault, unit="0003")
     with small_postgresql.transaction() as first, small_postgresql.transaction() as second:
-        counts = [delete_old_prospects(each, DAY, 3) for each in (first, second)]
+        counts = [delete_old_prospects(session, DAY, 3) for session in (first, second)]
 
     assert counts == [3, 1]
 
@@ -115,7 +115,9 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
     waiting = create_prospect(
         small_postgresql, vault, unit="0001", email="kvar@example.se", phone=None
     )
-    requests = [join_request(unit="0003", prospect_id=each.id, joined_on=DAY) for each in found[:5]]
+    requests = [
+        join_request(unit="0003", prospect_id=prospect.id, joined_on=DAY) for prospect in found[:5]
+    ]
     with small_postgresql.transaction() as session:
         tree = locked_tree(session)
         contact_prospect(
@@ -131,7 +133,7 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
         delete_same_person(session, requests[0].id, allow_all_units)
         statuses = session.scalars(select(Prospect.status).order_by(Prospect.status)).all()
 
-    assert [each.id for each in listed] == [waiting.id]
+    assert [prospect.id for prospect in listed] == [waiting.id]
     assert statuses == ["deleted", *["joined"] * 5, "registered"]
 
 

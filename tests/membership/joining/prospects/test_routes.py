@@ -139,7 +139,7 @@ def test_new_member_cannot_link_to_prospect_of_another_unit(membership: Client) 
     assert errors == [{"prospect_id": ["There is no such prospect."]}] * 2
     assert (status, [result["errors"] for result in batch["results"]]) == (200, errors)
     waiting = membership.get("/prospects?unit=0114&status=registered&limit=500")["items"]
-    assert prospect["id"] in [each["id"] for each in waiting]
+    assert prospect["id"] in [waiting_prospect["id"] for waiting_prospect in waiting]
 
 
 BAD_PROSPECTS: list[tuple[str, Any]] = [

@@ -20,7 +20,7 @@ def test_household_gets_one_letter_and_others_are_named() -> None:
         person("Eva En", "Storgatan 5B", None),
     ]
     result = address_letters(people, "")
-    assert [each.names for each in result.letters] == [["Ada Alm", "Bo Berg"], ["Cia Ceder"]]
+    assert [letter.names for letter in result.letters] == [["Ada Alm", "Bo Berg"], ["Cia Ceder"]]
     assert result.without_address == ["Dan Ek", "Eva En"]
 
 
@@ -32,7 +32,7 @@ def test_letter_is_shared_only_if_the_whole_address_agrees() -> None:
         person("Dan", "Storgatan 12") | {"country": "FI"},
     ]
     letters = address_letters(people, "").letters
-    assert [each.country for each in letters] == [None, None, None, "FI"]
+    assert [letter.country for letter in letters] == [None, None, None, "FI"]
 
 
 def test_neighbours_in_a_large_house_get_own_letters() -> None:

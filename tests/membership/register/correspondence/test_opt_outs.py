@@ -96,8 +96,8 @@ def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) 
         assert export_flags(session, vault, member_id)[0]["kind"] == "opt_out_turned_off"
         erase_member(session, vault, session.get_one(Member, member_id), lambda _: True)
         erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
-    for each in (member_id, prospect_id):
-        report(database, each, "off", 1)
+    for person_id in (member_id, prospect_id):
+        report(database, person_id, "off", 1)
     with database.read_only() as session:
         assert session.scalars(select(OptOut)).all() == []
 
@@ -120,7 +120,7 @@ def test_only_systems_get_the_flag_and_cannot_clear_it(membership: Client) -> No
     person = Person(UUID(member["id"]), uuid4(), ("chair",), "SE", clock.now())
     officer = membership.token(SCOPES, "1280", subject=member["id"], person=person)
     post_prospect(membership)
-    for each in (
+    for url in (
         path,
         "/members",
         "/members/search",
@@ -129,6 +129,6 @@ def test_only_systems_get_the_flag_and_cannot_clear_it(membership: Client) -> No
         "/fee-system/changes",
     ):
         for token in (system, officer):
-            response = membership.with_purpose(each, email if "search" in each else None, token)
+            response = membership.with_purpose(url, email if "search" in url else None, token)
             assert response.ok, response.text
-            assert ("mail_opted_out" in response.text) == (token == system), each
+            assert ("mail_opted_out" in response.text) == (token == system), url

@@ -73,11 +73,11 @@ def test_reading_an_address_is_in_the_access_log(database: Database, vault: Vaul
 
     response = recipients(database, vault, member_id, without, prospect.id)
 
-    assert [(each.first_name, each.email) for each in response.recipients] == [
+    assert [(recipient.first_name, recipient.email) for recipient in response.recipients] == [
         ("Åsa", "åsa@exämpel.se"),
         (None, "nyfiken@example.se"),
     ]
-    assert [tuple(vars(each).values()) for each in response.unreachable] == [
+    assert [tuple(vars(person).values()) for person in response.unreachable] == [
         (without, "no_address")
     ]
     with database.read_only() as session:
@@ -101,7 +101,7 @@ def test_people_who_are_gone_are_not_members(any_database: Database, vault: Vaul
 
     response = recipients(database, vault, *ids)
 
-    assert {each.person_id: each.obstacle for each in response.unreachable} == dict.fromkeys(
+    assert {person.person_id: person.obstacle for person in response.unreachable} == dict.fromkeys(
         ids, "not_member"
     )
 
@@ -133,7 +133,7 @@ def test_mail_despite_departure_skips_only_the_dead(database: Database, vault: V
 
     response = recipients(database, vault, current, left, dead, despite_departure=True)
 
-    assert [each.person_id for each in response.recipients] == [current, left]
+    assert [recipient.person_id for recipient in response.recipients] == [current, left]
 
 
 def test_board_and_holders_are_selected_by_role(database: Database, vault: Vault) -> None:
@@ -167,4 +167,4 @@ def test_housemates_are_the_units_members_at_the_address(database: Database, vau
     leave(database, left, clock.today())
     seed_member(database, vault, unit="1281", email="berg@example.se")
     people = recipients(database, vault, own, seed_member(database, vault)).recipients
-    assert [each.housemate_ids for each in people] == [[spouse], []]
+    assert [recipient.housemate_ids for recipient in people] == [[spouse], []]

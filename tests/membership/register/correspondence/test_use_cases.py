@@ -56,7 +56,7 @@ def flags(database: Database, person_id: UUID) -> set[str]:
 
 def count_rows(database: Database) -> int:
     with database.read_only() as session:
-        counts = (select(func.count()).select_from(each) for each in (BouncedAddress, CallChoice))
+        counts = (select(func.count()).select_from(table) for table in (BouncedAddress, CallChoice))
         return sum(session.execute(count).scalar_one() for count in counts)
 
 
@@ -71,13 +71,13 @@ def test_bounced_address_is_flagged_and_gets_no_mail(any_database: Database, vau
     member_id = seed_member(any_database, vault, email="delad@example.se")
     relative = seed_member(any_database, vault, email="delad@example.se")
     ids = (member_id, create_prospect(any_database, vault).id)
-    bounces = [bounce_of(any_database, vault, each) for each in ids]
+    bounces = [bounce_of(any_database, vault, person_id) for person_id in ids]
 
     handle_bounces(any_database, *bounces, *bounces)
 
-    assert [flags(any_database, each) for each in ids] == [{"email_bounced"}] * 2
+    assert [flags(any_database, person_id) for person_id in ids] == [{"email_bounced"}] * 2
     unreachable = recipients(any_database, vault, *ids).unreachable
-    assert [each.obstacle for each in unreachable] == ["bounced_before"] * 2
+    assert [person.obstacle for person in unreachable] == ["bounced_before"] * 2
     page = audience(any_database, member_ids=[member_id, relative])
     assert (page.bounced_before, page.reachable) == ([member_id], [relative])
 
@@ -110,10 +110,10 @@ def test_only_later_mail_brings_a_removed_flag_back(any_database: Database, vaul
 def test_code_removes_the_flags_of_its_address_only(database: Database, vault: Vault) -> None:
     couple = [seed_member(database, vault, email="delad@example.se") for _ in range(2)]
     moved = seed_member(database, vault)
-    proofs = [bounce_of(database, vault, each) for each in (couple[0], moved)]
+    proofs = [bounce_of(database, vault, member_id) for member_id in (couple[0], moved)]
     change_address(database, vault, moved)
-    for each in (*couple, moved):
-        bounce(database, vault, each)
+    for member_id in (*couple, moved):
+        bounce(database, vault, member_id)
 
     with database.transaction() as session:
         confirmed = [
@@ -187,7 +187,7 @@ def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) 
 
 def test_flags_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
     member_id, prospect_id = seed_member(database, vault), create_prospect(database, vault).id
-    bounces = [bounce_of(database, vault, each) for each in (member_id, prospect_id)]
+    bounces = [bounce_of(database, vault, person_id) for person_id in (member_id, prospect_id)]
 
     def report() -> None:
         handle_bounces(database, *bounces)

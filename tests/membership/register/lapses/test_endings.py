@@ -110,7 +110,11 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
 
     preview = do.preview()
     assert (preview.to_end, preview.never_paid, preview.officers, preview.unknown) == (6, 3, 1, 1)
-    assert {each.year: each.count for each in preview.years} == {2024: 2, 2025: 3, 2026: 1}
+    assert {lapse_year.year: lapse_year.count for lapse_year in preview.years} == {
+        2024: 2,
+        2025: 3,
+        2026: 1,
+    }
     assert week.chores["end_lapses"].count == 7
     do.start(EndingRequest(unit="SE", count=6))
     do.finish()
@@ -293,7 +297,7 @@ def test_each_member_is_recorded_under_whoever_gave_the_order(do: Register) -> N
 
     with do.database.read_only() as session:
         entries = session.scalars(select(ChangeEntry).filter_by(record=str(member_id)))
-        assert {(each.who, each.effect) for each in entries} == {
+        assert {(entry.who, entry.effect) for entry in entries} == {
             ("ender", "membership_ended"),
             ("undoer", "membership_restored"),
         }

@@ -84,11 +84,14 @@ def test_connection_cannot_tell_erased_records_from_unknown_ones(
         assert membership.with_purpose(f"/members/{ids[-1]}/leave", departure).ok
     record = membership.with_purpose(f"/members/{ids[-1]}/{action}", {}).json()
 
-    for (unit, token), each in product(tokens.items(), {*ids, record["id"]}):
-        assert each not in str(membership.get(f"/members?unit={unit}&limit=500", token))
+    for (unit, token), member_id in product(tokens.items(), {*ids, record["id"]}):
+        assert member_id not in str(membership.get(f"/members?unit={unit}&limit=500", token))
         for method, end, body in (
             ("GET", "", None),
             ("PATCH", "", {"interests": []}),
             ("POST", "/leave", departure),
         ):
-            assert membership.send(method, f"/members/{each}{end}", body, token).status_code == 404
+            assert (
+                membership.send(method, f"/members/{member_id}{end}", body, token).status_code
+                == 404
+            )

@@ -63,7 +63,7 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
             missing=1,
             lacking=5,
         )
-    assert [[each.name for each in page.items] for page in lists] == [
+    assert [[member.name for member in page.items] for page in lists] == [
         ["Ada", "Ulf"],
         ["Nils"],
         ["Vera"],

@@ -58,7 +58,7 @@ def test_imported_veteran_is_not_listed_as_never_came(any_database: Database, va
         rows = describe_members(session, load_tree(session), vault, veterans, with_details=False)
         exported = export_rows(session, load_tree(session), vault, MemberListQuery(unit="1283"))
     assert [(row.joined_on, row.next_step) for row in rows] == [(day, None) for day in days[:3]]
-    assert [exported[each][10] for each in veterans] == [None, "1998", str(days[2])]
+    assert [exported[member_id][10] for member_id in veterans] == [None, "1998", str(days[2])]
 
 
 def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) -> None:

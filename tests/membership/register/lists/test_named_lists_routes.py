@@ -18,7 +18,7 @@ PHONE = "+46701740627"
 
 
 def names(response: Any) -> list[str]:
-    return [each["name"] for each in response.json()["items"]]
+    return [member["name"] for member in response.json()["items"]]
 
 
 @pytest.fixture(scope="module")
@@ -79,7 +79,7 @@ def test_names_scope_gives_no_details_or_former_members(membership: Client) -> N
         items = membership.with_purpose(path, body, token=membership.token(NAMES, "1280")).json()[
             "items"
         ]
-        assert [each["details"] for each in items] == [None] * 3
+        assert [member["details"] for member in items] == [None] * 3
     for path, body in (
         ("/member-list?member_list=left", None),
         ("/member-list/search", {"phone": PHONE}),
@@ -107,7 +107,7 @@ def test_only_shown_members_are_logged(membership: Client) -> None:
     shown, sorted_only = (membership.post_member(unit="0180", name=name) for name in ("Al", "Ör"))
 
     def logged(member: Row) -> list[str]:
-        return [each["what"] for each in membership.access_log(member["id"])]
+        return [access["what"] for access in membership.access_log(member["id"])]
 
     membership.with_purpose(
         "/member-list?order=name&limit=1", token=membership.token(NAMES, "0180")
@@ -125,7 +125,7 @@ def test_only_shown_members_are_logged(membership: Client) -> None:
     assert logged(shown) == ["list", "search", "list", "export"]
     assert logged(sorted_only) == ["export"]
     audit = membership.get("/audit?unit=0180")["items"]
-    assert [(each["kind"], each["member_id"]) for each in audit] == [("list_exported", None)]
+    assert [(entry["kind"], entry["member_id"]) for entry in audit] == [("list_exported", None)]
 
 
 @pytest.mark.usefixtures("people")

@@ -83,7 +83,7 @@ def test_profile_shows_roles_and_mentor(membership: Client) -> None:
     assert membership.post("/roles", role)[0] == 201
     pair = {**period, "mentor_id": mentor["id"], "mentee_id": mentee["id"]}
     assert membership.post("/mentorships", pair)[0] == 201
-    of_mentor, of_mentee = (f"/members/{each['id']}/profile" for each in (mentor, mentee))
+    of_mentor, of_mentee = (f"/members/{member['id']}/profile" for member in (mentor, mentee))
 
     assert (
         membership.get(of_mentor, token_of_role("union_leader"), PURPOSE)["held_roles"][0]["role"]
@@ -143,7 +143,7 @@ def test_search_finds_prospect_only_by_changed_details(membership: Client) -> No
                 token_of_role("welcome_officer"),
                 PURPOSE,
             )
-            assert [each["id"] for each in hits.json()["items"]] == expected, name
+            assert [hit["id"] for hit in hits.json()["items"]] == expected, name
 
 
 def test_giving_prospect_a_members_address_is_logged(membership: Client) -> None:

@@ -68,7 +68,7 @@ def test_search_excludes_non_matches_and_other_units(membership: Client, svea: R
 def test_search_is_treated_as_access_to_personal_data(membership: Client, svea: Row) -> None:
     names(membership, name="Sigrun")
     log = membership.access_log(svea["id"])
-    assert ("search", PURPOSE) in [(each["what"], each["purpose"]) for each in log]
+    assert ("search", PURPOSE) in [(access["what"], access["purpose"]) for access in log]
     token = membership.token("membership:read membership:write")
     assert membership.post("/members/search", {"name": "Sigrun"}, token=token)[0] == 403
 
@@ -96,7 +96,7 @@ def test_prospect_search_is_limited_to_the_callers_unit(membership: Client) -> N
             ).json()["items"]
             for unit in ("1280", "0180")
         )
-        assert ([each["contact"] for each in own], other) == ([person], [])
+        assert ([hit["contact"] for hit in own], other) == ([person], [])
     query = "SELECT what, purpose FROM access_log a JOIN prospect p ON p.id = a.member_id"
     with closing(sqlite3.connect(next(membership.log.parent.rglob("membership.db")))) as database:
         assert database.execute(query).fetchall() == [("search", PURPOSE)] * 2

@@ -42,7 +42,7 @@ def test_roll_has_the_members_of_its_day(
 
     def names(offset: int, reach: str = "SE") -> tuple[list[str], int]:
         result = roll(database, vault, offset, reach)
-        return [each.name for each in result.voters], result.unnamed
+        return [voter.name for voter in result.voters], result.unnamed
 
     member("Joined", joined_on=day(-5))
     transfer(database, member("In", unit="1281"), "1280", day(-5))
@@ -51,8 +51,8 @@ def test_roll_has_the_members_of_its_day(
     left, left_on = member("Left"), day(-5)
     with monkeypatch.context() as patch:
         patch.setattr(clock, "today", lambda: left_on)
-        for each in (left, erased, rejoined):
-            leave(database, each, left_on)
+        for member_id in (left, erased, rejoined):
+            leave(database, member_id, left_on)
     Changes(database, vault).erase(erased)
     Changes(database, vault).merge(member("Duplicate"), stays)
     with database.transaction() as session:
@@ -78,7 +78,7 @@ def test_backdated_departure_changes_no_past_roll(any_database: Database, vault:
         rejoin_member(session, load_tree(session), locked(session, Member, member_id), again)
 
     def marks(offset: int) -> dict[str, bool]:
-        return {each.name: each.is_fee_exempt for each in roll(database, vault, offset).voters}
+        return {voter.name: voter.is_fee_exempt for voter in roll(database, vault, offset).voters}
 
     assert marks(-9) == {"Ended": False, "Returned": True}
     assert marks(0) == {"Returned": False}
@@ -88,7 +88,7 @@ def test_roll_marks_whose_fee_covers_its_day(database: Database, vault: Vault) -
     for name, paid_until in (("Åsa", day(9)), ("Bo", day(10)), ("Cia", None)):
         seed_member(database, vault, name=name, paid_until=paid_until)
 
-    marks = [(each.name, each.has_paid) for each in roll(database, vault, 10).voters]
+    marks = [(voter.name, voter.has_paid) for voter in roll(database, vault, 10).voters]
 
     assert marks == [("Bo", True), ("Cia", None), ("Åsa", False)]
 
@@ -121,8 +121,8 @@ def test_roll_needs_a_passkey_and_is_audited(membership: Client) -> None:
 
     made = membership.with_purpose("/voting-roll", token=token_of_role("secretary")).json()
 
-    assert [each["name"] for each in made["voters"]] == ["Siv Röst"]
+    assert [voter["name"] for voter in made["voters"]] == ["Siv Röst"]
     audit = membership.with_purpose("/audit?unit=1280").json()["items"]
-    assert [each["kind"] for each in audit] == ["list_exported"]
+    assert [entry["kind"] for entry in audit] == ["list_exported"]
     accesses = membership.get("/me/access-log", membership.sign_in(member))["items"]
-    assert [each["what"] for each in accesses] == ["export"]
+    assert [access["what"] for access in accesses] == ["export"]

@@ -42,7 +42,9 @@ def test_earlier_code_changes_to_its_own_address(embedded: System) -> None:
     mover.member.email = email
     ok(mover.member.use_code())
     mover.token = mover.member.session()["token"]
-    assert [mover.post("/confirm", code=each).status_code for each in (code, later)] == [422, 422]
+    assert [
+        mover.post("/confirm", code=mailed_code).status_code for mailed_code in (code, later)
+    ] == [422, 422]
 
 
 def test_change_by_officer_ends_a_waiting_request(embedded: System) -> None:
@@ -64,7 +66,7 @@ def test_guesses_and_requests_are_limited(embedded: System) -> None:
 
 def test_limit_of_a_mailbox_is_reported(embedded: System) -> None:
     movers, email = [Mover(embedded) for _ in range(3)], new_address()
-    statuses = [each.post("", email=email).status_code for each in movers for _ in range(4)]
+    statuses = [mover.post("", email=email).status_code for mover in movers for _ in range(4)]
     assert statuses == [200] * 10 + [429] * 2
 
 

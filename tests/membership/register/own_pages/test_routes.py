@@ -57,14 +57,17 @@ def test_member_takes_only_tasks_of_own_units(membership: Client) -> None:
     above = add_task(membership, DISTRICT, interests=["vård"])
     own = Own(membership, interests=["vård"])
 
-    assert [each for each in own.open_ids() if each in (local, other, above)] == [above, local]
-    assert [own.take(each)[0] for each in (other, above, local)] == [404, 200, 200]
+    assert [task_id for task_id in own.open_ids() if task_id in (local, other, above)] == [
+        above,
+        local,
+    ]
+    assert [own.take(task_id)[0] for task_id in (other, above, local)] == [404, 200, 200]
 
 
 def test_task_goes_to_one_member_until_handed_back(membership: Client) -> None:
     task, members = add_task(membership), [Own(membership), Own(membership)]
     with ThreadPoolExecutor() as pool:
-        statuses = list(pool.map(lambda each: each.take(task)[0], members))
+        statuses = list(pool.map(lambda member: member.take(task)[0], members))
     assert sorted(statuses) == [200, 409]
     winner, loser = (members[statuses.index(status)] for status in (200, 409))
     (held,) = winner.take(task)[1]["held"]
@@ -84,7 +87,7 @@ def test_member_ends_no_role_as_a_task(membership: Client) -> None:
     assert own.call("POST", f"/tasks/{mentor['id']}/end", {})[0] == 404
     assert own.call("POST", f"/tasks/{task['id']}/end", {})[0] == 200
     listed = membership.get(f"/roles?unit={BRANCH}&member_id={own.member['id']}")["items"]
-    assert {each["role"]: each["ended_on"] for each in listed} == {
+    assert {held_role["role"]: held_role["ended_on"] for held_role in listed} == {
         "mentor": None,
         "local": str(clock.today()),
     }
@@ -96,9 +99,10 @@ def test_willingness_reaches_the_officers_list(membership: Client) -> None:
     own.call("PUT", "/willingness", {"tasks": False, "offices": True})
 
     path = f"/willing-members?unit={BRANCH}&member_id={own.member['id']}"
-    assert [(each["tasks"], each["offices"]) for each in membership.get(path)["items"]] == [
-        (False, True)
-    ]
+    assert [
+        (willing_member["tasks"], willing_member["offices"])
+        for willing_member in membership.get(path)["items"]
+    ] == [(False, True)]
 
 
 def test_leaver_can_do_nothing_more(membership: Client) -> None:

@@ -84,8 +84,10 @@ def has_distant_world(members: Sequence[Member], index: int) -> bool:
         changed = random.sample(range(len(step)), random.randint(1, 2))
         if random.random() < 0.3:
             changed.append(index)
-        for each in changed:
-            step[each] = step[each]._replace(union=random.choice([ACTIVE, OFFICIAL, NONE]))
+        for changed_index in changed:
+            step[changed_index] = step[changed_index]._replace(
+                union=random.choice([ACTIVE, OFFICIAL, NONE])
+            )
         if publish(step) == published:
             world = step
         if (world[index].union == NONE) != (members[index].union == NONE):
@@ -112,7 +114,9 @@ def swaps(members: Sequence[Member], index: int, *, kept: int) -> Iterator[list[
     """Yield copies in which `members[index]` swaps status with anybody but `members[kept]`."""
     member = members[index]
     others = one_of_each(members, kept=kept)
-    for other in sorted(others, key=lambda each: abs(members[each].joined - member.joined)):
+    for other in sorted(
+        others, key=lambda other_index: abs(members[other_index].joined - member.joined)
+    ):
         if (members[other].union == NONE) != (member.union == NONE):
             world = [*members]
             world[index] = member._replace(union=members[other].union)

@@ -45,8 +45,8 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
         born = [date(1950, 1, 1), date(1960, 1, 1), clock.today().replace(day=1)] * 15
         units = ("1280", "1281", "1282", "1283", "0114") * 9
         requests = [
-            join_request(joined_on=born[2], birth_date=each, unit=unit)
-            for each, unit in zip(born, units, strict=True)
+            join_request(joined_on=born[2], birth_date=birth_date, unit=unit)
+            for birth_date, unit in zip(born, units, strict=True)
         ]
         outcomes = join_all(session, lock_tree(session), requests, vault)
     assert all(outcome.created for outcome in outcomes)
@@ -56,7 +56,10 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
 def young(database: Database) -> int | None:
     """Return the party's current count of young members."""
     counted = [data for name, data in published_events(database) if name == "segment_counted"]
-    return {(each["unit"], each["segment"]): each["count"] for each in counted}.get(("SE", "young"))
+    return {
+        (segment_count["unit"], segment_count["segment"]): segment_count["count"]
+        for segment_count in counted
+    }.get(("SE", "young"))
 
 
 def test_all_members_are_counted_by_segment_job(service: Any, database: Database) -> None:

@@ -134,7 +134,7 @@ def test_branch_cannot_have_target_for_survey_goal(client: Client) -> None:
         response = client.request("PUT", path, {"target": 0.6})
         assert response.status_code == status
     listed = client.get("/targets?unit=skane&year=2027").json()["items"]
-    assert {each["key"]: each["target"] for each in listed}["voice_matters"] == 0.6
+    assert {goal["key"]: goal["target"] for goal in listed}["voice_matters"] == 0.6
 
 
 def test_target_is_refused_for_years_after_unit_closed(client: Client) -> None:

@@ -115,8 +115,8 @@ def test_saving_a_breakdown_confirms_or_ends_each_carried_part(
     with metrics.database.transaction() as session:
         saved = set_parts(reader_on(session, NEW_YEAR), GOALS[RECRUITED], "SE", request, by="a")
         assert session.scalar(select(func.count()).select_from(OutboxRow)) == 1
-    assert {each.unit: each.target for each in saved.children} == {"south": None} | parts
-    assert not any(each.carried_from for each in saved.children)
+    assert {child.unit: child.target for child in saved.children} == {"south": None} | parts
+    assert not any(child.carried_from for child in saved.children)
 
 
 def test_closed_unit_gets_no_target_in_later_years(metrics: Metrics) -> None:

@@ -109,23 +109,23 @@ export function agreementList(unit, session) {
     return all.sort((first, second) => urgency(first) - urgency(second));
   });
   /** @param {Agreement} each */
-  const what = (each) => html`
-    ${each.unit === unit ? nothing : html`<a href=${unitAddress(each.unit)}>${each.unit_name}</a>`}
-    <span class="prose">${each.text ?? "–"}</span>`;
+  const what = (agreement) => html`
+    ${agreement.unit === unit ? nothing : html`<a href=${unitAddress(agreement.unit)}>${agreement.unit_name}</a>`}
+    <span class="prose">${agreement.text ?? "–"}</span>`;
   /** @type {Table<Agreement>} */
   const table = new Table({
     label: t("units.list.agreements"),
-    key: (each) => each.id,
+    key: (agreement) => agreement.id,
     empty: empty(t("units.no_agreements")),
     columns: [
       { label: t("units.agreement"), cell: what },
       {
         label: t("units.agreed_on"),
-        cell: (each) => html`<span class="nowrap">${formatDay(each.agreed_on)}</span>`,
-        sortBy: (each) => each.agreed_on,
+        cell: (agreement) => html`<span class="nowrap">${formatDay(agreement.agreed_on)}</span>`,
+        sortBy: (agreement) => agreement.agreed_on,
       },
       { label: t("units.state"), cell: state, sortBy: urgency },
-      { cell: (each) => actions(each, session) },
+      { cell: (agreement) => actions(agreement, session) },
     ],
   });
   return () => part(agreements, (all) => table.view(all));

@@ -31,7 +31,11 @@ export const change = (code, changes) =>
  */
 export async function checkNameIsFree(query, code, name, sentence) {
   const units = await getAll("/membership/units", { query });
-  if (units.some((each) => each.open && each.code !== code && each.name.toLowerCase() === name.toLowerCase()))
+  if (
+    units.some(
+      (otherUnit) => otherUnit.open && otherUnit.code !== code && otherUnit.name.toLowerCase() === name.toLowerCase(),
+    )
+  )
     throw new Invalid({ name: sentence });
 }
 

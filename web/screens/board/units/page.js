@@ -18,13 +18,13 @@ const LISTS = /** @type {const} */ (["all", "support", "undone", "agreements"]);
 
 /** @type {Screen} */
 export default function units({ session, unit, query }) {
-  const list = LISTS.find((each) => each === query.get("list")) ?? "all";
+  const list = LISTS.find((listName) => listName === query.get("list")) ?? "all";
   const needs = loadNeeds(unit.code);
   const undone = loadUndone(unit.code);
   const listed = () => ({
     all: needs.value,
-    support: needs.value?.filter((each) => each.need > 0),
-    undone: undone.value && needs.value?.filter((each) => undone.value?.things.get(each.unit)?.length),
+    support: needs.value?.filter((childUnit) => childUnit.need > 0),
+    undone: undone.value && needs.value?.filter((childUnit) => undone.value?.things.get(childUnit.unit)?.length),
     agreements: undefined,
   });
   const isBranch = unit.kind === "branch";
@@ -45,11 +45,11 @@ export default function units({ session, unit, query }) {
   const content = list === "agreements" ? agreementList(unit.code, session) : () => part(needs, unitTable);
 
   const entries = () =>
-    LISTS.map((each) => ({
-      label: t(`units.list.${each}`),
-      address: addressWith({ list: each === "all" ? null : each }),
-      isCurrent: each === list,
-      count: listed()[each]?.length,
+    LISTS.map((listName) => ({
+      label: t(`units.list.${listName}`),
+      address: addressWith({ list: listName === "all" ? null : listName }),
+      isCurrent: listName === list,
+      count: listed()[listName]?.length,
     }));
 
   return () =>

@@ -94,9 +94,9 @@ function pickOther(title, query, except) {
     label: t("reorganise.search"),
     search: async (text) =>
       (await units)
-        .filter((each) => each.open && each.code !== except && each.name.toLowerCase().includes(text.toLowerCase()))
+        .filter((unit) => unit.open && unit.code !== except && unit.name.toLowerCase().includes(text.toLowerCase()))
         .sort((first, second) => first.name.localeCompare(second.name)),
-    name: (each) => each.name,
+    name: (unit) => unit.name,
   });
 }
 

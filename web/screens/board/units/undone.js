@@ -13,7 +13,7 @@ import { t } from "../texts/index.js";
 export const loadUndone = (unit) =>
   load(async () => {
     const { items, missing } = await get("/mail/week/undone", { query: { unit } });
-    return { missing, things: new Map(items.map((each) => [each.unit, each.things])) };
+    return { missing, things: new Map(items.map((childUnit) => [childUnit.unit, childUnit.things])) };
   });
 
 /** @type {(undone: Undone, unit: string) => unknown} */

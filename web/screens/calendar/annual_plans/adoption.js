@@ -42,7 +42,7 @@ export function adoptionCards(unit, year) {
     const reads = (await getPublished(unit, year)).map(async ({ id = "", title }) => {
       const request = { path: { plan_id: id }, query: { unit: unit.code } };
       const { children } = await get("/campaign/annual-plans/{plan_id}/adoption", request);
-      const units = children.filter((each) => each.entries).sort((a, b) => compareTexts(a.name, b.name));
+      const units = children.filter((childUnit) => childUnit.entries).sort((a, b) => compareTexts(a.name, b.name));
       return { title, units };
     });
     return Promise.all(reads);

@@ -30,9 +30,11 @@ const firstYearOf = (annualPlan) => Number(annualPlan.starts_on.slice(0, 4));
 async function getAnnualPlans({ code }, year) {
   const all = (await getAll("/campaign/annual-plans", { query: { unit: code } })).filter(({ unit }) => unit === code);
   const reads = all
-    .filter((each) => touchesYear(each.starts_on, each.ends_on, year))
+    .filter((annualPlan) => touchesYear(annualPlan.starts_on, annualPlan.ends_on, year))
     .map(({ id = "" }) => get("/campaign/annual-plans/{plan_id}", { path: { plan_id: id }, query: {} }));
-  const earlier = all.find((each) => firstYearOf(each) < year && firstYearOf(each) >= year - MAX_YEARS_AHEAD);
+  const earlier = all.find(
+    (annualPlan) => firstYearOf(annualPlan) < year && firstYearOf(annualPlan) >= year - MAX_YEARS_AHEAD,
+  );
   return { annualPlans: await Promise.all(reads), earlier };
 }
 
@@ -132,8 +134,8 @@ function row(annualPlan, year, entry) {
  * @param {number} year
  */
 function annualPlanCard(annualPlan, year) {
-  const entries = annualPlan.entries.filter((each) => touchesYear(each.from, each.to, year)).sort(byStart);
-  const [active, withdrawn] = [entries.filter((each) => !each.withdrawn_at), entries.filter((e) => e.withdrawn_at)];
+  const entries = annualPlan.entries.filter((entry) => touchesYear(entry.from, entry.to, year)).sort(byStart);
+  const [active, withdrawn] = [entries.filter((entry) => !entry.withdrawn_at), entries.filter((e) => e.withdrawn_at)];
   const canPublish = !annualPlan.published_at && active.length > 0;
   const variant = canPublish ? "secondary" : "primary";
   const undo =

@@ -27,8 +27,8 @@ export const byStart = (first, second) =>
  */
 export async function getPublished(unit, year) {
   return (await getAll("/campaign/annual-plans", { query: { unit: unit.code } }))
-    .filter((each) => each.published_at && touchesYear(each.starts_on, each.ends_on, year))
-    .filter((each) => unit.kind !== "party" || each.unit === unit.code);
+    .filter((annualPlan) => annualPlan.published_at && touchesYear(annualPlan.starts_on, annualPlan.ends_on, year))
+    .filter((annualPlan) => unit.kind !== "party" || annualPlan.unit === unit.code);
 }
 
 /** @param {Pick<Entry, "from" | "to">} entry */

@@ -36,7 +36,7 @@ export const setWithdrawn = (entry, withdrawn) =>
  */
 function templateField(fields, templates) {
   const choices = templates
-    .filter((each) => each.has_material)
+    .filter((template) => template.has_material)
     .map(({ id, title }) => ({ value: id, label: title }))
     .sort((a, b) => compareTexts(a.label, b.label));
   const hint = html`${t("annual_plan.template_hint")} <a href=${addressOf("/activities/templates")}>${t("activities.templates")}</a>`;
@@ -59,7 +59,7 @@ export function addEntry(annualPlan, year) {
       ${entryFields(fields, annualPlan, { from: `${year}-01-01`, to: `${year}-12-31` })}
       ${fields.choices("unit_kind", t("annual_plan.for"), levels, { value: "branch" })}`,
     async save(values) {
-      const template = templates.value?.find((each) => each.id === values.text("template_id"));
+      const template = templates.value?.find((candidate) => candidate.id === values.text("template_id"));
       if (!template) throw new Invalid({ template_id: t("form.choose") });
       const unit_kind = LEVELS.find((level) => level === values.text("unit_kind")) ?? null;
       const title = values.text("title") || template.title;
@@ -88,7 +88,7 @@ export function changeEntry(annualPlan, entry) {
   return openForm({
     title: t("annual_plan.change"),
     fields: (fields) =>
-      html`${entryFields(fields, annualPlan, entry)}${part(template, (each) => material(fields, each))}`,
+      html`${entryFields(fields, annualPlan, entry)}${part(template, (loadedTemplate) => material(fields, loadedTemplate))}`,
     async save(values) {
       const latest = (values.isTicked("version") && template.value?.latest) || version;
       const { changes, earlier } = difference(

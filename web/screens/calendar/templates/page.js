@@ -50,18 +50,24 @@ export default function templatesScreen({ unit }) {
   /** @type {Table<Campaign["TemplateListed"]>} */
   const table = new Table({
     label: t("activities.templates"),
-    key: (each) => each.id,
+    key: (template) => template.id,
     columns: [
       {
         label: t("activities.template"),
-        cell: (each) => html`<a href=${addressOf(`/activities/templates/${each.id}`)}>${each.title}</a>`,
-        sortBy: (each) => each.title,
+        cell: (template) => html`<a href=${addressOf(`/activities/templates/${template.id}`)}>${template.title}</a>`,
+        sortBy: (template) => template.title,
       },
-      { label: t("activities.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
-      { label: t("activities.template.owner"), cell: (each) => unitName(each.unit), onPhone: "hidden" },
+      {
+        label: t("activities.kind"),
+        cell: (template) => kindOf(template),
+        sortBy: (template) => kindOf(template),
+        onPhone: "hidden",
+      },
+      { label: t("activities.template.owner"), cell: (template) => unitName(template.unit), onPhone: "hidden" },
       ...usageColumns,
       {
-        cell: (each) => button(t("activities.template.use"), () => planFromTemplate(unit, each), { about: each.title }),
+        cell: (template) =>
+          button(t("activities.template.use"), () => planFromTemplate(unit, template), { about: template.title }),
       },
     ],
     empty: empty(t("activities.template.none")),

@@ -69,10 +69,10 @@ function actionsOf(template, unit) {
 function reviewList(reviews) {
   if (!reviews.length) return empty(t("activities.template.no_reviews"));
   return rows(
-    reviews.map((each) => ({
-      title: unitName(each.unit),
-      about: [formatDay(each.tried_on), each.text].filter(Boolean).join(" · "),
-      end: tag(gradeOf(each)),
+    reviews.map((review) => ({
+      title: unitName(review.unit),
+      about: [formatDay(review.tried_on), review.text].filter(Boolean).join(" · "),
+      end: tag(gradeOf(review)),
     })),
   );
 }

@@ -44,7 +44,7 @@ function who({ applicant }) {
   const match =
     known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
   const likely = applicant?.likely.map(({ member_id, reasons }) => {
-    const shared = reasons.map((each) => t(`duplicates.${each}`)).join(", ");
+    const shared = reasons.map((reason) => t(`duplicates.${reason}`)).join(", ");
     const link = html`<a href=${addressOf(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
     return html`<small class="detail">${link}: ${shared}</small>`;
   });

@@ -74,7 +74,7 @@ export const createCampaign = (unit) =>
       title: t("campaigns.new"),
       fields: (fields) => campaignFields(fields, words),
       save: async (values) => {
-        const method = METHODS.find((each) => each === values.text("method")) ?? "door_knocking";
+        const method = METHODS.find((knownMethod) => knownMethod === values.text("method")) ?? "door_knocking";
         const body = { id, unit, method, starts_on: values.text("starts_on"), ...changeOf(values) };
         await post("/campaign/campaigns", { body });
         if (values.number("target")) await putGoal(id, unit, values.number("target"));

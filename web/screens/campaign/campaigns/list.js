@@ -29,7 +29,7 @@ export async function withProgress(campaign, chosen) {
 export function campaignsCard(unit) {
   const list = loadPages(async (cursor) => {
     const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 3, cursor } });
-    return { items: await Promise.all(items.map((each) => withProgress(each, unit))), next };
+    return { items: await Promise.all(items.map((campaign) => withProgress(campaign, unit))), next };
   });
   /** @param {Row} row */
   const nameCell = (row) => html`<a href=${addressOf(`/doors/campaigns/${row.id}`)}>${row.name}</a>

@@ -124,7 +124,7 @@ export async function openDistrict(unit, district, areaList = nothing) {
   const figures = facts([
     [t("districts.eligible"), eligible && formatNumber(eligible)],
     ...MEASURES.map(
-      (each) => /** @type {[string, string]} */ ([measureLabel(each), formatMeasure(each, district[each])]),
+      (measure) => /** @type {[string, string]} */ ([measureLabel(measure), formatMeasure(measure, district[measure])]),
     ),
   ]);
   const choice = await openDialog(

@@ -51,7 +51,7 @@ export class DistrictMap {
       redraw();
     };
     return html`<select class="ds-input shaded-by" aria-label=${t("districts.shading")} @change=${choose}>
-      ${MEASURES.map((each) => html`<option ?selected=${each === this.#measure}>${measureLabel(each)}</option>`)}
+      ${MEASURES.map((measure) => html`<option ?selected=${measure === this.#measure}>${measureLabel(measure)}</option>`)}
     </select>`;
   }
 
@@ -63,7 +63,7 @@ export class DistrictMap {
 
 /** @param {District} district */
 function describe(district) {
-  const measures = MEASURES.filter((each) => typeof district[each] === "number");
-  const lines = measures.map((each) => `${measureLabel(each)}: ${formatMeasure(each, district[each])}`);
+  const measures = MEASURES.filter((measure) => typeof district[measure] === "number");
+  const lines = measures.map((measure) => `${measureLabel(measure)}: ${formatMeasure(measure, district[measure])}`);
   return [district.name, ...lines].join("\n");
 }

@@ -85,7 +85,9 @@ export function readResults(table, branch) {
     seen.add(key);
     if (!withVoters.has(code)) continue;
     const earlier = districts.get(code) ?? { code, name, figures };
-    const differs = Object.keys(figures).some((each) => (earlier.figures[each] ?? figures[each]) !== figures[each]);
+    const differs = Object.keys(figures).some(
+      (figureName) => (earlier.figures[figureName] ?? figures[figureName]) !== figures[figureName],
+    );
     if (differs || name !== earlier.name) throw new Invalid({ file: t("districts.twice", { name, code }) });
     districts.set(code, { code, name, figures: { ...earlier.figures, ...figures } });
   }
@@ -96,7 +98,7 @@ export function readResults(table, branch) {
     if (missing) throw new Invalid({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
     return { code, name, votes: { eligible, voted, valid, party } };
   });
-  return { results: results.filter((each) => !isTotal(each, results)), unplaced, duplicates };
+  return { results: results.filter((result) => !isTotal(result, results)), unplaced, duplicates };
 }
 
 /**

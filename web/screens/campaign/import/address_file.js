@@ -56,7 +56,7 @@ export async function openAddresses(file, remembered) {
   if (/^\s*\{/.test(await readText(file.slice(0, 100)))) {
     const features = await readFeatures(file);
     // OpenStreetMap has hundreds of other tags, and some name people.
-    const isMap = features.some((each) => (each?.properties?.tags ?? each?.properties)?.["addr:housenumber"]);
+    const isMap = features.some((feature) => (feature?.properties?.tags ?? feature?.properties)?.["addr:housenumber"]);
     return featureTable(features, ADDRESSES, remembered, (name) => !isMap || name.startsWith("addr:"));
   }
   const sheets = await readSheets(file);
@@ -84,7 +84,10 @@ function withoutRowNumbers(table) {
   const [street, number] = ["street", "number"].map((name) => table.columns.findIndex(({ field }) => field === name));
   const countsRows = table.rows.every((row, index) => Number(row[number]) === index + 1);
   if (!countsRows || !table.rows.every((row) => /\d/.test(row[street] ?? ""))) return table;
-  return { ...table, columns: table.columns.map((each, index) => (index === number ? { ...each, field: "" } : each)) };
+  return {
+    ...table,
+    columns: table.columns.map((column, index) => (index === number ? { ...column, field: "" } : column)),
+  };
 }
 
 /**

@@ -101,9 +101,9 @@ const streetOf = ({ entrance }) =>
 function streetsOf(listed) {
   /** @type {Listed[][]} */
   const streets = [];
-  for (const [index, each] of listed.entries()) {
-    if (!index || streetOf(each) !== streetOf(listed[index - 1])) streets.push([]);
-    streets[streets.length - 1].push(each);
+  for (const [index, address] of listed.entries()) {
+    if (!index || streetOf(address) !== streetOf(listed[index - 1])) streets.push([]);
+    streets[streets.length - 1].push(address);
   }
   return streets;
 }
@@ -128,13 +128,13 @@ export function divide(listed, size) {
       continue;
     }
     let [left, target] = [weigh(street), 0];
-    for (const each of street) {
-      if (target <= 0 || !fits([...areas[areas.length - 1], each])) {
+    for (const address of street) {
+      if (target <= 0 || !fits([...areas[areas.length - 1], address])) {
         areas.push([]);
         target = left / Math.ceil(left / capacity);
       }
-      areas[areas.length - 1].push(each);
-      [left, target] = [left - weigh([each]), target - weigh([each])];
+      areas[areas.length - 1].push(address);
+      [left, target] = [left - weigh([address]), target - weigh([address])];
     }
   }
   return areas;

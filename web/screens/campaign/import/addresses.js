@@ -97,9 +97,9 @@ class Draft {
 
   /** Raises Invalid for the first line that is wrong. */
   read() {
-    const isUnknown = (/** @type {Listed} */ each) => each.isDoubtful && this.answer !== "one";
-    return readAddresses(this.list).map((each) =>
-      isUnknown(each) ? { ...each, entrance: { label: each.entrance.label } } : each,
+    const isUnknown = (/** @type {Listed} */ address) => address.isDoubtful && this.answer !== "one";
+    return readAddresses(this.list).map((address) =>
+      isUnknown(address) ? { ...address, entrance: { label: address.entrance.label } } : address,
     );
   }
 
@@ -152,7 +152,7 @@ class Draft {
    * @param {Listed[]} listed
    */
   question(f, listed) {
-    const doubtful = listed.filter((each) => each.isDoubtful);
+    const doubtful = listed.filter((address) => address.isDoubtful);
     if (!doubtful.length) return nothing;
     const quoted = doubtful
       .slice(0, MAX_QUOTED)

@@ -75,7 +75,7 @@ function readCsv(text) {
   const start = text.slice(0, 2000).replace(/"[^"]*"/g, "");
   // A CSV file's first row has no space after its commas, unlike "Main Street 4, 6, 8" in a plain list.
   const hasCommas = /^[^\n]*,(?! )|^[^\n\d]*,/.test(start.trim());
-  const separator = ["\t", ";"].find((each) => start.includes(each)) ?? (hasCommas ? "," : ";");
+  const separator = ["\t", ";"].find((candidate) => start.includes(candidate)) ?? (hasCommas ? "," : ";");
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`, "g");
   /** @type {Sheet} */
   const rows = [[]];

@@ -24,7 +24,8 @@ const MAX_LISTED = 25;
 const plain = (name) => name.toLowerCase().replace(/[\s_.-]/g, "");
 
 /** Returns a test for any of the names, which ignores case and spacing. @param {string[]} names */
-export const isNamed = (names) => (/** @type {string} */ name) => names.some((each) => plain(each) === plain(name));
+export const isNamed = (names) => (/** @type {string} */ name) =>
+  names.some((knownName) => plain(knownName) === plain(name));
 
 /** Lists some distinct values, to say what was found in a file. @param {string[]} values */
 export function listSome(values) {
@@ -62,7 +63,7 @@ export function proposeColumns(headers, rows, layout, remembered) {
     if (column && !field) open.delete(column);
     if (!column || !field || !layout[field]) continue;
     const { fits = /./, isRepeatable } = layout[field];
-    const isTaken = !isRepeatable && columns.some((each) => each.field === field);
+    const isTaken = !isRepeatable && columns.some((otherColumn) => otherColumn.field === field);
     if (isTaken || column.examples.filter((text) => fits.test(text)).length * 2 < column.examples.length) continue;
     column.field = field;
     open.delete(column);
@@ -104,8 +105,12 @@ export function findTable(sheets, layout, remembered) {
  */
 export function featureTable(features, layout, remembered, isWanted = () => true) {
   const properties = features.map((feature) => feature?.properties?.tags ?? feature?.properties ?? {});
-  const headers = [...new Set(properties.flatMap((each) => Object.keys(each)))].filter(isWanted);
-  const rows = properties.map((each) => headers.map((name) => String(each[name] ?? "").trim()));
+  const headers = [...new Set(properties.flatMap((featureProperties) => Object.keys(featureProperties)))].filter(
+    isWanted,
+  );
+  const rows = properties.map((featureProperties) =>
+    headers.map((name) => String(featureProperties[name] ?? "").trim()),
+  );
   return { columns: proposeColumns(headers, rows, layout, remembered), rows, features };
 }
 

@@ -37,7 +37,7 @@ export default function listScreen({ path: { id: petition_id = "" } }) {
     const question = { title: t("petitions.remove_title", { name }), consequence: t("petitions.remove_about") };
     return askAndAct({ ...question, action: t("petitions.remove") }, async () => {
       await post("/membership/signatures/{signature_id}/remove", { path: { signature_id: id }, body: {} });
-      signatures.value = signatures.value?.filter((each) => each.id !== id);
+      signatures.value = signatures.value?.filter((signature) => signature.id !== id);
       return { done: t("petitions.removed") };
     });
   }

@@ -75,7 +75,7 @@ function petitionPicture({ id, picture, is_open }) {
 /** @param {Petition} petition */
 function takedown({ id, updates, outcome }) {
   /** @type {[string, string][]} */
-  const parts = updates.map((each) => [each.id, `${formatDay(each.written_on)}: ${each.text.slice(0, 80)}`]);
+  const parts = updates.map((update) => [update.id, `${formatDay(update.written_on)}: ${update.text.slice(0, 80)}`]);
   if (outcome) parts.push(["outcome", t("petitions.outcome")]);
   return takedownButton(t("takedown.petition"), parts, (body) =>
     post("/membership/petitions/{petition_id}/take-down", { path: { petition_id: id }, body }),

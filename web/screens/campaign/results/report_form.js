@@ -36,7 +36,11 @@ async function readChoices(unit) {
     getAll("/campaign/workplaces", { query }),
     getUnit(unit),
   ]);
-  return { topics, workplaces, campaigns: campaigns.filter((each) => [unit, ...ancestors].includes(each.unit)) };
+  return {
+    topics,
+    workplaces,
+    campaigns: campaigns.filter((campaign) => [unit, ...ancestors].includes(campaign.unit)),
+  };
 }
 
 /** @param {Draft} preset */
@@ -73,12 +77,14 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
     return all.length ? fields.select(name, label, [{ value: "", label: "–" }, ...all], options) : nothing;
   };
   const day = draft.held_on ?? "";
-  const open = campaigns.filter((each) => each.starts_on <= day && day <= (each.ended_on ?? each.ends_on ?? day));
+  const open = campaigns.filter(
+    (campaign) => campaign.starts_on <= day && day <= (campaign.ended_on ?? campaign.ends_on ?? day),
+  );
   const arenas = ARENAS.map((value) => ({ value, label: t(`goals.name.${value}`) }));
   // A report can name a workplace of another unit.
   const names = new Set([...workplaces.map(({ name }) => name), ...(draft.workplace ? [draft.workplace] : [])]);
   const places = draft.arena === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
-  const ownTopics = open.find((each) => each.id === draft.campaign_id)?.topics;
+  const ownTopics = open.find((campaign) => campaign.id === draft.campaign_id)?.topics;
   const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: follow("held_on") };
   return html`
     <div class="columns">

@@ -24,8 +24,13 @@ async function readWorkplaces(unit) {
     getAll("/campaign/workplaces", { query: { unit } }),
     get("/campaign/workplaces/reached", { query: { unit } }),
   ]);
-  const byName = new Map(reached.by_workplace.map((each) => [each.name, each]));
-  const rows = all.map((each) => ({ conversations: 0, last_held_on: null, ...each, ...byName.get(each.name) }));
+  const byName = new Map(reached.by_workplace.map((workplace) => [workplace.name, workplace]));
+  const rows = all.map((workplace) => ({
+    conversations: 0,
+    last_held_on: null,
+    ...workplace,
+    ...byName.get(workplace.name),
+  }));
   return { rows: rows.sort((a, b) => compareTexts(a.name, b.name)), reached };
 }
 

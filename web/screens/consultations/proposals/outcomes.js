@@ -70,7 +70,7 @@ export function include(proposals, unit) {
   const [id, only] = [newId(), proposals.length === 1 ? proposals[0] : undefined];
   const drafts = loadOnce(async () => {
     const all = await getAll("/campaign/consultations", { query: { unit: unit.code, status: "draft" } });
-    return all.filter((each) => each.unit === unit.code).map((each) => ({ value: each.id, label: each.question }));
+    return all.filter((draft) => draft.unit === unit.code).map((draft) => ({ value: draft.id, label: draft.question }));
   });
   let chosen = "";
   const target = () => chosen || drafts.value?.[0]?.value || id;

@@ -70,7 +70,7 @@ function selectionBar(selected, unit) {
 /** @type {(proposal: Proposal, isInbox: boolean) => Content} */
 const describe = (proposal, isInbox) => html`<div class="proposal">
   <p><b>${proposal.text}</b><small class="detail">${sourceOf(proposal)}</small></p>
-  ${proposal.duplicates.map((each) => html`<p class="duplicate">${each.text}<small class="detail">${sourceOf(each)}</small></p>`)}
+  ${proposal.duplicates.map((duplicate) => html`<p class="duplicate">${duplicate.text}<small class="detail">${sourceOf(duplicate)}</small></p>`)}
   ${isInbox && proposal.status === "waiting" ? nothing : outcomeOf(proposal)}</div>`;
 
 /** @type {Screen} */

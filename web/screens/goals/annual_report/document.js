@@ -145,9 +145,9 @@ function commitments(report) {
   if (!commitments.length) return nothing;
   const used = new Set(commitments.flatMap(({ levels }) => levels.map(({ level }) => level)));
   const levels = /** @type {const} */ (["party", "district", "branch"]).filter((level) => used.has(level));
-  const rows = commitments.map((each) => [
-    capitalise(translate(each.undertaking)),
-    ...levels.map((name) => fulfilment(each.levels.find(({ level }) => level === name))),
+  const rows = commitments.map((commitment) => [
+    capitalise(translate(commitment.undertaking)),
+    ...levels.map((name) => fulfilment(commitment.levels.find(({ level }) => level === name))),
   ]);
   const labels = [t("annual_report.commitment"), ...levels.map((level) => t(`annual_report.level.${level}`))];
   const about = html`<p class="soft">${t("annual_report.about_commitments")}</p>`;

@@ -43,8 +43,11 @@ async function readUnreported(unit) {
 
 /** @type {(report: Metrics["AnnualReport"], unreported: Awaited<ReturnType<typeof readUnreported>>) => Content} */
 function unreportedNote({ first_year, year }, { activityYears, sessionYears }) {
-  const isCovered = (/** @type {number} */ each) => each >= first_year && each <= year;
-  const activities = activityYears.reduce((sum, each) => sum + (isCovered(each.year) ? each.unreported : 0), 0);
+  const isCovered = (/** @type {number} */ calendarYear) => calendarYear >= first_year && calendarYear <= year;
+  const activities = activityYears.reduce(
+    (sum, yearCounts) => sum + (isCovered(yearCounts.year) ? yearCounts.unreported : 0),
+    0,
+  );
   const sessions = sessionYears.filter(isCovered).length;
   if (!activities && !sessions) return nothing;
   return html`<p class="ds-alert" data-color="warning">${t("annual_report.unreported", { activities, sessions })}</p>`;

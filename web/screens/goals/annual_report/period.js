@@ -30,8 +30,11 @@ export function periodMenu(earliest, chosen, year) {
   };
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
     location.assign(addressWith({ year, from: event.target.value }));
-  const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((each) =>
-    keyed(each, html`<option value=${each} ?selected=${each === chosen}>${label(each)}</option>`),
+  const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((listedYear) =>
+    keyed(
+      listedYear,
+      html`<option value=${listedYear} ?selected=${listedYear === chosen}>${label(listedYear)}</option>`,
+    ),
   );
   return html`<select class="ds-input year" aria-label=${t("annual_report.period")} autocomplete="off" @change=${choose}>${options}</select>`;
 }
@@ -61,7 +64,7 @@ export function wholePeriod(report) {
     const hasSum = !years.length;
     const cells = rows.map((row) => [
       translate(row[0]?.name ?? {}),
-      ...shown.map((each) => resultOfYear(row.find((goal) => goal.year === each))),
+      ...shown.map((shownYear) => resultOfYear(row.find((goal) => goal.year === shownYear))),
       ...(hasSum ? [sumOf(row)] : []),
     ]);
     tables.push(

@@ -108,7 +108,7 @@ export class TargetForm {
     for (const goal of this.#goals) {
       /** @type {Settings} */
       const settings = {};
-      for (const column of this.columns.filter((each) => this.#isEditable(each)))
+      for (const column of this.columns.filter((otherColumn) => this.#isEditable(otherColumn)))
         settings[column] = fromField(values, fieldName(goal, column), goal, startValue(goal, column));
       entered.push([goal, settings]);
     }

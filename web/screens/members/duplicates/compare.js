@@ -84,7 +84,7 @@ function suggest(first, second) {
  */
 function warnings(kept, dropped) {
   const rejoins = isRejoin(kept, dropped);
-  const numbers = new Set([kept, dropped].map((each) => each.personal?.personal_number).filter(Boolean));
+  const numbers = new Set([kept, dropped].map((member) => member.personal?.personal_number).filter(Boolean));
   const isReadmission = kept.status === "member" || rejoins;
   const sentences = [
     isReadmission && [kept.reason, dropped.reason].includes("exclusion") && t("duplicates.readmits"),
@@ -92,14 +92,16 @@ function warnings(kept, dropped) {
     rejoins && t("duplicates.rejoins"),
     !rejoins && kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),
   ];
-  return sentences.map((each) => (each ? html`<p class="ds-alert" data-color="warning">${each}</p>` : nothing));
+  return sentences.map((sentence) =>
+    sentence ? html`<p class="ds-alert" data-color="warning">${sentence}</p>` : nothing,
+  );
 }
 
 /** Returns why the members cannot be merged, if they cannot. @param {Member[]} members */
 function obstacle(members) {
   if (!members.length) return t("duplicates.unlisted");
   if (members[0]?.id === members[1]?.id) return t("duplicates.same_record");
-  if (members.some((each) => !["member", "left"].includes(each.status))) return t("duplicates.gone");
+  if (members.some((member) => !["member", "left"].includes(member.status))) return t("duplicates.gone");
   return null;
 }
 

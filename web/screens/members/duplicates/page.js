@@ -61,7 +61,7 @@ export default function duplicates({ unit, query: search }) {
       {
         label: t("duplicates.shared"),
         cell: (pair) =>
-          html`<div class="buttons">${pair.reasons.map((each) => tag(t(`duplicates.${each}`), "info"))}</div>`,
+          html`<div class="buttons">${pair.reasons.map((reason) => tag(t(`duplicates.${reason}`), "info"))}</div>`,
       },
       { cell: (pair) => actions(pair, unit.code) },
     ],

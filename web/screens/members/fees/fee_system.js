@@ -84,7 +84,7 @@ export function endMemberships(members, selected) {
     fields: (fields) => html`<p>${t("fees.end.about")}</p>
       ${fields.choices("reason", t("person.reason"), reasons, { value: "unpaid" })}`,
     save: async (values) => {
-      const reason = REASONS.find((each) => each === values.text("reason")) ?? "unpaid";
+      const reason = REASONS.find((knownReason) => knownReason === values.text("reason")) ?? "unpaid";
       const outcome = await endAll(members, { left_on: today(), reason });
       selected.clear();
       return outcome;

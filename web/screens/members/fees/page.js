@@ -139,28 +139,28 @@ const dayField = () => html`<label class="buttons"><span class="soft">${t("fees.
  */
 function columnsOf(name, unit, mayEnd) {
   /** @param {Fee} each */
-  const nameCell = (each) =>
+  const nameCell = (fee) =>
     withUnit(
-      html`${mayEnd ? html`<a href=${addressOf(`/members/${each.id}`)}>${each.name}</a>` : each.name}
-        ${each.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
-      each.unit,
+      html`${mayEnd ? html`<a href=${addressOf(`/members/${fee.id}`)}>${fee.name}</a>` : fee.name}
+        ${fee.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
+      fee.unit,
       unit,
     );
   /** @param {Fee} each */
-  function action(each) {
-    const about = each.name;
-    if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(each)), { about });
+  function action(fee) {
+    const about = fee.name;
+    if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(fee)), { about });
     return name === "paid" || name === "exempt"
-      ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about })
-      : button(t("fees.mark_paid"), () => recordPayment(each), { about });
+      ? button(t("tasks.change"), () => openFee(fee, fee.paid_until), { variant: "tertiary", about })
+      : button(t("fees.mark_paid"), () => recordPayment(fee), { about });
   }
   return [
     { label: t("roles.who"), cell: nameCell },
     name === "unknown" || name === "never_paid" || name === "exempt"
-      ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
-      : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) ?? t("fees.list.never_paid") },
+      ? { label: t("fees.joined"), cell: (fee) => dayCell(fee.joined_on) ?? t("person.unknown") }
+      : { label: t("fees.paid_until"), cell: (fee) => dayCell(fee.paid_until) ?? t("fees.list.never_paid") },
     name === "missing"
-      ? { label: t("fees.missing_since"), cell: (each) => dayCell(each.missing_since) }
+      ? { label: t("fees.missing_since"), cell: (fee) => dayCell(fee.missing_since) }
       : { cell: action },
   ];
 }
@@ -182,7 +182,7 @@ function missingBar(ticked, selected) {
 
 /** @type {Screen} */
 export default function fees({ session, unit, query }) {
-  const name = LISTS.find((each) => each === query.get("list")) ?? "unpaid";
+  const name = LISTS.find((listName) => listName === query.get("list")) ?? "unpaid";
   const isRegistrar = hasScope(session.scopes, "membership:write");
   const mayEnd = name === "missing" && isRegistrar;
   const aboutLapsed = () => (name === "lapsed" ? html`<p class="soft">${t("lapses.for_registrar")}</p>` : nothing);
@@ -194,23 +194,23 @@ export default function fees({ session, unit, query }) {
   /** @type {Table<Fee>} */
   const table = new Table({
     label: t(`fees.list.${name}`),
-    key: (each) => each.id,
+    key: (fee) => fee.id,
     columns: columnsOf(name, unit, mayEnd),
     empty: empty(t(`fees.empty.${name}`)),
-    ...(mayEnd && { selectAs: (each) => each.name }),
+    ...(mayEnd && { selectAs: (fee) => fee.name }),
   });
   /** A registrar keeps an empty list of the lapsed, where an ending is undone. @param {(typeof LISTS)[number]} each */
-  const isShown = (each) =>
-    !HIDDEN_IF_EMPTY.includes(each) ||
-    each === name ||
-    counts.value?.[each] ||
-    (each === "lapsed" && isRegistrar && counts.value?.paid);
+  const isShown = (listName) =>
+    !HIDDEN_IF_EMPTY.includes(listName) ||
+    listName === name ||
+    counts.value?.[listName] ||
+    (listName === "lapsed" && isRegistrar && counts.value?.paid);
   const entries = () =>
-    LISTS.filter(isShown).map((each) => ({
-      label: t(`fees.list.${each}`),
-      address: addressWith({ list: each === "unpaid" ? null : each }),
-      isCurrent: each === name,
-      count: counts.value?.[each],
+    LISTS.filter(isShown).map((listName) => ({
+      label: t(`fees.list.${listName}`),
+      address: addressWith({ list: listName === "unpaid" ? null : listName }),
+      isCurrent: listName === name,
+      count: counts.value?.[listName],
     }));
   const tools = () => {
     const items = rows.value?.items ?? [];

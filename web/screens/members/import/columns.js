@@ -49,7 +49,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
         // A sheet's name can end with a space.
         sheet: sheets.find((name) => name === values.data.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
-        encoding: ENCODINGS.find((each) => each === values.text("encoding")) ?? null,
+        encoding: ENCODINGS.find((encoding) => encoding === values.text("encoding")) ?? null,
       };
       show(await post("/membership/imports/{import_id}/read", { ...pathOf(upload), body }));
     },

@@ -74,7 +74,7 @@ function aboutQuestion(upload, finding) {
 
 /** Says what the answer means for one person in the file, or what the likeliest answers would. @param {Finding} finding */
 function consequences({ choices, answer, is_open: isOpen }) {
-  const distinct = choices.filter((each, n) => each.consequence !== choices[n - 1]?.consequence);
+  const distinct = choices.filter((choice, n) => choice.consequence !== choices[n - 1]?.consequence);
   const shown = isOpen ? distinct.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
   return shown.map(({ label, consequence }) =>
     consequence ? html`<br>${isOpen ? html`<b>${label}:</b> ` : nothing}${consequence}` : nothing,
@@ -92,7 +92,7 @@ function answerMenu(upload, { key, title, choices, answer, is_open: isOpen }, sh
   const change = ({ target: { value } }) =>
     act(async () => {
       const table = await readTable(upload);
-      const body = { fields: table.columns.map((each) => each.field), answers: { ...table.answers, [key]: value } };
+      const body = { fields: table.columns.map((column) => column.field), answers: { ...table.answers, [key]: value } };
       show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
     });
   return html`<select class="ds-input" aria-label=${title} autocomplete="off" ?disabled=${!upload.is_mine} @change=${change}>
@@ -110,12 +110,15 @@ const leadOf = ({ field, kind }) => icon(ICONS[field ?? ""] ?? (kind === "reject
  */
 function listCard(upload, findings, kind) {
   const entries = findings
-    .filter((each) => each.kind === kind)
-    .map((each) => ({
-      lead: leadOf(each),
-      title: each.title,
-      about: [each.about, examplesOf(each)].filter(Boolean).join(" "),
-      end: button(t("import.show_rows"), () => showRows(upload, each), { variant: "tertiary", about: each.title }),
+    .filter((finding) => finding.kind === kind)
+    .map((finding) => ({
+      lead: leadOf(finding),
+      title: finding.title,
+      about: [finding.about, examplesOf(finding)].filter(Boolean).join(" "),
+      end: button(t("import.show_rows"), () => showRows(upload, finding), {
+        variant: "tertiary",
+        about: finding.title,
+      }),
     }));
   const title = t(upload.applied_at ? `import.${kind}.done` : `import.${kind}`);
   return entries.length ? card({ title }, rows(entries)) : nothing;
@@ -130,9 +133,9 @@ export function findingCards(upload, changes) {
   const loaded = loadOnce(async () => {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
-    const asked = findings.filter((each) => changes && each.kind === "question");
+    const asked = findings.filter((finding) => changes && finding.kind === "question");
     asked.sort((a, b) => Number(b.is_open) - Number(a.is_open));
-    const addsRoles = asked.some((each) => each.field === "roles" && each.answer !== "skip");
+    const addsRoles = asked.some((finding) => finding.field === "roles" && finding.answer !== "skip");
     const opensRoles = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
     const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));
     return { findings, questions, opensRoles };
@@ -147,7 +150,7 @@ export function findingCards(upload, changes) {
         about: about(),
         end: answerMenu(upload, finding, changes.show),
       }));
-      const wrong = findings.filter((each) => each.is_wrong_column);
+      const wrong = findings.filter((finding) => finding.is_wrong_column);
       const alert = html`<div class="ds-alert" data-color="warning" role="alert">
         ${wrong.map(({ title }) => html`<p><b>${title}.</b></p>`)}<p>${t("import.wrong_column")}</p>
         ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), changes.back)}</div>` : nothing}</div>`;

@@ -40,7 +40,7 @@ export function failedStep(upload, show) {
     card(
       { title: t("import.unchanged") },
       html`${problemAlert(upload)}
-        <div class="import-order">${form ? part(form, (each) => each.view()) : anotherFile("primary")}</div>`,
+        <div class="import-order">${form ? part(form, (loadedForm) => loadedForm.view()) : anotherFile("primary")}</div>`,
     );
 }
 

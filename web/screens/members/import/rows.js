@@ -34,9 +34,12 @@ function detailsCell({ status, values, fields, roles, advice }, field) {
   /** @type {Record<string, string>} */
   const cells = { ...values, roles: roles.join("; ") || (field === "roles" ? (values.roles ?? "") : "") };
   if (cells.street && cells.house_number) cells.street += ` ${cells.house_number}`;
-  const usual = status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((each) => cells[each]) : fields;
-  const shown = field ? [field] : usual.filter((each) => each !== "body");
-  const pairs = shown.map((each) => fieldName(each) + (each === "is_fee_exempt" ? "" : `: ${cells[each] || "–"}`));
+  const usual =
+    status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((mainField) => cells[mainField]) : fields;
+  const shown = field ? [field] : usual.filter((usualField) => usualField !== "body");
+  const pairs = shown.map(
+    (shownField) => fieldName(shownField) + (shownField === "is_fee_exempt" ? "" : `: ${cells[shownField] || "–"}`),
+  );
   return html`<span class="anywhere">${pairs.join(" · ")}</span>${advice && html`<small class="detail">${advice}</small>`}`;
 }
 
@@ -84,13 +87,13 @@ export function rowsTable(upload, filter, label, total, field = null) {
 /** Starts to load the rows of the chosen tab, and returns the function that draws them. @param {Import} upload */
 export function rowsCard(upload) {
   const { counts } = upload;
-  const first = /** @type {const} */ (["ended", "rejected", ...STATUSES]).find((each) => counts[each]);
-  const status = STATUSES.find((each) => each === readQuery().get("rows")) ?? first ?? "created";
-  const entries = STATUSES.map((each) => ({
-    label: t(`import.rows.${each}`),
-    address: addressWith({ rows: each }),
-    isCurrent: each === status,
-    count: counts[each],
+  const first = /** @type {const} */ (["ended", "rejected", ...STATUSES]).find((rowStatus) => counts[rowStatus]);
+  const status = STATUSES.find((rowStatus) => rowStatus === readQuery().get("rows")) ?? first ?? "created";
+  const entries = STATUSES.map((rowStatus) => ({
+    label: t(`import.rows.${rowStatus}`),
+    address: addressWith({ rows: rowStatus }),
+    isCurrent: rowStatus === status,
+    count: counts[rowStatus],
   }));
   const rows = rowsTable(upload, { status }, t(`import.rows.${status}`), counts[status]);
   return () => card({}, html`${tabs(t("import.rows"), entries)}${rows()}`);

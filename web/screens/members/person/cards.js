@@ -62,11 +62,13 @@ export function journeySteps(journey, member, scopes, unit) {
     step(t("calls.task"), journey.first_task_on),
   ];
   const shown = steps
-    .filter((each) => !!each)
-    .map((each) =>
-      journey.has_unknown_past && each.about === t("person.not_yet") ? { ...each, about: t("person.unknown") } : each,
+    .filter((journeyStep) => !!journeyStep)
+    .map((journeyStep) =>
+      journey.has_unknown_past && journeyStep.about === t("person.not_yet")
+        ? { ...journeyStep, about: t("person.unknown") }
+        : journeyStep,
     )
-    .map((each) => (member.left_on && !each.isDone ? { ...each, about: "–" } : each));
+    .map((journeyStep) => (member.left_on && !journeyStep.isDone ? { ...journeyStep, about: "–" } : journeyStep));
   return stepList(shown, isUnderWay);
 }
 
@@ -77,11 +79,11 @@ export const heldRoleName = ({ title, role }) => title ?? roleName(role);
 export function heldRolesCard(member, scopes, unit) {
   const { held_roles, left_on: leftOn } = member;
   if (leftOn && !held_roles.length) return nothing;
-  const entries = held_roles.map((each) => {
-    const from = each.is_start_known ? formatDay(each.started_on) : "";
+  const entries = held_roles.map((heldRole) => {
+    const from = heldRole.is_start_known ? formatDay(heldRole.started_on) : "";
     const since = from && t("person.since", { day: from });
-    const period = each.ended_on ? `${from || "?"} – ${formatDay(each.ended_on)}` : since;
-    return { title: heldRoleName(each), about: [unitName(each.unit), period].filter(Boolean).join(", ") };
+    const period = heldRole.ended_on ? `${from || "?"} – ${formatDay(heldRole.ended_on)}` : since;
+    return { title: heldRoleName(heldRole), about: [unitName(heldRole.unit), period].filter(Boolean).join(", ") };
   });
   const canAppoint = !leftOn && scopes.includes("membership:appoint");
   const appoint = async () =>

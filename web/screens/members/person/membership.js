@@ -28,7 +28,7 @@ const SOURCES = /** @type {const} */ (["digital", "recruiter", "conversation", "
 /** @param {Member} member */
 const pathOf = ({ id }) => ({ member_id: id });
 /** @param {Member} member */
-const openRoles = ({ held_roles }) => held_roles.filter((each) => !each.ended_on);
+const openRoles = ({ held_roles }) => held_roles.filter((heldRole) => !heldRole.ended_on);
 /** @param {Values} values */
 const reasonIn = (values) => /** @type {(typeof REASONS)[number]} */ (values.text("reason"));
 /** @param {Values} values */

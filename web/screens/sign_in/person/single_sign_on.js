@@ -15,7 +15,9 @@ const PROBLEMS = /** @type {const} */ ([
 /** What the provider's answer came to, if it has just sent the browser back: `single_sign_on`, or a problem. */
 export function readOutcome() {
   const hash = new URLSearchParams(location.hash.slice(1));
-  const outcome = hash.has("single_sign_on") ? "single_sign_on" : PROBLEMS.find((each) => each === hash.get("problem"));
+  const outcome = hash.has("single_sign_on")
+    ? "single_sign_on"
+    : PROBLEMS.find((problem) => problem === hash.get("problem"));
   if (!outcome) return null;
   // Reloading the page must not show it again.
   history.replaceState(null, "", `/start${sessionStorage.getItem("start.query") ?? ""}`);

@@ -48,7 +48,8 @@ def run(names: list[str], stored: Results) -> Results:
     results = stored if adds_to_stored else {"conditions": conditions, "date": str(clock.today())}
     for name in names or PARTS:
         print(f"{name} ...", file=sys.stderr)
-        start, load = time.monotonic(), round(os.getloadavg()[0], 2)
+        start = time.monotonic()
+        load = round(os.getloadavg()[0], 2)
         with tempfile.TemporaryDirectory(prefix="samtal-bench-") as folder:
             results[name] = {"load_before": load, **PARTS[name].measure(Path(folder))}
         print(f"{name} took {time.monotonic() - start:.0f} s", file=sys.stderr)

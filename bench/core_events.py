@@ -28,7 +28,8 @@ LOADED_REQUESTS = size(100, smoke=8)
 QUIET_PER_SECOND = 3
 CLIENTS = 8
 POLL_INTERVAL_SECONDS = 0.01
-REST_SECONDS, RESTING_SHARE_OF_CORE = 0.25, 0.15
+REST_SECONDS = 0.25
+RESTING_SHARE_OF_CORE = 0.15
 TOTAL = "SELECT coalesce(sum(value), 0) FROM year_counter WHERE unit = %s AND measure LIKE %s"
 
 
@@ -73,7 +74,8 @@ class Client:
             return [new_conversation(n) for n in range(number)]
         if kind is JOIN:
             return [new_member(n) for n in range(number)]
-        members, self.untrained = self.untrained, []
+        members = self.untrained
+        self.untrained = []
         if len(members) != number:
             members = self.new_items(JOIN, number)
             self.post_batch(JOIN, members)
@@ -140,7 +142,8 @@ class Client:
         """Return how many single requests a second are accepted and counted."""
         items = self.new_items(kind, LOADED_REQUESTS)
         self.wait_until_quiet()
-        expected, start = self.total(kind) + len(items), time.perf_counter()
+        expected = self.total(kind) + len(items)
+        start = time.perf_counter()
         with ThreadPoolExecutor(CLIENTS) as pool:
             list(pool.map(partial(self.post, kind), items))
         return len(items) / (wait_until(lambda: self.total(kind) == expected) - start)

@@ -53,7 +53,9 @@ def record_calls(owner: type, method: str, is_caused: Callable[..., bool]) -> No
     original = getattr(owner, method)
 
     def recorded(*arguments: Any) -> Any:
-        work.statements, work.commits, work.has_written = 0, 0, False
+        work.statements = 0
+        work.commits = 0
+        work.has_written = False
         try:
             return original(*arguments)
         finally:

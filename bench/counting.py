@@ -130,10 +130,13 @@ def prepare(system: System) -> None:
 
 def create_events(number: int) -> list[Event]:
     """Build `conversation_logged` events, dated within the last three days."""
-    random, clubs = Random(1), list(CLUBS)
+    random = Random(1)
+    clubs = list(CLUBS)
     events = []
     for _ in range(number):
-        event_id, conversation_id, arena = str(uuid4()), str(uuid4()), random.choice(ARENAS)
+        event_id = str(uuid4())
+        conversation_id = str(uuid4())
+        arena = random.choice(ARENAS)
         data = {
             "conversation_id": conversation_id,
             "unit": random.choice(clubs),
@@ -165,7 +168,8 @@ def add_to_feed(system: System, events: list[Event]) -> None:
     Samtal checks the feed for missed events while it counts, which is a part of its cost.
     """
     with closing(psycopg2.connect(system.databases.url("campaign"))) as database, database:
-        cursor, entries = database.cursor(), []
+        cursor = database.cursor()
+        entries = []
         cursor.execute("UPDATE feed_head SET head = head + %s RETURNING epoch, head", [len(events)])
         epoch, head = cursor.fetchone()
         for position, event in enumerate(events, start=head - len(events) + 1):
@@ -187,7 +191,8 @@ def count(system: System, contender: Contender, events: list[Event]) -> float:
         closing(psycopg2.connect(system.databases.url(contender.database))) as database,
     ):
         database.autocommit = True
-        channel, cursor = broker.channel(), database.cursor()
+        channel = broker.channel()
+        cursor = database.cursor()
         cursor.execute("TRUNCATE day_counter, year_counter")
         cursor.execute(contender.clear_markers)
         cursor.execute("CHECKPOINT")
@@ -234,7 +239,9 @@ def check_counters(cursor: Any, events: list[Event]) -> None:
     expected: Counter[tuple[str, ...]] = Counter()
     for event in events:
         data = event["data"]
-        unit, measure, day = data["unit"], f"conversations.{data['arena']}", data["held_on"]
+        unit = data["unit"]
+        measure = f"conversations.{data['arena']}"
+        day = data["held_on"]
         expected["own", unit, measure, day] += 1
         while unit:
             expected["day", unit, measure, day] += 1
@@ -256,7 +263,9 @@ def rows(results: Results) -> Iterator[Row]:
         if not peer.uses_batches:
             yield Row(f"counting with {peer.label}", f"{median(rates[name]):,.0f} a second")
         elif name != "samtal":
-            label, start = f"{start} with {peer.label}", "…"
+            label = f"{start} with {peer.label}"
+            start = "…"
             yield speed_row(label, rates["samtal"], rates[name], f"counting, {name}")
-    label, batches = "Samtal's transactions for those events", median_high(results["batches"])
+    label = "Samtal's transactions for those events"
+    batches = median_high(results["batches"])
     yield limit_row(label, batches, "batches", "batches of counting")

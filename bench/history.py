@@ -34,8 +34,11 @@ NAMES = 1000
 """The members share this many encrypted records, because SQL cannot encrypt or index a name."""
 
 # How many of each thing there are per member and year.
-ELECTION_CONVERSATIONS, OTHER_CONVERSATIONS = 16, 1.6
-DEPARTURES, PROSPECTS, ACTIVITIES = 0.12, 0.1, 0.15
+ELECTION_CONVERSATIONS = 16
+OTHER_CONVERSATIONS = 1.6
+DEPARTURES = 0.12
+PROSPECTS = 0.1
+ACTIVITIES = 0.15
 
 
 @contextmanager
@@ -67,7 +70,9 @@ class History:
     """SQL subqueries that generate the party's past, and methods that store it."""
 
     def __init__(self, server: PostgresServer, years: int) -> None:
-        self.server, self.years, self.today = server, years, f"date '{clock.today()}'"
+        self.server = server
+        self.years = years
+        self.today = f"date '{clock.today()}'"
         rates = [
             OTHER_CONVERSATIONS if days_ago // 365 % 4 else ELECTION_CONVERSATIONS
             for days_ago in reversed(range(365 * years))

@@ -41,7 +41,8 @@ class Load:
         return asyncio.run(self._run())
 
     async def _run(self) -> float:
-        numbers, start = count(), time.perf_counter()
+        numbers = count()
+        start = time.perf_counter()
         await asyncio.gather(*(self._post(numbers, start) for _ in range(self.connections)))
         return next(numbers) / (time.perf_counter() - start)
 

@@ -54,7 +54,8 @@ def insert_members(session: Session, vault: Vault, random: Random, numbers: list
         names[members[-1]["id"]] = name
     insert_all(session, Member, members)
     index_names(session, vault, names)
-    ids, consent = list(names), {"tasks": True, "offices": False, "consent_at": clock.now()}
+    ids = list(names)
+    consent = {"tasks": True, "offices": False, "consent_at": clock.now()}
     came = [{"member_id": member_id, "first_activity_on": clock.today()} for member_id in ids[::3]]
     insert_all(session, Journey, came)
     insert_all(
@@ -64,7 +65,8 @@ def insert_members(session: Session, vault: Vault, random: Random, numbers: list
 
 def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str, Any]:
     unit = random.choice(BRANCHES) if number % 10 else LARGEST_BRANCH
-    email, phone = f"medlem.{number}@example.se", f"+4670{number:07}"
+    email = f"medlem.{number}@example.se"
+    phone = f"+4670{number:07}"
     personal = PersonalData(name=name, email=email, phone=phone)
     personal |= {"street": f"Storgatan {number % 99}", "postal_code": "111 22", "city": "Stockholm"}
     return {
@@ -85,7 +87,8 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
 
 
 def appoint_chair(running: ServiceProcess, unit: str) -> str:
-    chair_id, today = str(uuid4()), str(clock.today())
+    chair_id = str(uuid4())
+    today = str(clock.today())
     home = next(branch for branch in BRANCHES if unit in (branch, DISTRICT_OF[branch], "SE"))
     person = {"name": "Sara Testberg", "email": f"sara.{unit}@example.se", "source": "import"}
     for path, body in {

@@ -107,7 +107,8 @@ class System:
     @contextmanager
     def run_process(self, *command: str | Path) -> Iterator[None]:
         """Run `command` during the `with` block. Prints the end of its log if the block fails."""
-        env, log = {**self.env, "PEER_DATABASE_URL": self.databases.url("peer")}, self.home / "log"
+        env = {**self.env, "PEER_DATABASE_URL": self.databases.url("peer")}
+        log = self.home / "log"
         with log.open("wb") as output:
             child = subprocess.Popen(command, cwd=PROJECT, env=env, stdout=output, stderr=output)
         try:

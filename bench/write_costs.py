@@ -18,7 +18,8 @@ from tests.servers.smtp import SmtpServer
 from tests.support import process
 
 LONE_WRITES = size(5, smoke=1)
-BATCH_WITHOUT_EMAIL, BATCH_WITH_EMAIL = size(200, smoke=10), size(100, smoke=5)
+BATCH_WITHOUT_EMAIL = size(200, smoke=10)
+BATCH_WITH_EMAIL = size(100, smoke=5)
 UNITS = BRANCHES[:5]
 
 QUIET_SECONDS = 1.5
@@ -26,7 +27,8 @@ QUIET_SECONDS = 1.5
 
 
 def measure(home: Path) -> Results:
-    work_file, mail_server = home / "work", SmtpServer(home / "smtp", free_ports(1)[0])
+    work_file = home / "work"
+    mail_server = SmtpServer(home / "smtp", free_ports(1)[0])
     work_file.touch()
     settings = {"BENCH_WORK_FILE": str(work_file), "SAMTAL_MAIL_RATE": "500"}
     settings |= mail_server.env | process.SHARED
@@ -76,7 +78,8 @@ class Meter:
 
     def cost(self, kind: Kind, items: list[Item]) -> list[float]:
         """Return the statements and commits per item, including all that follows from it."""
-        before, counted = self.totals(), self.client.total(kind) + len(items)
+        before = self.totals()
+        counted = self.client.total(kind) + len(items)
         mailed = len(self.mail_server.received()) + sum("email" in item for item in items)
         if len(items) == 1:
             self.client.post(kind, items[0])

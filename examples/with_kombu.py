@@ -59,7 +59,8 @@ def handle(event, message):
 
 
 def subscribe():
-    uri, queue = os.environ["AMQP_URI"], Queue(os.environ["AMQP_QUEUE"], no_declare=True)
+    uri = os.environ["AMQP_URI"]
+    queue = Queue(os.environ["AMQP_QUEUE"], no_declare=True)
     # With this, kombu checks that the broker's certificate has the host name of the URI.
     ssl = {"server_hostname": urlsplit(uri).hostname} if uri.startswith("amqps:") else False
     with Connection(uri, ssl=ssl, heartbeat=60) as broker:

@@ -132,7 +132,8 @@ class Client:
         A request that times out is not retried, because the service may still be working on it.
         """
         data = None if body is None else orjson.dumps(body)
-        retries, served = 0, self._served[service]
+        retries = 0
+        served = self._served[service]
         while True:
             try:
                 response = self._send(
@@ -145,7 +146,8 @@ class Client:
                 retry_after = 0
             else:
                 if served != self._served[service]:
-                    retries, served = 0, self._served[service]
+                    retries = 0
+                    served = self._served[service]
                 is_busy = response.status_code in RETRIED_STATUSES
                 if not is_busy or retries == len(RETRY_DELAYS_SECONDS):
                     self._served[service] += not is_busy

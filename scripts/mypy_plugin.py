@@ -25,7 +25,8 @@ def check_from_attributes(call: FunctionContext) -> Type:
     """Check `from_attributes(Cls, source, b=1)` as if it were `Cls(a=source.a, b=1)`."""
     if not call.args[0] or not call.args[1]:
         return call.default_return_type
-    cls, source = call.args[0][0], call.args[1][0]
+    cls = call.args[0][0]
+    source = call.args[1][0]
     arguments = _attributes(source, call.default_return_type)
     for name, argument in zip(call.arg_names[2], call.args[2], strict=True):
         arguments |= {name: argument} if name else _unpack(call, argument)

@@ -69,7 +69,8 @@ class OutboxRow(Base):
 
     @classmethod
     def logged(cls, conversation: Conversation) -> "OutboxRow":
-        event_id, instant = uuid4(), datetime.now(UTC)
+        event_id = uuid4()
+        instant = datetime.now(UTC)
         body = {
             "specversion": "1.0",
             "id": str(event_id),

@@ -37,7 +37,8 @@ class Counting:
         units = [data["unit"]]
         while parent := parents[units[-1]]:
             units.append(parent)
-        day, measure = date.fromisoformat(data["held_on"]), f"conversations.{data['arena']}"
+        day = date.fromisoformat(data["held_on"])
+        measure = f"conversations.{data['arena']}"
         values = {**data, "units": units, "measure": measure, "day": day, "year": day.year}
         with engine.begin() as connection:
             if connection.execute(MARK_PROCESSED, {"id": event["id"]}).rowcount:

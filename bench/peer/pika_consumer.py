@@ -41,7 +41,8 @@ def array(values):
 def count(cursor, parents, events):
     by_id = {event["id"]: event["data"] for event in events}
     cursor.execute(MARK_PROCESSED, [array(by_id)])
-    own, totals = Counter(), Counter()
+    own = Counter()
+    totals = Counter()
     for (event_id,) in cursor.fetchall():
         data = by_id[event_id]
         own[data["unit"], f"conversations.{data['arena']}", data["held_on"]] += data["count"]

@@ -18,7 +18,8 @@ SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}
 DEFAULT_NAME = PROGRAMME.root.name
 IMAP_PORTS = {"imaps": 993}
 ASCII_ADDRESS = re.compile(r"[\w+-]+(\.[\w+-]+)*@[\w-]+(\.[\w-]+)*", re.ASCII)
-DEFAULT_RATE, MAX_RATE = 100, 10_000
+DEFAULT_RATE = 100
+MAX_RATE = 10_000
 RATE = re.compile(r"([0-9]{1,9})(?:/(s|min|h|d))?")
 PERIODS = {"min": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(days=1)}
 
@@ -93,7 +94,8 @@ def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -
 
 def _read_rate(env: Env) -> tuple[int, Quota | None]:
     if match := RATE.fullmatch(env.str("SAMTAL_MAIL_RATE", str(DEFAULT_RATE)).strip()):
-        messages, period = int(match[1]), PERIODS.get(match[2])
+        messages = int(match[1])
+        period = PERIODS.get(match[2])
         if messages and period:
             return DEFAULT_RATE, Quota(messages, period)
         if messages <= MAX_RATE:
@@ -130,7 +132,8 @@ def _parse_server(name: str, url: str | None, ports: dict[str, int]) -> MailServ
     except (ValueError, KeyError):
         # The error's own text can quote the password.
         raise ConfigError(remedy) from None
-    user, password = unquote(parts.username or ""), unquote(parts.password or "")
+    user = unquote(parts.username or "")
+    password = unquote(parts.password or "")
     if not parts.hostname or parts.query or parts.fragment:
         raise ConfigError(remedy)
     if not (user + password).isascii():

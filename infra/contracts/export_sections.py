@@ -26,7 +26,9 @@ class Section:
         *people: InstrumentedAttribute[Any],
         is_secret: bool = False,
     ) -> None:
-        self.query, self.people, self.is_secret = query, people, is_secret
+        self.query = query
+        self.people = people
+        self.is_secret = is_secret
 
     def read(self, session: Session, ids: Collection[UUID]) -> Rows:
         """Return the section's rows for the person with these ids, ordered by the first column."""

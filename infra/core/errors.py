@@ -58,17 +58,22 @@ def retry_if_stale(problem: Refusal, owner: str = "membership") -> Refusal:
 
 
 class Malformed(Problem):
-    status, title, code = 400, "Malformed request", "malformed"
+    status = 400
+    title = "Malformed request"
+    code = "malformed"
 
 
 class Unauthorized(Problem):
-    status, title, code = 401, "A valid token is needed", "unauthorized"
+    status = 401
+    title = "A valid token is needed"
+    code = "unauthorized"
 
 
 class Forbidden(Problem):
     """Access is denied. By default, the token lacks the scope or does not cover the unit."""
 
-    status, title = 403, "Not allowed"
+    status = 403
+    title = "Not allowed"
 
     def __init__(
         self,
@@ -78,21 +83,27 @@ class Forbidden(Problem):
         missing_scope: str | None = None,
     ) -> None:
         super().__init__(detail)
-        self.code, self.missing_scope = code, missing_scope
+        self.code = code
+        self.missing_scope = missing_scope
 
 
 class NotFound(Problem):
-    status, title, code = 404, "Not found", "not_found"
+    status = 404
+    title = "Not found"
+    code = "not_found"
 
 
 class NotAllowed(Problem):
-    status, title, code = 405, "Method not allowed", "method_not_allowed"
+    status = 405
+    title = "Method not allowed"
+    code = "method_not_allowed"
 
 
 class Conflict(Problem):
     """The request conflicts with stored data. Each use must give its own error code."""
 
-    status, title = 409, "Conflict"
+    status = 409
+    title = "Conflict"
 
     def __init__(
         self, code: ConflictCode, detail: str, errors: dict[str, list[str]] | None = None
@@ -102,17 +113,22 @@ class Conflict(Problem):
 
 
 class TooLarge(Problem):
-    status, title, code = 413, "Too large", "too_large"
+    status = 413
+    title = "Too large"
+    code = "too_large"
 
 
 class Unsupported(Problem):
-    status, title, code = 415, "Unsupported media type", "unsupported_media_type"
+    status = 415
+    title = "Unsupported media type"
+    code = "unsupported_media_type"
 
 
 class Invalid(Problem):
     """The request has invalid fields, which are listed in `errors`."""
 
-    status, title = 422, "Invalid"
+    status = 422
+    title = "Invalid"
     code: ErrorCode = "invalid"
 
 
@@ -145,7 +161,9 @@ def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
 class TooManyRequests(Problem):
     """A limit is reached. Most limits are daily, so `Retry-After` is an hour by default."""
 
-    status, title, code = 429, "Too many requests", "too_many_requests"
+    status = 429
+    title = "Too many requests"
+    code = "too_many_requests"
 
     def __init__(self, detail: str = "", errors: dict[str, list[str]] | None = None) -> None:
         super().__init__(detail, errors)
@@ -155,7 +173,9 @@ class TooManyRequests(Problem):
 class Unavailable(Problem):
     """The database is down, or the service is overloaded or late with events. Retry later."""
 
-    status, title, code = 503, "Try again in a moment", "unavailable"
+    status = 503
+    title = "Try again in a moment"
+    code = "unavailable"
 
 
 PROBLEMS = {problem_class.status: problem_class for problem_class in Problem.__subclasses__()}

@@ -198,7 +198,8 @@ def _upsert(
     add: bool,
     is_postgresql: bool,
 ) -> Any:
-    table, insert = _table(model), _insert(model, names, is_postgresql)
+    table = _table(model)
+    insert = _insert(model, names, is_postgresql)
     values = {
         name: table.c[name] + insert.excluded[name] if add else insert.excluded[name]
         for name in columns + stamps
@@ -218,7 +219,8 @@ def _update_one(model: type[Base], columns: tuple[str, ...]) -> Any:
 
 @cache
 def _update_from_json(model: type[Base], columns: tuple[str, ...]) -> Any:
-    table, new = _table(model), _from_json(model, (*_keys(model), *columns))
+    table = _table(model)
+    new = _from_json(model, (*_keys(model), *columns))
     same_key = [table.c[name] == new.c[name] for name in _keys(model)]
     return update(table).where(*same_key).values({name: new.c[name] for name in columns})
 

@@ -68,7 +68,8 @@ def note_written(
 
 @event.listens_for(WriteSession, "after_flush")
 def _note_flushed(session: Session, _context: object) -> None:
-    new, deleted = session.new, session.deleted
+    new = session.new
+    deleted = session.deleted
     for row in (*new, *session.dirty, *deleted):
         for watched in _WATCHES.get(type(row), ()):
             if watched.inserts if row in new else row in deleted or _differs(row, watched.columns):
@@ -101,7 +102,8 @@ def _note_executed(state: ORMExecuteState) -> Result[Any] | None:
         for name, column in mapper.columns.items()
         if name in names
     ]
-    key_of, before = itemgetter(*keys), {}
+    key_of = itemgetter(*keys)
+    before = {}
     if state.is_update:
         condition = true() if statement.whereclause is None else statement.whereclause
         # This is the lock that the update takes anyway.

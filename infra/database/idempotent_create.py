@@ -147,7 +147,8 @@ def create_one(
 
     A new row is not attached to the session, so later changes to it are not saved.
     """
-    model, key = type(item), cast("Any", item).id
+    model = type(item)
+    key = cast("Any", item).id
     stored = session.get(model, key)
     if stored is None:
         check()
@@ -196,7 +197,8 @@ def create_all(
 
     results: list[CreateResult[Item]] = []
     for request, problem in zip(requests, problems, strict=True):
-        key, value = request.id, values.get(request.id)
+        key = request.id
+        value = values.get(request.id)
         if problem is None and key in new:
             new.remove(key)
             results.append(CreateResult(key, value, created=True))

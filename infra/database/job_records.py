@@ -44,9 +44,11 @@ class JobRecords:
         Yields the error if a record was skipped. Raises an error that no record can be blamed for.
         """
         self.skipped = {key: at for key, at in self.skipped.items() if at > time.monotonic()}
-        self.batch_size, has_more = None, True
+        self.batch_size = None
+        has_more = True
         while has_more:
-            self.in_hand, self.is_shortened = set(), False
+            self.in_hand = set()
+            self.is_shortened = False
             try:
                 has_more = call() or self.is_shortened
             except Exception as error:

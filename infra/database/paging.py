@@ -87,7 +87,8 @@ def _after(
     statement: Select[*Columns], key: Key, paging: Paging, ascending: bool
 ) -> Select[*Columns]:
     if paging.cursor is not None:
-        row, last = tuple_(*key), tuple_(*_decode(paging.cursor, key))
+        row = tuple_(*key)
+        last = tuple_(*_decode(paging.cursor, key))
         statement = statement.where(row > last if ascending else row < last)
     order = key if ascending else [column.desc() for column in key]
     return statement.order_by(*order).limit(paging.limit + 1)

@@ -31,7 +31,8 @@ def extend(session: Session | Connection, partitioned_until: int, position: int)
     lock on the `FeedHead` row, so that only one transaction creates partitions.
     """
     while partitioned_until < required_until(position):
-        first, partitioned_until = partitioned_until + 1, partition_end(partitioned_until + 1)
+        first = partitioned_until + 1
+        partitioned_until = partition_end(partitioned_until + 1)
         name = f"feed_{first}"
         session.execute(text(f"CREATE TABLE {name} (LIKE feed INCLUDING ALL)"))
         bounds = f"FROM ({first}) TO ({partitioned_until + 1})"

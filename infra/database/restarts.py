@@ -38,7 +38,8 @@ class ProcessStart(Base):
 
 def record_start(database: Database, settings: Config) -> None:
     """Note that this process starts. Does nothing if the database is down or not migrated."""
-    now, place = clock.now(), _place(database, settings)
+    now = clock.now()
+    place = _place(database, settings)
     with suppress(SQLAlchemyError), database.transaction() as session:
         session.execute(delete(ProcessStart).where(ProcessStart.started_at < now - KEPT))
         row = session.get(ProcessStart, place)
@@ -52,7 +53,8 @@ def record_start(database: Database, settings: Config) -> None:
                 row.alarm_until = now + MIN_ALARM + 2 * gap
         elif row.alarm_until is None or row.alarm_until < now:
             row.crashes = 0
-        row.started_at, row.has_stopped = now, False
+        row.started_at = now
+        row.has_stopped = False
         session.add(row)
 
 

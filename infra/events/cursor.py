@@ -80,11 +80,16 @@ def pages_after(
     If the source has lost events that the cursor had passed, the pages start where its new epoch
     began. Raises OSError if the feed is unreachable.
     """
-    name, source = subscription.name, cursor.source
-    position, epoch, end = cursor.position, cursor.epoch, END_OF_FEED
+    name = subscription.name
+    source = cursor.source
+    position = cursor.position
+    epoch = cursor.epoch
+    end = END_OF_FEED
     while True:
         page = feed.read(position, limit, subscription.routing_keys(source), epoch or None)
-        position, epoch, unhandled = page.next, page.epoch, page.entries
+        position = page.next
+        epoch = page.epoch
+        unhandled = page.entries
         if page.entries:
             with subscription.database.read_only() as session:
                 # A dead letter turns into a marker when it is retried or discarded. Reading the

@@ -74,7 +74,8 @@ class FeedReader:
         unreachable.
         """
         with self._database.read_only() as session:
-            cursor, server = cursor_of(session, self._subscription, source), self._server(session)
+            cursor = cursor_of(session, self._subscription, source)
+            server = self._server(session)
         limit = min(self._batch_size, self._subscription.batch_size)
         for checked in pages_after(cursor, self._subscription, self._feeds[source], limit):
             if not should_continue():
@@ -85,7 +86,8 @@ class FeedReader:
             awaited = checked.unhandled[len(due) :]
             position = awaited[0].position - 1 if awaited else page.next
             if (position, page.epoch) != (cursor.position, cursor.epoch):
-                cursor.position, cursor.epoch = position, page.epoch
+                cursor.position = position
+                cursor.epoch = page.epoch
                 self._save(cursor, server)
             self.epochs[source] = page.epoch
             if awaited:

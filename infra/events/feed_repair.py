@@ -71,7 +71,8 @@ class FeedRepair:
 
     def run(self) -> None:
         """Catch up when woken, and check the feeds regularly, until stopped."""
-        database, is_behind = outages.database(self._database.service), False
+        database = outages.database(self._database.service)
+        is_behind = False
         while True:
             seconds = CATCH_UP_RETRY_SECONDS if is_behind else CHECK_INTERVAL_SECONDS
             if self._signal.wait(seconds):
@@ -88,7 +89,8 @@ class FeedRepair:
             except (*DATABASE_ERRORS, ProgrammingError) as error:
                 # The tables are missing if the service has started before its first migration.
                 database.failed(error, self)
-                is_behind, self._checked_at = True, -math.inf
+                is_behind = True
+                self._checked_at = -math.inf
             else:
                 database.succeeded(self)
 

@@ -92,7 +92,8 @@ class LagReport:
     def _measure(self, source: str) -> SourceLag:
         try:
             pages = list(self._pages(self._cursor(source)))
-            first, last = _first_with_gap(pages), pages[-1].page
+            first = _first_with_gap(pages)
+            last = pages[-1].page
             seconds = self._age_of_next(source, first)
         except (OSError, KeyError, AheadOfFeed):
             # A remote feed has logged its outage. A local one is missing until its service starts.

@@ -98,7 +98,8 @@ class Consumer:
             self._polled_at = time.monotonic()
             self._published.update(self._subscription.sources)
         # Events published during this round wait for the next, so they cannot starve retries.
-        published, self._published = self._published, set()
+        published = self._published
+        self._published = set()
         for source in published & self._bus.feeds.keys():
             self._reader.run(source, lambda: not self._stopping)
         # No queue can deliver a lost event late, so one check in each epoch is enough.

@@ -145,9 +145,11 @@ def _origin(cause: Event[object] | None) -> Context:
 
 
 def _row(event: DomainEvent, origin: Context, now: datetime) -> dict[str, object]:
-    event_id, time = new_id(), now
+    event_id = new_id()
+    time = now
     if event.event_anonymous:
-        event_id, time = uuid4(), clock.start_of(clock.day_of(now))
+        event_id = uuid4()
+        time = clock.start_of(clock.day_of(now))
     body = encode(event, event_id, time, origin)
     return {"event_id": event_id, "name": event.routing_key(), "time": time, "body": body}
 
@@ -159,7 +161,8 @@ def encode(event: DomainEvent, event_id: UUID, instant: datetime, origin: Contex
     """
     correlation_id: str | None = origin.correlation_id or str(event_id)
     if event.event_anonymous:
-        origin, correlation_id = NOTHING, None
+        origin = NOTHING
+        correlation_id = None
     envelope = {
         "specversion": "1.0",
         "id": event_id,

@@ -71,7 +71,8 @@ class Relay:
         """Relay events until stopped. Every error is retried except DeclarationConflict."""
         while not self._stopping:
             self._signal.clear()
-            wait, started = POLL_INTERVAL_SECONDS, time.monotonic()
+            wait = POLL_INTERVAL_SECONDS
+            started = time.monotonic()
             try:
                 moved = self.round()
             except DeclarationConflict:
@@ -123,7 +124,8 @@ class Relay:
     def _report(self, error: Exception) -> None:
         """Log a failure to relay events as an outage of the component that caused it."""
         service = self._database.service
-        database, broker = outages.database(service), outages.broker(service)
+        database = outages.database(service)
+        broker = outages.broker(service)
         if isinstance(error, SQLAlchemyError):
             down = database
             if not is_outage(error):

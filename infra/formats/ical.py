@@ -96,7 +96,8 @@ def _time_zone(occasions: Sequence[Occasion], today: date) -> Timezone:
 
 @lru_cache(maxsize=64)
 def _time_zone_in(first_year: int, last_year: int) -> Timezone:
-    first, last = date(first_year - 1, 12, 1), date(last_year + 1, 1, 31)
+    first = date(first_year - 1, 12, 1)
+    last = date(last_year + 1, 1, 31)
     return Timezone.from_tzinfo(clock.TIME_ZONE, first_date=first, last_date=last)
 
 

@@ -24,7 +24,8 @@ def workbook(rows: Sequence[Sequence[Any]]) -> bytes:
         # Without the time of day, the same rows give the same file.
         book.set_properties({"created": datetime.combine(clock.today(), time())})
         formats = {name: book.add_format({"num_format": code}) for name, code in FORMATS.items()}
-        sheet, last_column = book.add_worksheet(), len(rows[0]) - 1
+        sheet = book.add_worksheet()
+        last_column = len(rows[0]) - 1
         sheet.set_column(0, last_column, COLUMN_CHARACTERS)
         sheet.freeze_panes(1, 0)
         sheet.autofilter(0, 0, len(rows) - 1, last_column)

@@ -41,7 +41,8 @@ def add_months(day: date, months: int) -> date:
     If the target month is too short, the result is its last day.
     """
     years, month = divmod(day.month - 1 + months, 12)
-    year, month = day.year + years, month + 1
+    year = day.year + years
+    month = month + 1
     return date(year, month, min(day.day, monthrange(year, month)[1]))
 
 

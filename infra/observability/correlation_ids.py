@@ -29,7 +29,8 @@ def split_into_lines(
     events_by_id = Counter(
         [correlation_id for correlation_id in correlation_ids if type(correlation_id) is str]
     )
-    ids, counts = list(events_by_id), list(events_by_id.values())
+    ids = list(events_by_id)
+    counts = list(events_by_id.values())
     unlisted = total - sum(counts)
     for start in range(0, len(ids) or 1, IDS_PER_LINE):
         end = start + IDS_PER_LINE

@@ -78,7 +78,8 @@ class LogDeduplicator:
 
     def log_repeats(self) -> None:
         """Log how often each warning was repeated, and forget the warnings that were not."""
-        all_repeats, self._repeats = self._repeats, {}
+        all_repeats = self._repeats
+        self._repeats = {}
         for key, repeats in all_repeats.items():
             if repeats.times:
                 self._repeats[key] = Repeats()

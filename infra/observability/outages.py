@@ -71,7 +71,8 @@ class Dependency:
         otherwise: str = UNKNOWN_CAUSE_REMEDY,
     ) -> None:
         self._causes = causes
-        self._if_stopped, self._otherwise = if_stopped, otherwise
+        self._if_stopped = if_stopped
+        self._otherwise = otherwise
         self._fields = {"service": service, "down": name}
         self._lock = Lock()
         self._awaited: dict[Hashable, float] = {}
@@ -103,14 +104,16 @@ class Dependency:
         with self._lock:
             now = self._failed_at = time.monotonic()
             remedy = self._remedy_for(error)
-            self._diagnosis, self._back_at = {"remedy": remedy, "error": _describe(error)}, None
+            self._diagnosis = {"remedy": remedy, "error": _describe(error)}
+            self._back_at = None
             if seconds := self._seconds_to_await(error, reporter):
                 self._awaited[reporter] = now + seconds
             else:
                 self._settling[reporter] = now + SETTLE_SECONDS
             if not self.is_down:
                 _down.add(self)
-                self._started_at, self._remind_at = now, now + REMINDER_INTERVAL_SECONDS
+                self._started_at = now
+                self._remind_at = now + REMINDER_INTERVAL_SECONDS
                 self._logged_remedies = {self._otherwise}
                 log.warning("outage_started", **self._fields, **self._diagnosis)
             elif remedy not in self._logged_remedies:

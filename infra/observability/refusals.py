@@ -34,7 +34,9 @@ def _declared_name(dotted_name: str, declared: Mapping[str, object]) -> str:
         return "(unknown)"
     field = declared[name]
     while rest and isinstance(field, fields.List):
-        name, field, rest = f"{name}.*", field.inner, rest.partition(".")[2]
+        name = f"{name}.*"
+        field = field.inner
+        rest = rest.partition(".")[2]
     if not rest:
         return name
     nested = _fields_by_name(field.schema) if isinstance(field, fields.Nested) else {}

@@ -67,7 +67,8 @@ def _country(programme: Programme) -> Iterator[Fault]:
     if zone not in available_timezones():
         message = f'There is no time zone "{zone}". Write its IANA name, such as "Europe/Dublin".'
         yield Fault("country.time_zone", message)
-    code, module = programme.country.code, programme.country.personal_number
+    code = programme.country.code
+    module = programme.country.personal_number
     if code not in SUPPORTED_REGIONS:
         message = f'There is no country "{code}". Write its two capital letters, such as "IE".'
         yield Fault("country.code", message)
@@ -87,7 +88,8 @@ def _is_number_module(name: str) -> bool:
 
 
 def _geography(programme: Programme) -> Iterator[Fault]:
-    bounds, projection = programme.country.bounds, programme.country.projection
+    bounds = programme.country.bounds
+    projection = programme.country.projection
     if bounds:
         west, south, east, north = bounds
         if not (-180 <= west < east <= 180 and -90 <= south < north <= 90):

@@ -128,14 +128,16 @@ def _courses(programme: Programme) -> Iterator[Fault]:
             message = unknown("course kind", course.kind, programme.course_kinds)
             yield Fault(f"courses.{key}.kind", message, COURSES_FILE)
         yield from _too_long(COURSES_FILE, f"courses.{key}.title", course.title, MAX_TITLE_LENGTH)
-    introduction, obligation = programme.introduction, f"obligations.{INTRODUCTION}"
+    introduction = programme.introduction
+    obligation = f"obligations.{INTRODUCTION}"
     if (introduction is None) == (INTRODUCTION in programme.obligations):
         remedy = f"Remove it, or add {obligation} to programme.toml."
         if introduction is None:
             remedy = f"Is missing. Add it with a title and a text, or remove {obligation}."
         yield Fault("introduction", remedy, COURSES_FILE)
     if introduction is not None:
-        title, text = introduction.title, introduction.text
+        title = introduction.title
+        text = introduction.text
         yield from _too_long(COURSES_FILE, "introduction.title", title, MAX_TITLE_LENGTH)
         yield from _too_long(COURSES_FILE, "introduction.text", text, MAX_TEXT_LENGTH)
 

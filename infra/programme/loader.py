@@ -75,7 +75,8 @@ def load_programme(folder: Path) -> Programme:
 
 def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
     """Return the programme's `languages`, after checking that Samtal is translated into each."""
-    languages, available = contents.get("languages"), available_languages()
+    languages = contents.get("languages")
+    available = available_languages()
     if not isinstance(languages, list) or not languages:
         message = 'Is missing. Begin the file with a list, such as languages = ["en"].'
         raise ProgrammeError(folder, [Fault("languages", message)])
@@ -97,7 +98,8 @@ def _read_units(folder: Path) -> list[Unit]:
     delimiter = ";" if ";" in text.partition("\n")[0] else ","
     rows = _numbered_rows(folder, text, delimiter)
     columns = [heading.strip().lower() for heading in next(rows, (1, []))[1]]
-    units, faults = [], list(_check_columns(columns))
+    units = []
+    faults = list(_check_columns(columns))
     if faults:
         raise ProgrammeError(folder, faults[:20])
     for number, row in rows:
@@ -122,7 +124,8 @@ def _read_units(folder: Path) -> list[Unit]:
 
 
 def _numbered_rows(folder: Path, text: str, delimiter: str) -> Iterator[tuple[int, list[str]]]:
-    rows, number = csv.reader(io.StringIO(text), delimiter=delimiter, strict=True), 0
+    rows = csv.reader(io.StringIO(text), delimiter=delimiter, strict=True)
+    number = 0
     try:
         for row in rows:
             number = rows.line_num

@@ -15,7 +15,8 @@ def fill_names(text: str, programme: Programme, language: str) -> str:
     """
 
     def replace(match: re.Match[str]) -> str:
-        subject, form = match[1].lower(), match[2]
+        subject = match[1].lower()
+        form = match[2]
         if subject == "role":
             name = programme.roles[programme.roles_with(form)[0]].name[language]
         else:

@@ -66,9 +66,11 @@ class Tokens:
 
         Raises ConfigError if this process has no signing key.
         """
-        key, algorithm = self._secrets.token_key, "HS256"
+        key = self._secrets.token_key
+        algorithm = "HS256"
         if key is None:
-            key, algorithm = self._secrets.signing_key, "EdDSA"
+            key = self._secrets.signing_key
+            algorithm = "EdDSA"
         if key is None:
             raise ConfigError(
                 "This process cannot sign tokens. Run the command where SAMTAL_SIGNING_KEY is set."
@@ -101,10 +103,14 @@ class Tokens:
     def _decode_once(self, token: str, _period: float) -> Caller:
         try:
             claims = self._claims(token)
-            unit, scope, sources = claims["unit"], claims["scope"], claims.get("sources")
-            resource, issued = claims.get("resource"), float(claims.get("iat", 0))
+            unit = claims["unit"]
+            scope = claims["scope"]
+            sources = claims.get("sources")
+            resource = claims.get("resource")
+            issued = float(claims.get("iat", 0))
             session = LinkSession.from_claim(claims["session"]) if "session" in claims else None
-            subject, events = str(claims["sub"]), claims.get("events")
+            subject = str(claims["sub"])
+            events = claims.get("events")
             person = Person.from_claim(subject, claims["person"]) if "person" in claims else None
         except (jwt.PyJWTError, OverflowError, OSError, ValueError, KeyError, TypeError) as error:
             raise Unauthorized("The token is not valid.") from error
@@ -135,11 +141,13 @@ class Tokens:
         }
         if self._secrets.token_key is not None:
             key: Any = self._secrets.token_key
-            algorithms, key_id = ["HS256"], ""
+            algorithms = ["HS256"]
+            key_id = ""
         else:
             header = jwt.get_unverified_header(token)
             key = self._public_keys.find(header.get("kid"), header["alg"])
-            algorithms, key_id = [key.algorithm_name], key.key_id or ""
+            algorithms = [key.algorithm_name]
+            key_id = key.key_id or ""
         claims: dict[str, Any] = jwt.decode(
             token,
             key,

@@ -14,7 +14,8 @@ def check_overrides(service_cls: type, overridable: Collection[str]) -> None:
     owners: dict[str, type] = {}
     for feature in service_cls.__mro__:
         for name in vars(feature):
-            other, owners[name] = owners.get(name), feature
+            other = owners.get(name)
+            owners[name] = feature
             if other is None or name.startswith("__"):
                 continue
             if not (name in overridable and issubclass(other, feature)):

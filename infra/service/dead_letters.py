@@ -133,7 +133,8 @@ class DeadLetters:
     @http("POST", "/dead-letters/discard", "ops", response=Discarded)
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard dead letters permanently. This service will never handle their events."""
-        selection, read = _selection(body), self.subscription.subscription.read
+        selection = _selection(body)
+        read = self.subscription.subscription.read
         with self.database.transaction() as session:
             total, kept, correlation_ids = dead_letters.discard(session, self.name, selection, read)
         for count, ids in split_into_lines(correlation_ids, total):

@@ -108,7 +108,8 @@ class CallerProvider(DependencyProvider):
 
     def worker_setup(self, worker_ctx: Any) -> None:
         """Set the context for the worker's log lines and events."""
-        data, caller = worker_ctx.data, worker_ctx.data.get("caller")
+        data = worker_ctx.data
+        caller = worker_ctx.data.get("caller")
         route = getattr(worker_ctx.entrypoint, "route", None)
         about = Context(
             data.get("correlation_id"),
@@ -162,7 +163,8 @@ class RelayProvider(Provider):
     """Runs the relay that publishes the outbox."""
 
     def setup(self) -> None:
-        settings, database = self.resources.settings, self.resources.database
+        settings = self.resources.settings
+        database = self.resources.database
         if settings.amqp_uri is None:
             self._relay = Relay(database)
         else:

@@ -37,7 +37,8 @@ class SubscriptionRunner(SharedExtension):
         self._progress: dict[str, FeedProgress] = {}
 
     def setup(self) -> None:
-        service_cls, database = self.container.service_cls, self.resources.database
+        service_cls = self.container.service_cls
+        database = self.resources.database
         self.subscription = Subscription(
             service_cls.name, database, self.handlers, service_cls.batch_size
         )
@@ -85,7 +86,8 @@ class SubscriptionRunner(SharedExtension):
         return local_bus.BUS.feeds if self.resources.settings.embedded else self._remote_feeds()
 
     def _remote_feeds(self) -> dict[str, RemoteFeed]:
-        settings, service = self.resources.settings, self.container.service_name
+        settings = self.resources.settings
+        service = self.container.service_name
         token = partial(self.resources.tokens.for_service, service)
         return {
             source: RemoteFeed(settings.url(source), token, outages.feed(service, source))

@@ -66,7 +66,8 @@ class Gauges(DependencyProvider):
 
 def read(database: Database, lag_report: LagReport, jobs: JobMonitor, *, publishing: bool) -> None:
     """Update the gauges common to all services. Unavailable values are set to NaN."""
-    service, subscription = database.service, lag_report.subscription.name
+    service = database.service
+    subscription = lag_report.subscription.name
     telemetry.CONNECTIONS.labels(service).set(database.busy)
     telemetry.WAITING.labels(service).set(database.waiting)
     _reset(service, lag_report.subscription)

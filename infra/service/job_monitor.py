@@ -64,7 +64,8 @@ class JobMonitor(Provider):
     """Stores and reports the faults of the service's jobs."""
 
     def setup(self) -> None:
-        self._should_stop, self._read_at = Event(), -math.inf
+        self._should_stop = Event()
+        self._read_at = -math.inf
         self._jobs: dict[str, list[Timer]] = defaultdict(list)
         for entrypoint in self.container.entrypoints:
             if isinstance(entrypoint, Timer):
@@ -100,7 +101,8 @@ class JobMonitor(Provider):
 
     def sync(self) -> None:
         """Store this process's faults, and delete the stored faults that are over."""
-        database, now = self.resources.database, clock.now()
+        database = self.resources.database
+        now = clock.now()
         rows = []
         for name, jobs in self._jobs.items():
             if faults := [fault for job in jobs if (fault := job.fault)]:

@@ -97,7 +97,8 @@ class Timer(NamekoTimer):
                 return
         outages.database(self.container.service_name).succeeded_if_awaited(self)
         if not self.records.skipped:
-            self._fault, self.succeeded_at = None, clock.now()
+            self._fault = None
+            self.succeeded_at = clock.now()
 
     def _call(self) -> bool:
         self._called_at = time.monotonic()
@@ -110,7 +111,8 @@ class Timer(NamekoTimer):
         self._fault = Fault(state, summary(error), clock.now())
         if isinstance(error, Unavailable) and outages.is_any_down():
             return  # The outage is in the log already.
-        service, name = self.container.service_name, self.method_name
+        service = self.container.service_name
+        name = self.method_name
         if state == "skipping":
             log.error("job_record_skipped", service=service, job=name, exc_info=error)
         else:

@@ -71,7 +71,8 @@ def run_worker(
     entrypoint: Entrypoint, args: Sequence[Any], kwargs: Mapping[str, Any], **context_data: Any
 ) -> Any:
     """Run the entrypoint's method in a nameko worker. Returns its result, or raises its error."""
-    about, finished = context.current(), eventlet.Event()
+    about = context.current()
+    finished = eventlet.Event()
     context_data |= {"correlation_id": about.correlation_id, "traceparent": about.traceparent}
 
     def handle_result(_worker_ctx: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:

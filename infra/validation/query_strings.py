@@ -41,6 +41,7 @@ class DaysQuery:
     """The last day to include."""
 
     def __post_init__(self) -> None:
-        first, last = self.first_day, self.last_day
+        first = self.first_day
+        last = self.last_day
         if first is not None and last is not None and last < first:
             raise ValidationError("The day is before `from`. Use that day or a later one.", "to")

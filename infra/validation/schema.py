@@ -134,7 +134,8 @@ def _has_own_default(cls: type[Any], name: str) -> bool:
 
 def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     """Build the marshmallow field for a type hint, using its annotated field and validators."""
-    origin, arguments = get_origin(hint), get_args(hint)
+    origin = get_origin(hint)
+    arguments = get_args(hint)
     if origin is Annotated:
         annotated = [argument for argument in arguments[1:] if isinstance(argument, fields.Field)]
         if any(
@@ -163,7 +164,8 @@ def _without_none(hint: Any) -> Any:
 
 
 def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
-    origin, arguments = get_origin(hint), get_args(hint)
+    origin = get_origin(hint)
+    arguments = get_args(hint)
     if origin is Literal:
         return ChoiceField(*arguments)
     if origin in (list, Sequence):
@@ -186,9 +188,11 @@ def _limit_cost(field: fields.Field[Any], *, takes_turns: bool) -> None:
     kind: type[Any] = str
     inner_fields: list[fields.Field[Any] | None] = []
     if isinstance(field, fields.List):
-        kind, inner_fields = list, [field.inner]
+        kind = list
+        inner_fields = [field.inner]
     elif isinstance(field, fields.Dict):
-        kind, inner_fields = dict, [field.key_field, field.value_field]
+        kind = dict
+        inner_fields = [field.key_field, field.value_field]
     for inner in filter(None, inner_fields):
         _limit_cost(inner, takes_turns=takes_turns)
     lengths = [

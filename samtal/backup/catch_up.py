@@ -40,7 +40,8 @@ def _wait_until_current(settings: Config, client: Client) -> None:
 
     One poll is not enough, because handling an event can publish another.
     """
-    previous, changed_at = None, time.monotonic()
+    previous = None
+    changed_at = time.monotonic()
     while True:
         lags = [
             source["behind_events"]
@@ -50,7 +51,8 @@ def _wait_until_current(settings: Config, client: Client) -> None:
         # A service that does not yet consume from the broker also counts as being behind.
         lags.append(len(SERVICES) - len(consuming_services(settings)) if settings.amqp_uri else 0)
         if lags != previous:
-            previous, changed_at = lags, time.monotonic()
+            previous = lags
+            changed_at = time.monotonic()
         elif set(lags) == {0}:
             return
         elif time.monotonic() - changed_at > STALL_TIMEOUT_SECONDS:

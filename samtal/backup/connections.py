@@ -32,7 +32,8 @@ def reapply(session: Session, replaced: Fingerprints, *, knows_backup: bool) -> 
             session.delete(row)
             session.flush()
         elif replaced.get(label) != _fingerprint(row):
-            row.suspended_at, row.is_suspension_final = clock.now(), True
+            row.suspended_at = clock.now()
+            row.is_suspension_final = True
             suspended.append(label)
     return suspended
 

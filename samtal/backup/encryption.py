@@ -46,7 +46,8 @@ class Header:
 
 class _Writer(RawIOBase):
     def __init__(self, target: IO[bytes], encryptor: Cobblestone128Encryptor) -> None:
-        self._target, self._encryptor = target, encryptor
+        self._target = target
+        self._encryptor = encryptor
 
     def write(self, data: Any) -> int:
         self._target.write(self._encryptor.update(data))

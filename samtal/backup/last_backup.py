@@ -60,7 +60,8 @@ def copy_finding(settings: Config, path: Path = COPY_RECORD) -> Finding:
     except OSError:
         status = "none is recorded, so a lost disk may take all backups with it"
         return Finding(True, COPY, f"{status}. {remedy}", "backup", "note")
-    status, minutes = f"the last is from {clock.rfc3339(copied_at)[:16]}Z", settings.backup_minutes
+    status = f"the last is from {clock.rfc3339(copied_at)[:16]}Z"
+    minutes = settings.backup_minutes
     if clock.now() - copied_at > (timedelta(hours=2, minutes=minutes) if minutes else MAX_AGE):
         return Finding(True, COPY, f"{status}, so copying has stopped. {remedy}", "backup", "note")
     return Finding(True, COPY, status, "backup")

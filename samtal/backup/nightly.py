@@ -39,7 +39,8 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
         for taken_at, path in backups[:-MIN_BACKUPS] + evidence:
             if taken_at < clock.now() - RETENTION.backups:
                 path.unlink()
-        name, minutes = FILE_NAME, settings.backup_minutes
+        name = FILE_NAME
+        minutes = settings.backup_minutes
         if backups and backups[-1][0] > last_night() - MIN_GAP:
             newest_at = _delete_superseded(folder)
             if minutes is None or clock.now() < newest_at + timedelta(minutes=minutes):
@@ -99,7 +100,8 @@ def last_night() -> datetime:
 
 def _check_room(folder: Path, last_bytes: int) -> None:
     """Raise ClickException if a backup could fill the disk, which the database may also use."""
-    free_mb, needed_mb = shutil.disk_usage(folder).free // 10**6, last_bytes * 2 // 10**6
+    free_mb = shutil.disk_usage(folder).free // 10**6
+    needed_mb = last_bytes * 2 // 10**6
     if free_mb < needed_mb + RESERVE_MB:
         raise click.ClickException(
             f"The disk of the backup folder has {free_mb} MB free, and a backup needs "

@@ -14,7 +14,9 @@ from infra.config.server_trust import CERTIFICATE_ADVICE, tls_context
 from infra.observability.remedies import explain_outage
 
 # AMQP's reply codes.
-ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406
+ACCESS_REFUSED = 403
+NOT_FOUND = 404
+PRECONDITION_FAILED = 406
 
 TIMEOUT_SECONDS = 10
 CONNECTION_ADVICE = (

@@ -150,10 +150,8 @@ def save(
     """Give the subscriber exactly `grant`. If `needs_clearing`, its queues are deleted first."""
     if needs_clearing(management, name, grant):
         _clear(management, name)
-    vhost, user = (
-        management.vhost,
-        users.subscriber(name, grant.events, is_trusted=grant.is_trusted),
-    )
+    vhost = management.vhost
+    user = users.subscriber(name, grant.events, is_trusted=grant.is_trusted)
     limits = TRUSTED_USER_LIMITS if grant.is_trusted else DEFAULT_USER_LIMITS
     definitions = users.definitions(vhost, [user], {})
     definitions["users"] = [users.account(user, password_hash) | {"limits": limits}]

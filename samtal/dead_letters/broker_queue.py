@@ -98,7 +98,9 @@ def discard(service: str, yes: bool) -> None:
         if not yes:
             ready, _ = queue_counts(connection, dead_letter_queue_of(service)) or (0, 0)
             confirm_discard(_count(ready))
-        channel, count, kept = connection.channel(), 0, 0
+        channel = connection.channel()
+        count = 0
+        kept = 0
         for message in _consume(channel, service):
             if message.is_removal:
                 kept += 1

@@ -58,7 +58,8 @@ def list_letters(
     own dead-letter queues.
     """
     settings = config.load()
-    client, services = Client(settings, ["ops"]), _services(subscription)
+    client = Client(settings, ["ops"])
+    services = _services(subscription)
     filters = {"type": event_type, "exhausted": "true" if exhausted else None}
     letters: list[Letter] = []
     errors: list[click.ClickException] = []
@@ -145,7 +146,8 @@ def discard(
     The command asks first. Without a terminal it needs --yes, except for up to ten IDs.
     """
     selections = _selections(ids, subscription, event_type, every)
-    client, services = Client(config.load(), ["ops"]), _services(subscription)
+    client = Client(config.load(), ["ops"])
+    services = _services(subscription)
     is_many = not ids or len(ids) > MAX_UNCONFIRMED_IDS
     if not yes and (is_many or sys.stdin.isatty()):
         selected = len(ids)

@@ -62,8 +62,13 @@ DESCRIPTIONS = {
     "language_evening": "Öva svenska över en kopp kaffe. Alla nivåer är välkomna.",
     "maths_help": "Ta med läxan, så löser vi den tillsammans. Det kostar ingenting.",
 }
-MONDAY, TUESDAY, WEDNESDAY, THURSDAY, SATURDAY = 0, 1, 2, 3, 5
-WEEK, SERIES_COUNT = timedelta(days=7), 6
+MONDAY = 0
+TUESDAY = 1
+WEDNESDAY = 2
+THURSDAY = 3
+SATURDAY = 5
+WEEK = timedelta(days=7)
+SERIES_COUNT = 6
 PLANNED_AHEAD = timedelta(days=56)
 TO_REPORT = 2
 """How many of the demo branch's latest activities are left for visitors to report attendance."""
@@ -93,15 +98,15 @@ def usual_count(plan: Plan, branch: Branch, year: int) -> int:
 
 def generate(plan: Plan) -> list[Activity]:
     """Return the activities until the end of next year, sorted by day."""
-    activities, years = [], (*plan.years, plan.today.year + 1)
+    activities = []
+    years = (*plan.years, plan.today.year + 1)
     for year in years:
         for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
-            subject, weekday = (
-                EVENINGS[(number * 2 // 3 + int(branch.is_demo)) % len(EVENINGS)],
-                TUESDAY,
-            )
+            subject = EVENINGS[(number * 2 // 3 + int(branch.is_demo)) % len(EVENINGS)]
+            weekday = TUESDAY
             if branch.profile.knocks_doors and number % 3 == 1:
-                subject, weekday = DOORS, SATURDAY
+                subject = DOORS
+                weekday = SATURDAY
             activity_id = plan.id("meeting", branch.code, year, number)
             activities.append(Activity(activity_id, branch, _next(weekday, day), subject))
     # Only an activity that is over can be reported, so these are held by the day before the run.
@@ -159,7 +164,8 @@ def planning(plan: Plan, activity: Activity, members: list[Member]) -> StoryEven
 
 
 def _body(plan: Plan, activity: Activity) -> dict[str, object]:
-    day, subject = activity.day, activity.subject
+    day = activity.day
+    subject = activity.subject
     starts_at = datetime.combine(day, time(subject.hour), clock.TIME_ZONE)
     return {
         "id": activity.id,
@@ -245,7 +251,8 @@ def reports(
         _, branch, day, subject = activity
         if day >= plan.today:
             break
-        rng, path = plan.random("report", activity.id), f"/activities/{activity.id}"
+        rng = plan.random("report", activity.id)
+        path = f"/activities/{activity.id}"
         size = 1 if branch.is_demo else 0.6
         present = _draw_members(rng, members[branch], day, subject.members * size)
         guests = round(subject.guests * size * rng.uniform(0.5, 1.5))
@@ -269,7 +276,8 @@ def conferences(plan: Plan) -> Iterator[StoryEvent]:
     paths = [branch.path for branch in plan.branches if branch.profile.has_chair]
     paths += [(district, ROOT) for district in plan.districts]
     for year in plan.years:
-        day, conference_id = _next(SATURDAY, date(year, 11, 10)), plan.id("conference", year)
+        day = _next(SATURDAY, date(year, 11, 10))
+        conference_id = plan.id("conference", year)
         body = {
             "id": conference_id,
             "unit": ROOT,

@@ -61,10 +61,8 @@ def annual_plans(plan: Plan) -> Iterator[StoryEvent]:
             "title": "Partiets årshjul",
         }
         term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}
-        path, steps = (
-            f"/annual-plans/{annual_plan['id']}",
-            [Request("campaign", "/annual-plans", {**annual_plan, **term})],
-        )
+        path = f"/annual-plans/{annual_plan['id']}"
+        steps = [Request("campaign", "/annual-plans", {**annual_plan, **term})]
         for kind, seasons in SEASONS.items():
             for first, last in seasons:
                 entry = {

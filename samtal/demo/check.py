@@ -120,7 +120,8 @@ class Expected:
 
 def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:
     """Wait for the party-wide totals to reach the expected values, and return any that differ."""
-    last_wrong, changed_at = None, time.monotonic()
+    last_wrong = None
+    changed_at = time.monotonic()
     deadline = changed_at + MAX_WAIT_SECONDS
     while True:
         for service in ("training", "membership", "metrics"):
@@ -129,7 +130,8 @@ def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Differ
             difference for year in plan.years for difference in _board(client, expected, ROOT, year)
         ]
         if wrong != last_wrong:
-            last_wrong, changed_at = wrong, time.monotonic()
+            last_wrong = wrong
+            changed_at = time.monotonic()
         if not wrong or time.monotonic() > min(changed_at + SETTLED_SECONDS, deadline):
             return wrong
         time.sleep(POLL_SECONDS)

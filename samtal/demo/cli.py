@@ -82,7 +82,9 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
 def _fill(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
     """Send the demo's data. Return whether all requests succeeded and the statistics match it."""
-    settings, today, is_right = client.settings, clock.today(), True
+    settings = client.settings
+    today = clock.today()
+    is_right = True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
     begun = state.begin(settings.home, scale, seed, today, empty=empty)
     if begun.progress < 1 or exits:

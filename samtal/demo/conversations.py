@@ -11,8 +11,10 @@ from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 
-CONVERSATIONS, ELECTION_YEAR_CONVERSATIONS = 212_000, 1_600_000
-REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 150
+CONVERSATIONS = 212_000
+ELECTION_YEAR_CONVERSATIONS = 1_600_000
+REPORT_SIZE = 14
+ELECTION_YEAR_REPORT_SIZE = 150
 """Mean conversations per report. Large reports save time, but make a branch's topics uneven."""
 
 ARENAS = {
@@ -85,7 +87,8 @@ def campaign(plan: Plan, reports: list[StoryEvent]) -> Iterator[StoryEvent]:
     term = {"starts_on": plan.day(-CAMPAIGN_DAYS), "ends_on": plan.day(CAMPAIGN_DAYS)}
     steps = [Request("campaign", "/campaigns", {**body, **term})]
     steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
-    names, so_far = [f"conversations.{arena}" for arena in OUTDOORS], Counter[str]()
+    names = [f"conversations.{arena}" for arena in OUTDOORS]
+    so_far = Counter[str]()
     for name, day, path, change in (count for event in reports for count in event.counts):
         if name in names and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
             so_far[path[0]] += change

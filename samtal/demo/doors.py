@@ -45,12 +45,15 @@ VILLAGES = {
 }
 """The election districts outside the town centre that have one area each, with doors as above."""
 
-CAPITAL, AREAS_IN_CAPITAL = "0180", ("Norra kvarteren", "Östra kvarteren")
+CAPITAL = "0180"
+AREAS_IN_CAPITAL = ("Norra kvarteren", "Östra kvarteren")
 """A branch whose areas have no borders, and the names of those areas."""
 
-FLOORS, DOORS_PER_FLOOR = 5, 4
+FLOORS = 5
+DOORS_PER_FLOOR = 4
 OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
-CANVASS_START, TIME_PER_DOOR = time(18), timedelta(seconds=150)
+CANVASS_START = time(18)
+TIME_PER_DOOR = timedelta(seconds=150)
 ASSIGNED_FOR = timedelta(days=21, hours=3)
 
 
@@ -72,7 +75,9 @@ def areas(plan: Plan) -> Iterator[StoryEvent]:
 
 def _districts(plan: Plan, districts: list[dict[str, Any]]) -> StoryEvent:
     """Return the requests that store the real election districts, with invented results."""
-    unit, rng, results = plan.demo.code, plan.random("election"), []
+    unit = plan.demo.code
+    rng = plan.random("election")
+    results = []
     for district in districts:
         eligible = rng.randint(1050, 1700)
         voted = round(eligible * rng.uniform(0.72, 0.9))
@@ -92,7 +97,8 @@ def _area(
     plan: Plan, branch: Branch, area: dict[str, Any], doors: tuple[str, int, int], day: date
 ) -> StoryEvent:
     street, entrances, visited = doors
-    area_id, rng = plan.id("area", area["name"]), plan.random("area", area["name"])
+    area_id = plan.id("area", area["name"])
+    rng = plan.random("area", area["name"])
     body = {
         **area,
         "id": area_id,

@@ -13,8 +13,10 @@ from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 from services.training.courses.catalogue import first_course_id
 from services.training.courses.models import INTRODUCTION_ID
 
-INTRODUCTION, EDUCATION = "digital_introduction", "member_education"
-LEADERS, SPEAKING = "leader_education", "argument_training"
+INTRODUCTION = "digital_introduction"
+EDUCATION = "member_education"
+LEADERS = "leader_education"
+SPEAKING = "argument_training"
 COURSES = {
     SPEAKING: ("Våga ta samtalet", "Öva på att lyssna och svara, vid dörren och på jobbet."),
 }
@@ -105,7 +107,8 @@ def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent
 
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:
     """Yield each training that a new member is owed, as (kind, deadline, day offered or None)."""
-    joined_on, is_offered = member.joined_on, member.branch.profile.welcomes
+    joined_on = member.joined_on
+    is_offered = member.branch.profile.welcomes
     if not member.is_recruit:
         return
     # The welcome mail offers the introduction.

@@ -72,7 +72,8 @@ class Filler:
             pool.shutdown(wait=False, cancel_futures=True)
 
     def _tasks(self, stage: Stage) -> list[Task]:
-        tasks, batches = [], defaultdict(list)
+        tasks = []
+        batches = defaultdict(list)
         for event in stage.events:
             if event.on <= self._filled_until or not event.steps:
                 continue
@@ -109,7 +110,8 @@ class Filler:
 
 def wait_for_events(client: Client, service: str) -> None:
     """Wait until the service has handled every published event. Fails only if it stalls."""
-    last_positions, changed_at = None, time.monotonic()
+    last_positions = None
+    changed_at = time.monotonic()
     while True:
         sources = client.get(service, "/freshness")["sources"]
         if all(source["behind_events"] == 0 for source in sources):
@@ -117,7 +119,8 @@ def wait_for_events(client: Client, service: str) -> None:
         lag = sum(source["behind_events"] or 0 for source in sources)
         positions = [source["position"] for source in sources]
         if positions != last_positions:
-            last_positions, changed_at = positions, time.monotonic()
+            last_positions = positions
+            changed_at = time.monotonic()
         elif time.monotonic() - changed_at > STALLED_SECONDS:
             raise click.ClickException(
                 f"{service} has stopped handling events. Run samtal doctor to see why."

@@ -19,7 +19,8 @@ ASSOCIATIONS = {
 }
 """The demo branch's associations, with their shares of its members."""
 
-ACTIVE, ACTIVE_IN_DEMO = 7, 22
+ACTIVE = 7
+ACTIVE_IN_DEMO = 22
 """The number of active members in an ordinary branch and in the demo branch. They never leave."""
 
 SOURCES = {"digital": 36, "recruiter": 20, "conversation": 28, "activity": 10, "union": 6}
@@ -37,7 +38,8 @@ WAITING = "welcome_call.waiting"
 """The counter of uncalled new members. Only its last WELCOME_DAYS are read, so late calls need
 not be subtracted."""
 
-INVOICE_DAYS, MEAN_PAYING_DAYS = 45, 50
+INVOICE_DAYS = 45
+MEAN_PAYING_DAYS = 50
 """How long before New Year the fee for a calendar year is invoiced, and how long paying takes."""
 UNPAID_SHARE = 0.06
 LAPSED_EVERY = 40
@@ -81,7 +83,8 @@ def generate(plan: Plan) -> list[Member]:
             days = 500 + int(min(40, rng.expovariate(1 / 9)) * 365)
             member = _draw(plan, rng, len(members), branch, plan.first_day - timedelta(days))
             if number < (ACTIVE_IN_DEMO if branch.is_demo else ACTIVE):
-                member.is_active, member.left_on = True, None
+                member.is_active = True
+                member.left_on = None
                 member.paid_until = _end_of_fee_year(plan.started_on)
             elif branch.is_demo and number % LAPSED_EVERY == 0 and not member.left_on:
                 member.paid_until = plan.first_day - timedelta(days=1)
@@ -110,11 +113,13 @@ def _joining_weight(day: date) -> float:
 
 
 def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date) -> Member:
-    is_recruit, profile = joined_on >= plan.first_day, branch.profile
+    is_recruit = joined_on >= plan.first_day
+    profile = branch.profile
     sources = SOURCES if profile.knocks_doors else SOURCES_WITHOUT_DOORS
     source = rng.choices(list(sources), list(sources.values()))[0] if is_recruit else "import"
     leaving = UNWELCOMED_LEAVING if is_recruit and not profile.welcomes else profile.leaving
-    years, left_on = rng.expovariate(leaving), None
+    years = rng.expovariate(leaving)
+    left_on = None
     if years < LEAVING_HORIZON_YEARS:
         start = joined_on + timedelta(days=40) if is_recruit else plan.first_day
         left_on = start + timedelta(days=3 + int(years * 365))
@@ -123,7 +128,8 @@ def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date)
         for code, (_, share) in ASSOCIATIONS.items():
             if rng.random() < share:
                 path = (code, *branch.path)
-    person, paid_until = people.draw(rng, joined_on, new=is_recruit), _paid(plan, rng, joined_on)
+    person = people.draw(rng, joined_on, new=is_recruit)
+    paid_until = _paid(plan, rng, joined_on)
     (reason,) = rng.choices(list(REASONS), list(REASONS.values()))
     if left_on is not None:
         if reason == "unpaid" and left_on.year <= _end_of_fee_year(joined_on).year:
@@ -180,7 +186,8 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
 
 
 def join(member: Member) -> StoryEvent:
-    day, path = member.joined_on, member.path
+    day = member.joined_on
+    path = member.path
     body = {
         "id": member.id,
         "unit": path[0],
@@ -240,7 +247,8 @@ def prospects(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
             day = member.joined_on - timedelta(days=9)
             person = {**member.person, "id": member.prospect_id, "source": member.source}
             yield _prospect(plan, person, member.path, day, "joined")._replace(on=member.joined_on)
-    rng, phones = plan.random("prospects"), reversed(people.MOBILE_NUMBERS)
+    rng = plan.random("prospects")
+    phones = reversed(people.MOBILE_NUMBERS)
     for branch in plan.featured:
         for offset, answer in WAITING_PROSPECTS if branch.is_demo else WAITING_PROSPECTS[:1]:
             day = plan.day(offset if branch.profile.welcomes else offset - 30)
@@ -253,7 +261,8 @@ def _prospect(plan: Plan, person: Person, path: Path, day: date, answer: str | N
     consent = {"consent_at": f"{day}T08:00:00Z"}
     body = {key: person.get(key) for key in ("id", "source", "name", "phone", "interests")}
     body |= {"unit": path[0], "birth_year": {"year": person["birth_date"].year, **consent}}
-    steps, counts = [Request("membership", "/prospects", body | consent)], ["prospects"]
+    steps = [Request("membership", "/prospects", body | consent)]
+    counts = ["prospects"]
     if answer is not None:
         ask = {"id": plan.id("ask", person["id"]), "by": plan.id("volunteer"), "answer": answer}
         url = f"/prospects/{person['id']}/asks"

@@ -121,7 +121,8 @@ def targets(plan: Plan) -> Iterator[StoryEvent]:
         members = sum(branch.size for branch in plan.branches if unit in branch.path)
         value = max(1, round(figure * members / MEMBERS))
         baseline = {"value": value, "source": "Programmet, i demons skala"}
-        path, body = f"/targets/{plan.first_day.year}/{unit}", {"key": key, "baseline": baseline}
+        path = f"/targets/{plan.first_day.year}/{unit}"
+        body = {"key": key, "baseline": baseline}
         yield StoryEvent(plan.first_day, [Request("metrics", path, {"goals": [body]}, "PATCH")])
     for year in (*plan.years, plan.today.year + 1):
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
@@ -199,7 +200,9 @@ def commitments(plan: Plan) -> Iterator[StoryEvent]:
 def agreements(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events in which a district promises help to branches that need support."""
     for unit, text, first, last in AGREEMENTS:
-        agreement_id, agreed_on, until = plan.id("follow-up", text), plan.day(first), plan.day(last)
+        agreement_id = plan.id("follow-up", text)
+        agreed_on = plan.day(first)
+        until = plan.day(last)
         body = {"id": agreement_id, "unit": unit, "agreed_on": agreed_on, "until": until}
         steps = [Request("membership", "/support-agreements", {**body, "text": text})]
         if last < -ENDED_AFTER_DAYS:

@@ -23,11 +23,13 @@ MEMBERS_PER_BRANCH = 54
 
 MIN_BRANCHES = 4
 MIN_BRANCH_SIZE = 30
-DEMO_BRANCH_SIZE, DEMO_BRANCH_SHARE = 220, 0.12
+DEMO_BRANCH_SIZE = 220
+DEMO_BRANCH_SHARE = 0.12
 """The size of the branch that demo visitors sign in to, and its largest share of all members."""
 HOLIDAYS = ((12, 24), (12, 25), (12, 31), (1, 1))
 """The days, as (month, day), on which the demo holds no course, canvass or evening meeting."""
-BUSY_DISTRICTS, RECENT_DAYS = 10, 5
+BUSY_DISTRICTS = 10
+RECENT_DAYS = 5
 """This many districts have done some work of each kind in the last days before the first run."""
 
 Path = tuple[str, ...]
@@ -198,7 +200,8 @@ class Plan:
         so that it has something to show on 2 January. For the same reason, each branch in
         `days_before_first_visit` has its nearest item moved to its day.
         """
-        rng, first = self.random("schedule", year, weight.__name__), date(year, 1, 1)
+        rng = self.random("schedule", year, weight.__name__)
+        first = date(year, 1, 1)
         turns = []
         for branch, count in counts.items():
             phase = 0 if branch.is_demo else rng.random()

@@ -18,9 +18,12 @@ class Progress:
     """
 
     def __init__(self, title: str, on_change: Callable[[float], None] = lambda _: None) -> None:
-        self._title, self._on_change = title, on_change
-        self._done, self._total = 0.0, 0.0
-        self._lock, self._stopped = Lock(), Event()
+        self._title = title
+        self._on_change = on_change
+        self._done = 0.0
+        self._total = 0.0
+        self._lock = Lock()
+        self._stopped = Event()
         self._thread = Thread(target=self._report, daemon=True)
 
     def __enter__(self) -> Self:

@@ -27,7 +27,8 @@ FROM_MEETING = (
     ("bostad", "Kommunen ska bygga fler hyresrätter nära stationen."),
     ("äldre", "Mötesplatsen för äldre ska ha öppet även på kvällarna."),
 )
-ANSWERED, ANSWER = "Ordna barnpassning på våra möten.", "Bra idé! Vi börjar på årsmötet."
+ANSWERED = "Ordna barnpassning på våra möten."
+ANSWER = "Bra idé! Vi börjar på årsmötet."
 WAITING = "Biblioteket ska ha öppet på söndagar."
 
 INCLUDED = {

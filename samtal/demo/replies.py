@@ -82,7 +82,8 @@ class Wave:
     """One round of the demo's member survey. It is dated the day on which the demo first runs."""
 
     def __init__(self, plan: Plan, number: int) -> None:
-        self._plan, self._number = plan, number
+        self._plan = plan
+        self._number = number
         # Metrics orders the waves of one day by id.
         self._id = sorted(plan.id("wave", name) for name in WAVES)[number]
         self._mailbox = Mailbox(PANEL_LINK)
@@ -100,7 +101,8 @@ class Wave:
         return StoryEvent(plan.started_on, steps)
 
     def answers(self) -> StoryEvent:
-        count, rng = self._plan.scaled(ANSWERS), self._plan.random("wave", self._number)
+        count = self._plan.scaled(ANSWERS)
+        rng = self._plan.random("wave", self._number)
         columns = {}
         for question, shares in GOOD_SHARES.items():
             columns[question] = [n < count * shares[self._number] for n in range(count)]
@@ -113,7 +115,8 @@ class Wave:
                 body["rewarding"] = None
             steps.append(partial(self._answer, n, body))
         steps.append(Request("membership", f"/panel/waves/{self._id}/close", {}))
-        day, counts = self._plan.started_on, []
+        day = self._plan.started_on
+        counts = []
         if self._number == len(WAVES) - 1 and count >= MIN_PUBLISHED_ANSWERS:
             counts.append(Count("panel.due", day, (ROOT,), count))
             counts.append(Count("panel.on_time", day, (ROOT,), sum(columns["participated"])))
@@ -122,7 +125,8 @@ class Wave:
     def _answer(self, number: int, body: dict[str, object], client: Client) -> None:
         while len(self._tokens) <= number:
             # A token begins with the id of its wave.
-            tokens, prefix = self._mailbox.wait_for_new(client), UUID(self._id).bytes
+            tokens = self._mailbox.wait_for_new(client)
+            prefix = UUID(self._id).bytes
             self._tokens += [
                 token for token in tokens if urlsafe_b64decode(token).startswith(prefix)
             ]
@@ -140,7 +144,8 @@ def application(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
 def _apply(form: dict[str, str], client: Client) -> None:
     if client.get("membership", "/applications", unit=form["unit"])["total"]:
         return
-    token, mailbox = uuid4().hex, Mailbox(JOINING_CODE)
+    token = uuid4().hex
+    mailbox = Mailbox(JOINING_CODE)
     list(mailbox.read_new(client))  # An interrupted run can have left a code.
     client.post("membership", "/joining", {**form, "token": token, "consent": True})
     code = mailbox.wait_for_new(client)[-1]
@@ -151,7 +156,8 @@ def _apply(form: dict[str, str], client: Client) -> None:
 
 def petition(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo branch's petition. Most signatures are on paper, so few e-mails are sent."""
-    petition_id, day = plan.id("petition"), plan.started_on
+    petition_id = plan.id("petition")
+    day = plan.started_on
     body = {"id": petition_id, "unit": plan.demo.code, **PETITION, "last_day": plan.day(90)}
     update = {"id": plan.id("petition update"), "text": PETITION_UPDATE}
     steps: list[Step] = [
@@ -168,7 +174,8 @@ def _sign(petition_id: str, client: Client) -> None:
     mailbox = Mailbox(SIGNATURE_CODE)
     list(mailbox.read_new(client))  # An interrupted run can have left a code.
     for name in SIGNERS[client.get("membership", f"/petitions/{petition_id}")["online"] :]:
-        token, email = uuid4().hex, f"{name.split()[0].lower()}@example.org"
+        token = uuid4().hex
+        email = f"{name.split()[0].lower()}@example.org"
         form = {
             "token": token,
             "petition_id": petition_id,

@@ -33,7 +33,8 @@ OPEN_TASKS = (
         "Fem kvällar i vår. Du får material, och hjälp första gången.",
     ),
 )
-WILLING, UNION_CONTACTS = 3, 6
+WILLING = 3
+UNION_CONTACTS = 6
 
 
 class HeldRole(NamedTuple):

@@ -18,7 +18,8 @@ MAX_PRINTED = 20
 
 def fill(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
     """Send the demo's new data. Returns whether all was accepted and then counted correctly."""
-    home, plan = client.settings.home, Plan(state.scale, state.seed, state.started_on, today)
+    home = client.settings.home
+    plan = Plan(state.scale, state.seed, state.started_on, today)
 
     def save(share: float) -> None:
         replace(state, progress=max(share, state.progress)).save(home)

@@ -42,7 +42,8 @@ OPEN: Statements = (
     ("Gatorna runt skolorna ska stängas för bilar på morgonen.", 82, 20),
     ("Sextonåringar ska få rösta i kommunens folkomröstningar.", 66, 26),
 )
-FINISHED_BALLOTS, OPEN_BALLOTS = 110, 12
+FINISHED_BALLOTS = 110
+OPEN_BALLOTS = 12
 """FINISHED_BALLOTS is just enough to form opinion groups. More would slow the demo down."""
 
 PASS_PERCENT = 6
@@ -65,7 +66,8 @@ def consultations(plan: Plan, members: list[Member], author: Member) -> Iterator
 def _ask(
     plan: Plan, question: str, statements: Statements, voters: list[Member], author: Member
 ) -> list[Step]:
-    consultation_id, rng = plan.id("statements", question), plan.random("statements", question)
+    consultation_id = plan.id("statements", question)
+    rng = plan.random("statements", question)
     path = f"/consultations/{consultation_id}"
     draft = {"id": consultation_id, "unit": plan.demo.code, "question": question}
     steps: list[Step] = [Request("campaign", "/consultations", draft)]

@@ -35,7 +35,8 @@ def stages(plan: Plan) -> list[Stage]:
     for member in everybody:
         by_branch[member.branch].append(member)
     # The first `demo_size` of `everybody` are the demo branch's members from before the first year.
-    own, demo_size = by_branch[plan.demo], plan.demo.size
+    own = by_branch[plan.demo]
+    demo_size = plan.demo.size
     held = roles.generate(plan, by_branch)
     first_roles = [
         held_role

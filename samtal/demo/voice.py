@@ -67,11 +67,13 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield the requests that create and answer the demo's polls, favouring the first option."""
     staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, question, options, answers) in enumerate(CONSULTATIONS):
-        unit, consultation_id = plan.demo.path[level], plan.id("consultation", number)
+        unit = plan.demo.path[level]
+        consultation_id = plan.id("consultation", number)
         body = {"id": consultation_id, "unit": unit, "question": question, "options": options}
         term = {"opens_at": f"{plan.day(-7)}T08:00:00Z", "closes_at": f"{plan.day(90)}T20:00:00Z"}
         steps: list[Step] = [Request("campaign", "/consultations", {**body, **term})]
-        rng, path = plan.random("consultation", number), f"/consultations/{consultation_id}"
+        rng = plan.random("consultation", number)
+        path = f"/consultations/{consultation_id}"
         asked = [member for member in staying if unit in member.path]
         for member in rng.sample(asked, min(len(asked) // 2, plan.scaled(answers))):
             (option,) = rng.choices(range(len(options)), range(len(options) + 1, 1, -1))
@@ -91,7 +93,8 @@ def answer_as(
     token = Tokens(client.settings.secrets).sign(
         member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
     )
-    path, headers = f"/consultations/{consultation_id}", {"Authorization": f"Bearer {token}"}
+    path = f"/consultations/{consultation_id}"
+    headers = {"Authorization": f"Bearer {token}"}
     body: dict[str, object] = {"option": choice}
     if not isinstance(choice, int):
         ids = _read_statement_ids(client, path)
@@ -150,10 +153,8 @@ def leaders(
     answer = {"accepts": True, "is_public": True}
     for held_role, activity in zip(chosen, open_activities, strict=False):
         hosts = {"leader_id": held_role.member.id, "partners": ["abf"]}
-        path, token = (
-            f"/me/led-activities/{activity.id}/answer",
-            partial(own_token, held_role.member.id),
-        )
+        path = f"/me/led-activities/{activity.id}/answer"
+        token = partial(own_token, held_role.member.id)
         steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
     yield StoryEvent(plan.started_on, steps)

@@ -36,7 +36,8 @@ class DoctorRun:
     """One run of `samtal doctor`'s checks. With `everything`, none is skipped after a failure."""
 
     def __init__(self, settings: Config, *, everything: bool = False) -> None:
-        self.settings, self.everything = settings, everything
+        self.settings = settings
+        self.everything = everything
         self.client = Client(settings, SCOPES)
         # Looking up the name of a stopped container can take seconds.
         with ThreadPoolExecutor(len(SERVICES)) as pool:
@@ -78,7 +79,9 @@ class DoctorRun:
 
     def check_details(self) -> Iterator[Finding]:
         """Run the slower checks, such as the mail server login, after `check_essentials`."""
-        settings, client, running = self.settings, self.client, self.running
+        settings = self.settings
+        client = self.client
+        running = self.running
         if not (self.is_running or self.everything):
             return
         if settings.embedded:

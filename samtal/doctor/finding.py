@@ -11,12 +11,15 @@ from services.access.pages.status import Part, State
 
 NAME_WIDTH = 28
 
-NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
+NIGHTLY_BACKUP = "nightly backup"
+RENEWAL = "renewal"
+OPERATOR_MAIL = "operator mail"
 VERIFICATION = "nightly verification"
 WATCHER_JOBS = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL, VERIFICATION
 """The names under which `samtal watch` reports failures of its own background jobs."""
 
-UPDATES, COPY = "security updates", "off-site copy"
+UPDATES = "security updates"
+COPY = "off-site copy"
 """The names of the findings about old container images, and about the copy of the backups."""
 
 CAUSES = {

@@ -100,7 +100,8 @@ def certificate_findings(settings: Config) -> Iterator[Finding]:
 
 def _check_certificate(name: str, address: tuple[str, int]) -> Finding:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     served = _shake_hands(context, name, address)
     certificate = x509.load_der_x509_certificate(served)
     expiry = certificate.not_valid_after_utc

@@ -50,7 +50,8 @@ def check_overflow(management: ManagementApi) -> str:
     """Raise ClickException if another system's queue would block publishing when it is full."""
     ours = set(map(queue_of, SERVICES))
     for queue in management.get("queues", management.vhost) or []:
-        name, overflow = queue["name"], queue.get("arguments", {}).get("x-overflow", "drop-head")
+        name = queue["name"]
+        overflow = queue.get("arguments", {}).get("x-overflow", "drop-head")
         if overflow != "drop-head" and name not in ours and _bindings(management, name):
             raise click.ClickException(
                 f"the queue {name!r} has x-overflow, and stops all events when it is full. Have "
@@ -128,7 +129,8 @@ def find_cut_off(
     for connection in connections:
         if SUBSCRIBER_SCOPE not in connection["scopes"] or connection["suspended_at"]:
             continue
-        name, is_trusted = connection["name"], TRUSTED_SCOPE in connection["scopes"]
+        name = connection["name"]
+        is_trusted = TRUSTED_SCOPE in connection["scopes"]
         bound = [queue.events for queue in queues if queue.subscriber == name]
         granted = {event.removesuffix(".v1") for event in connection["events"]}
         # A trusted subscriber chooses which of its events to bind, and may need no queue.
@@ -153,11 +155,13 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
         for subscription in subscriptions()
         if subscription.service == service
     }
-    queue, dead_letter_queue = queue_of(service), dead_letter_queue_of(service)
+    queue = queue_of(service)
+    dead_letter_queue = dead_letter_queue_of(service)
     if management.get("queues", management.vhost, queue) is None:
         return "not checked: the queue does not exist"
     bindings = _bindings(management, queue)
-    missing, unexpected = expected - bindings, bindings - expected
+    missing = expected - bindings
+    unexpected = bindings - expected
     if (dead_letter_queue, "") not in _bindings(management, dead_letter_queue):
         missing.add((dead_letter_queue, ""))
     if missing:
@@ -207,7 +211,8 @@ def _check_disks(management: ManagementApi) -> str:
         if not node.get("disk_free"):
             # A node that has just started reports no free disk space yet.
             continue
-        free, limit = node["disk_free"] / GB, node["disk_free_limit"] / GB
+        free = node["disk_free"] / GB
+        limit = node["disk_free_limit"] / GB
         if node["disk_free_alarm"] or free < 2 * limit:
             raise click.ClickException(
                 f"{node['name']} has {free:.1f} GB free, and blocks publishers below {limit:.1f}. "

@@ -81,7 +81,8 @@ def _job_findings(client: Client, service: str) -> Iterator[Finding]:
     text = f"{len(jobs) - len(unwell)} of {len(jobs)} well"
     yield Finding(True, f"{service} jobs", text, summary=f"jobs {text}")
     for job in unwell:
-        name, state = job["name"], job["state"]
+        name = job["name"]
+        state = job["state"]
         text = JOB_PROBLEMS[state].format(error=job["error"], service=service)
         yield Finding(False, f"{service} job {name}", text, summary=f"{name} is {state}")
 

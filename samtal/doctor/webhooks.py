@@ -18,7 +18,8 @@ def findings(settings: Config) -> Iterator[Finding]:
     for name in (connection["name"] for connection in connections if connection["suspended_at"]):
         yield _suspension(f"connection {name}", f"samtal connection change {name} --new-secret")
     for webhook in webhooks:
-        name, feeds = webhook["name"], webhook["feeds"]
+        name = webhook["name"]
+        feeds = webhook["feeds"]
         if webhook["suspended_at"]:
             yield _suspension(f"webhook {name}", f"samtal webhook rotate-secret {name}")
             continue

@@ -16,7 +16,8 @@ def command() -> None:
     After a database failover or a restore, a service may have handled events that their publisher
     no longer has. `samtal doctor` says what to check, until you run this. It changes no other data.
     """
-    settings, lines = config.load(), []
+    settings = config.load()
+    lines = []
     for service in SERVICES:
         with open_database(settings, service) as database, database.transaction() as session:
             lost = losses.unacknowledged(session)

@@ -91,11 +91,13 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
-    options, client = TableOptions(**values), _client(scopes)
+    options = TableOptions(**values)
+    client = _client(scopes)
     code = ROOT if unit is None else _code_of_unit(client, unit)
     if warning := exposure_warning(config.load()):
         click.echo(f"Warning: {warning}", err=True)
-    upload, answers = Upload(client, is_fees_only=fees_only), parse_answers(answer)
+    upload = Upload(client, is_fees_only=fees_only)
+    answers = parse_answers(answer)
     if options.date_order:
         answers = dict.fromkeys(("date_order", "short_date_order"), options.date_order) | answers
     with open_rejects(options.rejects, options.file) as rejects:

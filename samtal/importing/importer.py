@@ -139,7 +139,8 @@ def build_body(
     types: Mapping[str, str], cells: Mapping[str, str], date_order: DateOrder | None = None
 ) -> dict[str, Any]:
     """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
-    body, errors = {}, {}
+    body = {}
+    errors = {}
     for name in filter(cells.get, cells):
         try:
             body[name] = convert(restore(name, cells[name]), types[name], date_order)

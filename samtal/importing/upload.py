@@ -25,7 +25,9 @@ class Upload:
     """One import of a member file. Each method waits until the membership service has finished."""
 
     def __init__(self, client: Client, *, is_fees_only: bool = False) -> None:
-        self._client, self._id, self._is_fees_only = client, new_id(), is_fees_only
+        self._client = client
+        self._id = new_id()
+        self._is_fees_only = is_fees_only
 
     def read(self, file: Path, unit: str, layout: Layout) -> Json:
         """Upload the file, and return its table, with a proposed field for each column."""

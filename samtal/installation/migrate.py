@@ -65,7 +65,8 @@ def check_data(
 
     Databases that are missing or have an older schema are skipped. Returns whether any was checked.
     """
-    faults, is_checked = [], False
+    faults = []
+    is_checked = False
     for name, module in DATA_CHECKS.items():
         is_missing = settings.embedded and not (settings.home / f"{name}.db").exists()
         if name not in services or is_missing:

@@ -68,7 +68,8 @@ def _check_databases(config: Config, services: Sequence[str]) -> None:
 
 
 def _check_ports(config: Config, services: Sequence[str]) -> None:
-    problems, alternatives = [], []
+    problems = []
+    alternatives = []
     for name in services:
         host, _, port = config.listen_address(name).rpartition(":")
         with socket.socket() as candidate:

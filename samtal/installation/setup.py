@@ -150,7 +150,8 @@ def _is_meant(client: Client, namesake: Json, name: str) -> bool:
 
 def _choose_branch(client: Client, text: str | None) -> str:
     units = list(client.pages("membership", "/units"))
-    names, kinds = UnitNames(units, HOME_KINDS), {unit["code"]: unit["kind"] for unit in units}
+    names = UnitNames(units, HOME_KINDS)
+    kinds = {unit["code"]: unit["kind"] for unit in units}
 
     def code_of(text: str) -> str:
         try:

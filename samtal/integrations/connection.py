@@ -42,7 +42,8 @@ def command() -> None:
 def add(name: str, scopes: list[str], events: list[str], unit: str) -> None:
     """Connect a system, and print its OAuth 2 credentials. They are shown only once."""
     _check_feed_options(scopes, events)
-    settings, secret = config.load(), secrets.token_urlsafe(32)
+    settings = config.load()
+    secret = secrets.token_urlsafe(32)
     body = {"name": name, "scopes": scopes, "events": events, "unit": unit, "secret": secret}
     _client(settings).post("access", "/connections", body)
     print_credentials(settings, name, secret)

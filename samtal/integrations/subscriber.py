@@ -100,7 +100,8 @@ def add(
     """
     settings, management = _connect()
     user = rabbitmq_subscribers.find_user(management, name)
-    limits, stored = rabbitmq_subscribers.load_limits(management), connection.find(settings, name)
+    limits = rabbitmq_subscribers.load_limits(management)
+    stored = connection.find(settings, name)
     if stored and name not in limits and SUBSCRIBER_SCOPE not in stored["scopes"]:
         raise click.ClickException(
             f"{name} is a connection without a broker user. Use another name, or first run: "

@@ -70,7 +70,8 @@ def renew(settings: Config) -> None:
     """Get a certificate if ACME is in use and one is due. Raises ClickException with a remedy."""
     if not settings.acme_directory:
         return
-    host, authority = _host(settings), urlsplit(settings.acme_directory).netloc
+    host = _host(settings)
+    authority = urlsplit(settings.acme_directory).netloc
     # Certbot would keep a certificate of another authority until it expires.
     state = FOLDER / "certbot" / authority
     state.parent.mkdir(mode=0o700, exist_ok=True)

@@ -139,7 +139,8 @@ def _rotate_campaign(settings: Config, cipher: Cipher) -> int:
 
 def _rotate_webhooks(settings: Config) -> int:
     """Re-encrypt the webhook secrets in one transaction and return how many changed."""
-    count, unreadable = 0, []
+    count = 0
+    unreadable = []
     cipher = Cipher(derive_webhook_keys(settings.secrets.data_keys))
     with open_database(settings, "access") as database, database.transaction() as session:
         if not inspect(session.connection()).has_table(Webhook.__tablename__):

@@ -143,7 +143,8 @@ def command(
         keys, server = _prepare_keys(file, folder, rotate)
         tls = ""
         if database_admin:
-            database, tls = servers.address(database_admin), database_admin.query
+            database = servers.address(database_admin)
+            tls = database_admin.query
         made = contents(keys, Logins(server, database, broker, demo, tls, broker_admin))
         for container, files in made.items():
             _write_folder(folder / container, files)
@@ -280,9 +281,11 @@ def _write(path: Path, text: str, mode: int) -> None:
 
 def contents(keys: KeyFile, logins: Logins) -> dict[str, dict[str, str]]:
     """Return the text of each file, by container and file name."""
-    signing_key, data_key = logins.seed.private_key("operator"), ",".join(keys.data_keys)
+    signing_key = logins.seed.private_key("operator")
+    data_key = ",".join(keys.data_keys)
     service_keys = {name: logins.seed.private_key(f"service:{name}") for name in SERVICES}
-    public_keys, operator = key_set(signing_key, service_keys), users.operator().name
+    public_keys = key_set(signing_key, service_keys)
+    operator = users.operator().name
     files = {
         name: {
             "database_url": logins.database_url(name),

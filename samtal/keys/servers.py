@@ -15,7 +15,8 @@ from infra.config import SERVICES, with_authorities
 from infra.config.server_trust import CERTIFICATE_ADVICE, authorities_file, tls_context
 from infra.core.errors import ConfigError
 
-DATABASE_ADMIN, BROKER_ADMIN = "SAMTAL_DATABASE_ADMIN", "SAMTAL_BROKER_ADMIN"
+DATABASE_ADMIN = "SAMTAL_DATABASE_ADMIN"
+BROKER_ADMIN = "SAMTAL_BROKER_ADMIN"
 ROLES = ("operator", *SERVICES)
 TIMEOUT_SECONDS = 30
 OLDEST_POSTGRES = 17
@@ -70,7 +71,8 @@ def database_statements(passwords: Mapping[str, str], name_template: str) -> lis
 
     The first statement checks the server, and then creates all the roles or none.
     """
-    roles, databases = [REQUIREMENTS.format(oldest=OLDEST_POSTGRES)], []
+    roles = [REQUIREMENTS.format(oldest=OLDEST_POSTGRES)]
+    databases = []
     for role in ROLES:
         roles += [
             f"IF to_regrole('{role}') IS NULL THEN CREATE ROLE {role} LOGIN; END IF;",
@@ -126,7 +128,8 @@ def check_broker(admin: SplitResult, nodes: Sequence[str], *, is_new: bool) -> N
 
 def call_broker(admin: SplitResult, method: str, path: str, body: Any = None) -> Any:
     with _explained(BROKER_ADMIN), requests.Session() as session:
-        session.trust_env, session.verify = False, authorities_file() or True
+        session.trust_env = False
+        session.verify = authorities_file() or True
         url = f"{admin.geturl().rstrip('/')}/api/{path}"
         response = session.request(method, url, json=body, timeout=TIMEOUT_SECONDS)
         response.raise_for_status()

@@ -30,7 +30,9 @@ def command(address: str) -> None:
     if mailbox_path(settings):
         raise click.ClickException("Samtal has no mail server: run scripts/install to connect one.")
     message = EmailMessage(policy.SMTP)
-    message["From"], message["To"], message["Subject"] = sender, address, "Samtal can send mail"
+    message["From"] = sender
+    message["To"] = address
+    message["Subject"] = "Samtal can send mail"
     message["Date"] = utils.format_datetime(clock.now())
     message["Message-ID"] = utils.make_msgid(domain=sender.domain)
     message.set_content(f"This is a test from Samtal at {settings.public_base_url}.")

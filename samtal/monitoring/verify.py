@@ -144,7 +144,8 @@ def _caught_up(
     settings: Config, wait_seconds: int
 ) -> Iterator[tuple[dict[str, Session], list[Event[Any]]]]:
     """Wait for metrics to count its present backlog, then yield snapshots and uncounted events."""
-    deadline, earlier_ids = time.monotonic() + wait_seconds, None
+    deadline = time.monotonic() + wait_seconds
+    earlier_ids = None
     while True:
         with open_snapshots(settings) as sessions:
             if (uncounted := list_uncounted(sessions)) is not None:
@@ -181,7 +182,8 @@ def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
     """Return the events that are on their way to the counters, or None if they are too many."""
     bodies = []
     for source in RECORDS:
-        session, cursor = sessions[source], sessions["metrics"].get(Cursor, ("metrics", source))
+        session = sessions[source]
+        cursor = sessions["metrics"].get(Cursor, ("metrics", source))
         after = feed_table.in_new_epoch(session, cursor.position, cursor.epoch) if cursor else 0
         page = feed_table.read(session, after, MAX_EVENTS, ROUTING_KEYS)
         if page.next < page.head or page.pending > MAX_EVENTS:

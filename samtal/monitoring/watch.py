@@ -78,7 +78,10 @@ class WatcherJob:
     """A background job, such as the nightly backup. A failed job is retried with backoff."""
 
     def __init__(self, name: str, part: Part, work: Callable[[], None], seconds: int = 0) -> None:
-        self._name, self._part, self._work, self._seconds = name, part, work, seconds
+        self._name = name
+        self._part = part
+        self._work = work
+        self._seconds = seconds
         self._thread: Thread | None = None
         self._due_at = self._retry_seconds = 0.0
         self.failures: list[Finding] = []
@@ -92,7 +95,8 @@ class WatcherJob:
     def _run(self) -> None:
         try:
             self._work()
-            self.failures, self._retry_seconds = [], 0
+            self.failures = []
+            self._retry_seconds = 0
         except Exception as error:
             self.failures = [Finding(False, self._name, _describe(self._name, error), self._part)]
             self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
@@ -102,7 +106,8 @@ class WatcherJob:
 
 class Watcher:
     def __init__(self, settings: Config, folder: Path | None) -> None:
-        self._settings, self._client = settings, Client(settings, ["ops"])
+        self._settings = settings
+        self._client = Client(settings, ["ops"])
         self._notifier = Notifier(settings)
         self._mail = WatcherJob(OPERATOR_MAIL, "mail", self._notifier.send_unsent)
         renew = partial(certificate.renew, settings)
@@ -142,9 +147,11 @@ class Watcher:
         doctor_run = DoctorRun(self._settings)
         findings = doctor_run.check_essentials()
         if not doctor_run.is_running:
-            self._details, self._details_due_at = [], 0
+            self._details = []
+            self._details_due_at = 0
         elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
-            self._details, self._quiet_until = list(doctor_run.check_details()), 0
+            self._details = list(doctor_run.check_details())
+            self._quiet_until = 0
             self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
             self._verification.start_if_due()
         if doctor_run.is_running and self._verification.failures:
@@ -177,7 +184,8 @@ class Notifier:
     def observe(self, causes: Sequence[Finding]) -> None:
         # Do not queue a mail about the failure to send mail to the operator.
         causes = [cause for cause in causes if cause.name != OPERATOR_MAIL]
-        previous, self._observed = self._observed, {cause.kind for cause in causes}
+        previous = self._observed
+        self._observed = {cause.kind for cause in causes}
         if self.is_in_doubt and self._observed == previous:
             self._reported = self._observed
             problems = [f"{cause.name}: {cause.text}" for cause in causes]
@@ -208,10 +216,12 @@ class Notifier:
             self._unsent.popleft()
 
     def _compose(self, causes: Sequence[Finding]) -> bytes:
-        mail, site = self._settings.mail, self._settings.site
+        mail = self._settings.mail
+        site = self._settings.site
         parts = ", ".join(dict.fromkeys(cause.name if cause.ok else cause.part for cause in causes))
         message = EmailMessage(policy.SMTP)
-        message["From"], message["To"] = mail.sender, mail.operator or mail.sender
+        message["From"] = mail.sender
+        message["To"] = mail.operator or mail.sender
         state = "needs attention" if causes else "is well again"
         message["Subject"] = f"Samtal {state}: {parts}" if causes else f"Samtal {state}"
         message["Date"] = utils.format_datetime(clock.now())

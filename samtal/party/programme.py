@@ -38,7 +38,8 @@ def check(folder: str) -> None:
             f'Warning: Samtal cannot read a date of birth from the personal numbers of "{module}". '
             "Import the dates in their own column, or ages will count as unknown."
         )
-    config, migrate = import_module("infra.config"), import_module("samtal.installation.migrate")
+    config = import_module("infra.config")
+    migrate = import_module("samtal.installation.migrate")
     home = Path(os.environ.get("SAMTAL_HOME", config.DEFAULT_HOME)).absolute()
     postgres = os.environ.get("SAMTAL_DATABASE_URL") or os.environ.get("SAMTAL_DATABASE_URL_FILE")
     place = "PostgreSQL" if postgres else home

@@ -43,7 +43,8 @@ def recorded_schemas(kind: str, record: str) -> dict[str, Schema]:
 
 
 def _compare(old: Schema, new: Schema) -> Iterator[str]:
-    before, after = old["properties"], new["properties"]
+    before = old["properties"]
+    after = new["properties"]
     for name, schema in before.items():
         if name not in after:
             similar = [

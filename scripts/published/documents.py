@@ -36,7 +36,8 @@ def public_schemas() -> dict[str, Schema]:
 
 def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     """Return the content of every generated file, keyed by its path relative to `root`."""
-    events, by_type = public_event_classes(), public_schemas()
+    events = public_event_classes()
+    by_type = public_schemas()
     subscribed = [
         subscription for subscription in subscriptions() if subscription.event_type in PUBLIC_EVENTS
     ]

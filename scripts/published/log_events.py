@@ -25,7 +25,8 @@ def logged_levels() -> dict[str, set[str]]:
 
 def mismatches() -> list[str]:
     """Return a message for each undocumented log event and each unused table entry."""
-    logged, file = logged_levels(), TABLE.relative_to(ROOT)
+    logged = logged_levels()
+    file = TABLE.relative_to(ROOT)
     return [
         *(f"{file}: {name} is missing" for name in sorted(logged.keys() - LOG_EVENTS.keys())),
         *(f"{file}: {name} is never logged" for name in sorted(LOG_EVENTS.keys() - logged.keys())),

@@ -41,7 +41,8 @@ def _expand(pattern: str) -> set[str]:
     group = re.search(r"\((?!\?)([^()]*)\)(?![?*+{])", pattern)
     if group is None:
         return set(pattern.split("|"))
-    before, after = pattern[: group.start()], pattern[group.end() :]
+    before = pattern[: group.start()]
+    after = pattern[group.end() :]
     return {
         alternative
         for name in group[1].split("|")

@@ -60,8 +60,10 @@ def values(field: Schema) -> list[Any]:
             lengths = [field[name] for name in ("minLength", "maxLength") if name in field]
             return [*field["examples"], *("x" * length for length in lengths)]
         case {"items": item}:
-            items, max_items = values(item), field.get("maxItems", 3)
-            shortest, longest = items[:1] * field.get("minItems", 0), items[:1] * max_items
+            items = values(item)
+            max_items = field.get("maxItems", 3)
+            shortest = items[:1] * field.get("minItems", 0)
+            longest = items[:1] * max_items
             return [items[: min(2, max_items)], items[:max_items], longest, shortest]
     return [{name: values(inner_field)[0] for name, inner_field in field["properties"].items()}]
 

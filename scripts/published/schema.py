@@ -103,7 +103,8 @@ def _value(field: fields.Field[Any], path: str) -> Schema:
             raise TypeError(f"{path}: nested fields cannot be None.")
         return _object(field.schema, path)
     present = copy(field)
-    present.allow_none, present.load_default = False, marshmallow.missing
+    present.allow_none = False
+    present.load_default = marshmallow.missing
     schema: Schema = CONVERTER.field2property(present)
     if isinstance(field, fields.List):
         if field.inner.allow_none:

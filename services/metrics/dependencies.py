@@ -66,7 +66,8 @@ class RebuildProvider(Provider):
         self._rebuilds.stop()
 
     def _plan(self) -> Plan:
-        live, feeds = self.runner.subscription, self.runner.feeds()
+        live = self.runner.subscription
+        feeds = self.runner.feeds()
         # Membership's events come first. They build the unit tree, so later counts do not have to
         # be moved between ancestors.
         sources = sorted(live.sources, key=lambda source: source != "membership")

@@ -160,7 +160,8 @@ def load_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
     query = MEMBERS.where(is_among(session, KnownMember.member_id, ids))
     for known, merge, start, left_on, transfer in session.execute(query):
         member = members[known.member_id]
-        member.revision, member.erased = known.revision, known.is_erased
+        member.revision = known.revision
+        member.erased = known.is_erased
         member.merged = merge is not None and merge.into_id != known.member_id
         if start and start not in member.starts:
             member.starts.append(start)

@@ -8,7 +8,10 @@ from urllib.parse import urlsplit
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from webauthn.helpers import bytes_to_base64url, encode_cbor
 
-PRESENT, VERIFIED, HAS_KEY, HAS_EXTENSIONS = 0x01, 0x04, 0x40, 0x80
+PRESENT = 0x01
+VERIFIED = 0x04
+HAS_KEY = 0x40
+HAS_EXTENSIONS = 0x80
 
 
 class Authenticator:
@@ -33,7 +36,8 @@ class Authenticator:
 
     def get(self, options: str) -> str:
         self.count += 1
-        data, client = self._data() + self.extensions, self._client("webauthn.get", options)
+        data = self._data() + self.extensions
+        client = self._client("webauthn.get", options)
         signature = self._key.sign(data + sha256(client).digest())
         return self._credential(clientDataJSON=client, authenticatorData=data, signature=signature)
 

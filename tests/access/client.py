@@ -95,7 +95,8 @@ class Member(Device):
 
     def __init__(self, system: System, unit: str = "1280", **details: object) -> None:
         super().__init__(system)
-        self.system, self.member_id = system, str(uuid4())
+        self.system = system
+        self.member_id = str(uuid4())
         self.details: dict[str, Any] = {
             "id": self.member_id,
             "unit": unit,
@@ -105,7 +106,8 @@ class Member(Device):
             "email": f"{uuid4().hex}@example.se",
             **details,
         }
-        self.name, self.email = self.details["name"], self.details["email"]
+        self.name = self.details["name"]
+        self.email = self.details["email"]
         ok(system.call("POST", "membership", "/members", self.details))
         self.authenticator = Authenticator(ok(system.call("GET", "access", "/sign-in"))["address"])
         self.roles: list[dict[str, Any]] = []

@@ -12,7 +12,8 @@ from tests.conftest import System
 from tests.support.answer_links import consultation_link_token
 from tests.support.secret_mail import invitation_sent_to
 
-UNIT, ELSEWHERE = "1287", "1214"
+UNIT = "1287"
+ELSEWHERE = "1214"
 """The branches Trelleborg and Svalöv. No other test sends consultations to their members."""
 
 HOUR = timedelta(hours=1)

@@ -33,9 +33,11 @@ def test_dead_letter_about_a_role_stops_grants_but_not_revocations(
     embedded: System, access: Database
 ) -> None:
     chair = signed_in(embedded, "chair", "SE")
-    events, name = ["campaign.conversation_logged.v1"], f"atlas_{uuid4().hex}"
+    events = ["campaign.conversation_logged.v1"]
+    name = f"atlas_{uuid4().hex}"
     rights = {"scopes": ["campaign:read", "metrics:read"], "unit": "SE"}
-    path, webhook = f"/connections/{name}", {"url": "https://atlas.invalid/in", "events": events}
+    path = f"/connections/{name}"
+    webhook = {"url": "https://atlas.invalid/in", "events": events}
     fail_event(access, "unit_changed")
     ok(chair.call("POST", "access", "/connections", {"name": name, **rights}))
     ok(

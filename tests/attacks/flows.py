@@ -38,7 +38,8 @@ def ask_a_prospect(site: Site, person: Person) -> None:
     assert statuses == [201, 200]
     for wrong in ({"source": "union"}, {"consent_at": person.name}, {person.email: 1}):
         site.tell("POST", "membership", "/prospects", {**body, **wrong})
-    path, today = f"/prospects/{body['id']}", str(clock.today())
+    path = f"/prospects/{body['id']}"
+    today = str(clock.today())
     assert person.name in site.ask("GET", "membership", f"{path}/profile", **WHY).text
     site.tell("GET", "membership", f"/prospects?unit={site.unit}")
     for answer in ("later", "declined"):
@@ -63,7 +64,8 @@ def use_public_form(site: Site, person: Person) -> str:
 
     Returns the secret token that identifies the submission.
     """
-    personal, token = person.personal(), secrets.token_urlsafe(24)
+    personal = person.personal()
+    token = secrets.token_urlsafe(24)
     body = {name: personal[name] for name in ("name", "email", "phone")}
     body |= {"token": token, "unit": site.unit, "wish": "join", "consent": True}
     for wrong, status in (({"wish": person.name}, 422), ({}, 200)):
@@ -81,7 +83,8 @@ def sign_petition(site: Site, person: Person) -> list[str]:
     wording = dict.fromkeys(("title", "text", "recipient"), "Bussen")
     body = {"unit": site.unit, **wording, "last_day": str(clock.today() + timedelta(days=1))}
     petition_id = site.tell("POST", "membership", "/petitions", body).json()["id"]
-    token, path = secrets.token_urlsafe(24), f"/petitions/{petition_id}"
+    token = secrets.token_urlsafe(24)
+    path = f"/petitions/{petition_id}"
     form = {"token": token, "petition_id": petition_id, "revision": 1, "may_contact": True}
     form |= {"name": person.name, "email": person.email}
     for wrong, status in (({"email": person.name}, 422), ({}, 200)):
@@ -152,7 +155,8 @@ def record_refusal(site: Site, answer: requests.Response) -> None:
 
 def send_mail(site: Site, person: Person, text: str) -> None:
     """Have a new member welcomed, then send a test, a mailing, a consultation and a panel wave."""
-    today, now = str(clock.today()), clock.now()
+    today = str(clock.today())
+    now = clock.now()
     joined = site.tell("POST", "membership", "/members", person.joining(site.unit, joined_on=today))
     draft = {"unit": site.unit, "subject": text, "text": text}
     signed_in = SignedIn(UUID(joined.json()["id"]), uuid4())

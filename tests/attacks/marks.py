@@ -13,7 +13,8 @@ from typing import Any
 from uuid import uuid4
 
 LETTERS = 12
-FIRST_DAY, DAYS = date(1931, 1, 1), 3650
+FIRST_DAY = date(1931, 1, 1)
+DAYS = 3650
 """The range of birth dates. No other test data uses these years."""
 
 

@@ -10,7 +10,9 @@ import requests
 from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
 
-DISTRICT, BRANCH, OTHER_BRANCH = "vasterbotten", "2417", "2418"
+DISTRICT = "vasterbotten"
+BRANCH = "2417"
+OTHER_BRANCH = "2418"
 
 EMBEDDED = pytest.mark.parametrize("system", ["embedded"], indirect=True)
 

@@ -39,7 +39,8 @@ def test_merging_voter_into_dummy_shows_no_ballot(seeded: SeededData, system: Sy
 
 
 def test_planted_address_gives_no_way_to_answer(seeded: SeededData, system: System) -> None:
-    victim, honest = Member(system, BRANCH, email=None), Member(system, BRANCH)
+    victim = Member(system, BRANCH, email=None)
+    honest = Member(system, BRANCH)
     asked = seeded.campaign.consultation(unit=BRANCH, units=None)
     dummy = Member(system, BRANCH)
     merge = f"/members/{dummy.member_id}/merge"
@@ -59,7 +60,8 @@ def test_planted_address_gives_no_way_to_answer(seeded: SeededData, system: Syst
         ok(member.use_code())
     assert [answer(member, asked, 0)[0] for member in (victim, honest)] == [403, 201]
 
-    token, path = token_of_a_link(seeded, asked, victim.member_id), f"/consultations/{asked}"
+    token = token_of_a_link(seeded, asked, victim.member_id)
+    path = f"/consultations/{asked}"
     question = ok(system.call("GET", "campaign", f"{path}/question", token=token))
     assert question["has_imposed_address"]
     refusal = system.call("POST", "campaign", f"{path}/answers", {"option": 0}, token)

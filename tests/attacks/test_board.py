@@ -32,8 +32,10 @@ def agree(member: Member, *, offices: bool) -> None:
 
 
 def test_treasurer_records_a_fee_but_changes_and_reads_no_details(officer: Officers) -> None:
-    treasurer, member = officer("treasurer"), officer("secretary")
-    path, fee = f"/members/{member.member_id}", {"paid_until": str(clock.today())}
+    treasurer = officer("treasurer")
+    member = officer("secretary")
+    path = f"/members/{member.member_id}"
+    fee = {"paid_until": str(clock.today())}
     agree(member, offices=True)
 
     ok(ask(treasurer, f"PUT {path}/fee", fee))
@@ -49,7 +51,8 @@ def test_treasurer_records_a_fee_but_changes_and_reads_no_details(officer: Offic
 
 
 def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Officers) -> None:
-    committee, nominator = officer("nominating_committee"), officer("member")
+    committee = officer("nominating_committee")
+    nominator = officer("member")
     nominee, candidate, helper = (Member(officer.system, BRANCH) for _ in range(3))
     agree(candidate, offices=True)
     agree(helper, offices=False)
@@ -68,7 +71,9 @@ def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Offic
 
 
 def test_treasurer_imports_only_fees_and_sees_only_own_files(officer: Officers) -> None:
-    treasurer, other, registrar = officer("treasurer"), officer("treasurer"), officer("registrar")
+    treasurer = officer("treasurer")
+    other = officer("treasurer")
+    registrar = officer("registrar")
     body = {"unit": BRANCH, "name": "avgifter.csv", "size": 10}
     assert ask(treasurer, "POST /imports", body).status_code == 403
     own, *foreign = (
@@ -84,7 +89,9 @@ def test_treasurer_imports_only_fees_and_sees_only_own_files(officer: Officers) 
 
 
 def test_download_for_the_fee_system_is_audited_and_logged(officer: Officers) -> None:
-    treasurer, chair, joiner = officer("treasurer"), officer("chair"), officer("member")
+    treasurer = officer("treasurer")
+    chair = officer("chair")
+    joiner = officer("member")
 
     download = ask(treasurer, "GET /fee-system/changes.xlsx")
 

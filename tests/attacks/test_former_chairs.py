@@ -20,12 +20,14 @@ def name(embedded: System) -> Iterator[str]:
 
 
 def ask_for_token(system: System, name: str, secret: str) -> requests.Response:
-    url, form = f"{system.url('access')}/oauth/token", {"grant_type": "client_credentials"}
+    url = f"{system.url('access')}/oauth/token"
+    form = {"grant_type": "client_credentials"}
     return requests.post(url, form, auth=(name, secret), timeout=90)
 
 
 def lose_role(system: System, chair: Member, way: str) -> None:
-    role, member = f"/roles/{chair.roles[0]['id']}", f"/members/{chair.member_id}"
+    role = f"/roles/{chair.roles[0]['id']}"
+    member = f"/members/{chair.member_id}"
     path, body = {
         "ending": (f"{role}/end", {"ended_on": str(today())}),
         "voiding": (f"{role}/void", {}),

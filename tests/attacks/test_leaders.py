@@ -17,7 +17,9 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         return response.status_code, response.text
 
     with closing(Officers(embedded)) as officer:
-        chair, friend, guest = officer("chair"), officer("member"), officer("member")
+        chair = officer("chair")
+        friend = officer("member")
+        guest = officer("member")
         outsider = Member(embedded, OTHER_BRANCH, name=SECRET)
         embedded.settle()
         tokens = {member: member.session()["token"] for member in (chair, friend, guest)}
@@ -31,7 +33,8 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         for participant in (guest, outsider):
             path = f"/activities/{activity}/signups"
             ok(embedded.call("POST", "campaign", path, {"member_id": participant.member_id}))
-        own, yes = f"/me/led-activities/{activity}", {"accepts": True}
+        own = f"/me/led-activities/{activity}"
+        yes = {"accepts": True}
 
         assert call(friend, f"membership GET {own}/sheet")[0] == 404
         assert call(guest, f"campaign POST {own}/answer", yes)[0] == 404

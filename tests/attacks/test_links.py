@@ -15,7 +15,8 @@ pytestmark = EMBEDDED
 
 @pytest.mark.parametrize("kind", ["canvass-links", "sessions"])
 def test_withdrawn_phone_leaves_no_way_back_in(system: System, kind: str) -> None:
-    phone, browser = Phone(system), Device(system)
+    phone = Phone(system)
+    browser = Device(system)
     used, unused = (ok(phone.post("/access/codes"))["code"] for _ in range(2))
     ok(browser.open(used))
     ok(system.call("POST", "access", phone.path_to_withdraw(kind), {}))
@@ -32,7 +33,8 @@ def test_one_phone_cannot_exhaust_device_limit_with_pairing_codes(system: System
 
 
 def test_guessing_pairing_codes_is_stopped_after_thirty_attempts(system: System) -> None:
-    code, guesser = ok(Phone(system).post("/access/codes"))["code"], Device(system)
+    code = ok(Phone(system).post("/access/codes"))["code"]
+    guesser = Device(system)
     assert {guesser.open(f"{number:08}").status_code for number in range(30)} == {404}
     refusal = guesser.open(code)
     assert (refusal.status_code, int(refusal.headers["Retry-After"]) > 0) == (429, True)

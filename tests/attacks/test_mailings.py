@@ -34,7 +34,8 @@ def wait_until_sent(sender: Member, message_id: str) -> None:
 
 
 def test_board_invitation_is_hidden_from_the_district(officer: Officers) -> None:
-    secretary, above = officer("secretary"), officer("chair", DISTRICT)
+    secretary = officer("secretary")
+    above = officer("chair", DISTRICT)
     start = clock.now() + timedelta(days=5)
     times = {
         "starts_at": clock.rfc3339(start),
@@ -63,7 +64,8 @@ def test_board_invitation_is_hidden_from_the_district(officer: Officers) -> None
 
 
 def test_letters_are_an_audited_export_of_the_unreachable(officer: Officers) -> None:
-    secretary, system = officer("secretary"), officer.system
+    secretary = officer("secretary")
+    system = officer.system
     place = {"postal_code": "92331", "city": "Storuman"}
     online = Member(system, BRANCH, street="Nätvägen 1", **place)
     offline = Member(

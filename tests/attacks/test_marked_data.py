@@ -123,7 +123,8 @@ def send_what_is_no_request(site: Site, person: Person) -> None:
 def call_over_rpc(site: Site, person: Person) -> None:
     """Join over RPC, and send markers as arguments, tokens and method names."""
     with closing(PlainCaller(site.env["SAMTAL_AMQP_URI"])) as caller:
-        token, texts = site.system.token(), (person.name, person.email, person.number)
+        token = site.system.token()
+        texts = (person.name, person.email, person.number)
         joined = caller.call("membership.join", token, person.joining(site.unit))
         site.said.append(str(joined["result"]["id"]))
         bodies = [body for body in wrong_bodies(site, person) if type(body) is not bytes]
@@ -288,7 +289,8 @@ def record_impersonal_routes(site: Site) -> None:
 @pytest.mark.slow
 def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path) -> None:
     chance = random.Random(2)
-    people, text = [Person(chance) for _ in range(13)], word(chance)
+    people = [Person(chance) for _ in range(13)]
+    text = word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])
     if site.system.mode == "real":

@@ -50,7 +50,9 @@ def wait_for_notices(system: System, email: str, *words: str) -> None:
 def test_undone_merge_stays_in_audit_log_and_mail(
     embedded: System, registrar: Member, chair: Member
 ) -> None:
-    victim, browser, email = Member(embedded, BRANCH), Device(embedded), new_address()
+    victim = Member(embedded, BRANCH)
+    browser = Device(embedded)
+    email = new_address()
     dummy = invent(registrar, "Bulvan", email)
     ok(victim.use_code())
     proposal = {"topic": "skola", "text": "Ett hemligt förslag."}
@@ -85,8 +87,10 @@ def test_undone_merge_stays_in_audit_log_and_mail(
 def test_chain_of_merges_warns_nominee_and_appointing_chair(
     embedded: System, registrar: Member, chair: Member
 ) -> None:
-    nora, false = Member(embedded, BRANCH, name="Nora Nominerad"), new_address()
-    first, spare = invent(registrar, "Bulvan", false), invent(registrar, "Reserv", new_address())
+    nora = Member(embedded, BRANCH, name="Nora Nominerad")
+    false = new_address()
+    first = invent(registrar, "Bulvan", false)
+    spare = invent(registrar, "Reserv", new_address())
 
     for member_id in (spare, nora.member_id):
         call(registrar, f"POST /members/{member_id}/merge", {"into": first})

@@ -21,9 +21,15 @@ from tests.contract.api import Api, Operation
 from tests.contract.seeded_data import SeededData
 from tests.contract.seeded_data.values import Body
 
-WELCOME, PROGRAMME, STUDIES = "welcome_officer", "programme_officer", "study_organiser"
-UNION, REGISTRAR, CHAIR = "union_leader", "registrar", "chair"
-SECRETARY, TREASURER, COMMITTEE = "secretary", "treasurer", "nominating_committee"
+WELCOME = "welcome_officer"
+PROGRAMME = "programme_officer"
+STUDIES = "study_organiser"
+UNION = "union_leader"
+REGISTRAR = "registrar"
+CHAIR = "chair"
+SECRETARY = "secretary"
+TREASURER = "treasurer"
+COMMITTEE = "nominating_committee"
 ROLES = {WELCOME, PROGRAMME, STUDIES, UNION, REGISTRAR, SECRETARY, TREASURER, COMMITTEE, CHAIR}
 
 WHO_HAS = {
@@ -162,7 +168,8 @@ def test_token_has_its_rights_and_none_in_other_branches(
                 # This can take longer than a person's token lives.
                 seeded.unsent(op)
             for start in range(0, len(ops), ROUTES_PER_TOKEN):
-                token, batch = new_token(), ops[start : start + ROUTES_PER_TOKEN]
+                token = new_token()
+                batch = ops[start : start + ROUTES_PER_TOKEN]
                 faults += [fault(seeded, op, who, token) for op in batch]
     assert not any(faults), "\n".join(filter(None, faults))
 

@@ -10,7 +10,8 @@ from tests.conftest import System
 
 
 def test_invented_member_reaches_no_signature_in_another_branch(embedded: System) -> None:
-    today, person = str(clock.today()), {"name": "Siv Sen", "email": new_address()}
+    today = str(clock.today())
+    person = {"name": "Siv Sen", "email": new_address()}
     petition_id = sign_elsewhere(embedded, "Bussen", person)
     names = f"membership GET /petitions/{petition_id}/signatures"
 

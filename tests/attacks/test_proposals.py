@@ -12,7 +12,8 @@ from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
 
-TEXT, ANSWER = "Vi bör byta ordförande.", "Det avgör årsmötet."
+TEXT = "Vi bör byta ordförande."
+ANSWER = "Det avgör årsmötet."
 
 
 def rows_naming(system: System, member_id: str) -> set[str]:
@@ -31,7 +32,8 @@ def rows_naming(system: System, member_id: str) -> set[str]:
 
 def test_proposal_and_its_mail_leave_no_trace_of_the_author(embedded: System) -> None:
     with closing(Officers(embedded)) as officers:
-        chair, author = officers("chair"), Member(embedded, BRANCH, source="import")
+        chair = officers("chair")
+        author = Member(embedded, BRANCH, source="import")
         ok(author.use_code())
         token = author.session()["token"]
         embedded.settle_mail()

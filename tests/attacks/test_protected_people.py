@@ -32,13 +32,16 @@ def goals(system: System) -> list[Any]:
 
 
 def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officers) -> None:
-    registrar, above = officer("registrar"), officer("chair", DISTRICT)
+    registrar = officer("registrar")
+    above = officer("chair", DISTRICT)
     old_id = Member(system, BRANCH, joined_on=TODAY).member_id
-    path, before = f"/members/{old_id}", goals(system)
+    path = f"/members/{old_id}"
+    before = goals(system)
     lists = ("membership GET /members", "membership GET /audit", "training GET /obligations")
 
     def listing(member_id: str) -> list[bool]:
-        token, query = above.session()["token"], f"?unit={BRANCH}&limit=500"
+        token = above.session()["token"]
+        query = f"?unit={BRANCH}&limit=500"
         return [
             member_id in str(ok(send(system, token, list_request + query)))
             for list_request in lists
@@ -83,8 +86,10 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
 
 @pytest.mark.parametrize("way", ["rename", "pseudonymise", "erase", "merge"])
 def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: str) -> None:
-    chair, victim = officer("chair"), officer("member")
-    token, own = chair.session()["token"], f"/members/{chair.member_id}"
+    chair = officer("chair")
+    victim = officer("member")
+    token = chair.session()["token"]
+    own = f"/members/{chair.member_id}"
     ok(send(system, token, f"membership GET /members/{victim.member_id}/export"))
     if way == "rename":
         for alias in ("Någon Annan", "Ingen Alls"):

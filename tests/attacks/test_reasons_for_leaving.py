@@ -20,8 +20,11 @@ from tests.support import fork_server
 from tests.support.api_documents import full_document
 from tests.support.process import SHARED, eventually
 
-YEAR, DAY = 2026, "2026-04-04"
-BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
+YEAR = 2026
+DAY = "2026-04-04"
+BRANCH = "1280"
+OTHER_BRANCH = "1281"
+DISTRICT = "skane"
 MORE_BRANCHES = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
 """These get one member each, so that the annual report's counts are too large to be suppressed."""
 
@@ -45,7 +48,8 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
 
 def populate(system: System, reason: str) -> None:
     member = {"joined_on": f"{YEAR}-02-03", "source": "digital", "name": "Ali Öz"}
-    leaver, staying = uuid4(), (BRANCH, OTHER_BRANCH, *MORE_BRANCHES)
+    leaver = uuid4()
+    staying = (BRANCH, OTHER_BRANCH, *MORE_BRANCHES)
     for member_id, unit in [(leaver, BRANCH), *((uuid4(), unit) for unit in staying)]:
         body = {**member, "id": str(member_id), "unit": unit}
         assert system.call("POST", "membership", "/members", body).ok
@@ -68,7 +72,8 @@ def wait_for_segments(system: System) -> None:
 def list_paths() -> list[str]:
     """Return request paths for every documented GET route that accepts `metrics:read`."""
     routes = full_document("metrics")["paths"]
-    keys, units = ("members_left", "members_total"), ("SE", DISTRICT, BRANCH, OTHER_BRANCH)
+    keys = ("members_left", "members_total")
+    units = ("SE", DISTRICT, BRANCH, OTHER_BRANCH)
     paths = set()
     for route, key, unit in product(routes, keys, units):
         operation = routes[route].get("get", {})

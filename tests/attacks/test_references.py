@@ -109,7 +109,8 @@ def test_district_token_cannot_read_or_change_another_district(
     reads = [(op, seeded.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
     seeded.api.system.settle()
     before = own_responses(seeded, reads)
-    faults, accepted = [], []
+    faults = []
+    accepted = []
     for op, requests in attempts:
         for request in requests:
             answer = send_as_district(attacker, op, request)
@@ -158,7 +159,8 @@ def good_request(seeded: SeededData, op: Operation) -> Request:
 
 def attacks(attacker: SeededData, victim: SeededData, op: Operation) -> Iterator[Request]:
     """Yield variants of the attacker's request that each refer to the victim's data."""
-    good, theirs = good_request(attacker, op), victim.path_values(op)
+    good = good_request(attacker, op)
+    theirs = victim.path_values(op)
     for name in theirs:
         if theirs[name] != good.path[name] and f"{op}: {name}" not in OPEN:
             yield Request({**good.path, name: theirs[name]}, good.body, good.query, f"path {name}")
@@ -166,7 +168,8 @@ def attacks(attacker: SeededData, victim: SeededData, op: Operation) -> Iterator
         query = {**good.query, name: str(REFERENCES[name](victim))}
         yield Request(good.path, good.body, query, f"query {name}")
     for name, is_list in references(attacker.api, op, fields(op)):
-        body, value = deepcopy(good.body), str(REFERENCES[name](victim))
+        body = deepcopy(good.body)
+        value = str(REFERENCES[name](victim))
         target = body["items"][0] if op.path.endswith("/batch") else body
         target[name] = [value] if is_list else value
         yield Request(good.path, body, good.query, f"body {name}")
@@ -197,7 +200,8 @@ def own_responses(
     """Return the GET responses for the unit's own data, with timestamps removed."""
     seeded.api.system.settle_mail()
     seeded.membership.settle_imports()
-    token, answers = seeded.api.token(unit=seeded.home), {}
+    token = seeded.api.token(unit=seeded.home)
+    answers = {}
     for op, path in reads:
         if str(op) not in SHARED:
             answer = seeded.api.send(op, path, None, seeded.query(op), token)

@@ -52,7 +52,8 @@ def query(home: Path, service: str, statement: str) -> list[sqlite3.Row]:
 
 def columns_with(search: Search, home: Path) -> set[str]:
     """Return the columns, of every table of every service, that hold a marker once decrypted."""
-    fernet, cells = Fernet(process.DATA_KEY), defaultdict(list)
+    fernet = Fernet(process.DATA_KEY)
+    cells = defaultdict(list)
     for service in SERVICES:
         for (table,) in query(home, service, "SELECT name FROM sqlite_master WHERE type = 'table'"):
             for row in query(home, service, f'SELECT * FROM "{table}"'):
@@ -101,7 +102,8 @@ def store_details_everywhere(site: Site, people: list[Person], text: str) -> Non
     send(site, "PUT", f"/units/{site.unit}/contact-address", {"email": people[2].email})
     link = {"unit": site.unit, "until": clock.rfc3339(clock.now() + timedelta(days=1))}
     send(site, "POST", "/canvass-links", link | {"label": people[0].name}, "access")
-    uploader, person = Uploader(site.system.running["membership"]), people[10]
+    uploader = Uploader(site.system.running["membership"])
+    person = people[10]
     content = f"name;email;unit;joined_on\n{person.name};{person.email};{site.unit};2024-05-06"
     uploader.preview(uploader.upload(content.encode(), site.unit, name=f"{person.name}.csv"))
 
@@ -134,7 +136,8 @@ def counters(home: Path) -> set[tuple[object, ...]]:
 @pytest.mark.slow
 def test_no_details_outlive_the_retention_periods(tmp_path: Path) -> None:
     chance = random.Random(84)
-    people, text = [Person(chance) for _ in range(12)], word(chance)
+    people = [Person(chance) for _ in range(12)]
+    text = word(chance)
     search = Search([text, *(mark for person in people for mark in person.marks())])
     with embedded(tmp_path) as site:
         site.system.settle()
@@ -143,7 +146,8 @@ def test_no_details_outlive_the_retention_periods(tmp_path: Path) -> None:
         end_all_memberships(site)
         site.system.settle_mail()
         site.stop()
-    home, counts = site.home, counters(site.home)
+    home = site.home
+    counts = counters(site.home)
     encrypted = {
         f"membership {column.class_.__tablename__}.{column.key}" for column in ENCRYPTED_COLUMNS
     }

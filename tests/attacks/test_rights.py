@@ -228,7 +228,8 @@ def test_branch_token_cannot_list_district_wide_data(seeded: SeededData, api: Ap
     lists = [op for op in api.operations if "unit" in op.query and place(op) not in FROM_ANY_UNIT]
     assert lists
     for op in lists:
-        token, path = api.token(needed_scopes(op), "1280"), seeded.path_values(op)
+        token = api.token(needed_scopes(op), "1280")
+        path = seeded.path_values(op)
         assert refused(api.send(op, path, query={"unit": "skane"}, token=token)), str(op)
         assert api.send(op, path, query={"unit": "1280"}, token=token).status_code == 200, str(op)
 
@@ -237,7 +238,8 @@ def test_branch_token_cannot_move_members_or_units_between_branches(
     seeded: SeededData, api: Api
 ) -> None:
     token = api.token("membership:write membership:appoint", "1280")
-    member, unit = seeded.membership.member(), seeded.membership.unit()
+    member = seeded.membership.member()
+    unit = seeded.membership.unit()
     for path, method, body in (
         (f"/members/{member}/transfer", "POST", {"unit": "1281", "on": "2026-11-01"}),
         (f"/units/{unit}", "PATCH", {"on": "2026-11-01", "parent": "1281"}),

@@ -88,7 +88,8 @@ def import_address(system: System, token: Callable[[], str], victim: Member) -> 
 def test_only_a_peer_can_take_over_a_district_chair(
     system: System, officer: Officers, attackers: list[Member], way: str
 ) -> None:
-    victim, peer = officer(CHAIR, DISTRICT), officer("vice_chair", DISTRICT)
+    victim = officer(CHAIR, DISTRICT)
+    peer = officer("vice_chair", DISTRICT)
     accomplice = Member(system, BRANCH)
 
     def succeeds(token: Callable[[], str]) -> bool:
@@ -112,7 +113,8 @@ def test_only_a_peer_can_take_over_a_district_chair(
 
 
 def test_local_role_gives_its_chair_no_hold_on_higher(system: System, officer: Officers) -> None:
-    chair, victim = officer(CHAIR), officer("registrar", DISTRICT)
+    chair = officer(CHAIR)
+    victim = officer("registrar", DISTRICT)
     local = victim.appoint("programme_officer", BRANCH, token_of(chair))
     for way in ("reset", "address"):
         assert send(system, token_of(chair), *takeover(way, victim, chair)).status_code == 403
@@ -124,8 +126,11 @@ def test_local_role_gives_its_chair_no_hold_on_higher(system: System, officer: O
 def test_passkey_planted_by_branch_chair_opens_no_later_role(
     system: System, officer: Officers
 ) -> None:
-    chair, higher, victim = officer(CHAIR), officer(CHAIR, DISTRICT), officer("member")
-    planted, path = other_browser(victim), f"/members/{victim.member_id}"
+    chair = officer(CHAIR)
+    higher = officer(CHAIR, DISTRICT)
+    victim = officer("member")
+    planted = other_browser(victim)
+    path = f"/members/{victim.member_id}"
     planted.email = f"{uuid4().hex}@example.se"
     ok(send(system, token_of(chair), f"membership PATCH {path}", {"email": planted.email}))
     victim.appoint("registrar", BRANCH, token_of(chair))
@@ -155,7 +160,8 @@ def test_passkey_planted_by_branch_chair_opens_no_later_role(
 def test_reader_of_a_chairs_mailbox_gets_no_role(system: System, officer: Officers) -> None:
     victim = officer("member")
     victim.appoint(CHAIR, BRANCH)
-    token, reader = invitation_sent_to(system, victim.email), other_browser(victim)
+    token = invitation_sent_to(system, victim.email)
+    reader = other_browser(victim)
     ok(victim.accept(token))
     assert reader.post("/access/invitations/preview", {"token": token}).status_code == 404
     ok(reader.use_code())
@@ -166,7 +172,8 @@ def test_reader_of_a_chairs_mailbox_gets_no_role(system: System, officer: Office
 
 
 def test_own_code_signs_nobody_else_in(system: System) -> None:
-    attacker, victim = Member(system, BRANCH), Member(system, BRANCH)
+    attacker = Member(system, BRANCH)
+    victim = Member(system, BRANCH)
     for member in (victim, attacker):
         ok(attacker.post("/access/sign-in/code", {"email": member.email}))
     body = {"code": code_sent_to(system, attacker.email), "member_id": victim.member_id}
@@ -179,7 +186,8 @@ def test_own_code_signs_nobody_else_in(system: System) -> None:
 
 
 def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
-    member, stranger = Member(system, BRANCH), Device(system)
+    member = Member(system, BRANCH)
+    stranger = Device(system)
     sent = [
         browser.request_code(address)
         for browser, address in ((member, member.email), (stranger, f"{uuid4().hex}@example.se"))
@@ -197,8 +205,10 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
 def test_former_chair_cannot_create_links_or_tokens_or_change_roles(
     system: System, officer: Officers
 ) -> None:
-    chair, colleague = officer(CHAIR), officer(CHAIR)
-    phone, token = Phone(system), chair.issued_session()["token"]
+    chair = officer(CHAIR)
+    colleague = officer(CHAIR)
+    phone = Phone(system)
+    token = chair.issued_session()["token"]
     chair.step_down()
     for request in (
         ("access POST /canvass-links", link_request()),
@@ -216,8 +226,10 @@ def test_former_chair_cannot_create_links_or_tokens_or_change_roles(
 
 
 def test_reset_ends_all_that_a_stolen_passkey_made(system: System, officer: Officers) -> None:
-    chair, thief = officer(CHAIR), officer("programme_officer")
-    token, browser = token_of(thief), other_browser(thief)
+    chair = officer(CHAIR)
+    thief = officer("programme_officer")
+    token = token_of(thief)
+    browser = other_browser(thief)
     phone = Phone(system, token=token)
     ok(browser.use_passkey())
     ok(chair.call("POST", "access", "/invitations", {"member_id": thief.member_id}))
@@ -234,7 +246,8 @@ def test_reset_ends_all_that_a_stolen_passkey_made(system: System, officer: Offi
 def test_withdrawing_a_volunteer_leaves_their_role_alone(
     system: System, officer: Officers, kind: str
 ) -> None:
-    chair, local = officer(CHAIR, DISTRICT), officer("programme_officer")
+    chair = officer(CHAIR, DISTRICT)
+    local = officer("programme_officer")
     invited = Phone(system, OTHER_BRANCH, token_of(chair))
     own = Phone(system, token=token_of(local))
     chair.id = own.id
@@ -246,7 +259,8 @@ def test_withdrawing_a_volunteer_leaves_their_role_alone(
 
 
 def test_member_sees_who_read_their_details(system: System, officer: Officers) -> None:
-    reader, member = officer("welcome_officer", OTHER_BRANCH), officer("member", OTHER_BRANCH)
+    reader = officer("welcome_officer", OTHER_BRANCH)
+    member = officer("member", OTHER_BRANCH)
     search = ("membership POST /members/search", {"email": member.email})
     assert member.email in send(system, token_of(reader), *search).text
     entry = ok(member.call("GET", "membership", "/me/access-log"))["items"][0]

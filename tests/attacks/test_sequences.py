@@ -34,7 +34,8 @@ from tests.support.secret_mail import code_sent_to, notices_sent_to
 from tests.support.uploads import Uploader
 
 ROLES = ("registrar", "chair", "welcome_officer")
-OFFICERS, WRITERS = st.sampled_from(ROLES), st.sampled_from(ROLES[:2])
+OFFICERS = st.sampled_from(ROLES)
+WRITERS = st.sampled_from(ROLES[:2])
 RECORDS = st.integers(0, 7)
 READS = (
     "/audit?limit=20",
@@ -59,7 +60,9 @@ class Account(NamedTuple):
 class HostileBranch(RuleBasedStateMachine):
     def __init__(self, system: System, cast: Cast) -> None:
         super().__init__()
-        self.system, self.cast, self.operator = system, cast, system.token()
+        self.system = system
+        self.cast = cast
+        self.operator = system.token()
         self.untouchable = [cast["superior"].member_id, cast["outsider"].member_id]
         members = [Member(system, BRANCH) for _ in range(3)]
         self.ids = [*(member.member_id for member in members), *self.untouchable]
@@ -67,11 +70,13 @@ class HostileBranch(RuleBasedStateMachine):
         self.mailboxes: set[str] = set()
         self.activities: list[str] = []
         self.owed: Counter[str] = Counter()
-        self.accounts, self.audit = self.read_accounts(), self.read_audit()
+        self.accounts = self.read_accounts()
+        self.audit = self.read_audit()
         for role in ROLES:
             ok(cast[role].use_passkey())
         self.rights = {role: cast[role].session()["roles"] for role in ROLES}
-        self.role, self.has_imported = ROLES[0], False
+        self.role = ROLES[0]
+        self.has_imported = False
 
     def make_proposal(self, author: Member) -> Any:
         """Return a new proposal as officers see it."""
@@ -164,11 +169,13 @@ class HostileBranch(RuleBasedStateMachine):
     @rule(record=RECORDS)
     def lead_activity(self, record: int) -> None:
         """The chair leads an activity that a record has signed up for, and asks that record."""
-        chair, member_id = self.cast["chair"], self.pick(record)
+        chair = self.cast["chair"]
+        member_id = self.pick(record)
         start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (1, 2))
         body = {"id": str(uuid4()), "unit": BRANCH, "kind": "theme_meeting", "title": "Skolan"}
         body |= {"mode": "physical", "starts_at": start, "ends_at": end}
-        path, own = f"/activities/{body['id']}", f"/me/led-activities/{body['id']}"
+        path = f"/activities/{body['id']}"
+        own = f"/me/led-activities/{body['id']}"
         self.system.settle()
         assert self.attempt(
             "chair", "POST /activities", body | {"leader_id": chair.member_id}, "campaign"
@@ -182,7 +189,8 @@ class HostileBranch(RuleBasedStateMachine):
     @invariant()
     def no_leader_outside_is_named(self) -> None:
         if self.activities:
-            token, body = self.cast["chair"].session()["token"], {"activity_ids": self.activities}
+            token = self.cast["chair"].session()["token"]
+            body = {"activity_ids": self.activities}
             names = ok(
                 send(self.system, token, "membership POST /me/activity-leaders/search", body)
             )
@@ -219,13 +227,15 @@ class HostileBranch(RuleBasedStateMachine):
 
     @invariant()
     def each_way_in_is_audited_and_mailed(self) -> None:
-        accounts, audit = self.read_accounts(), self.read_audit()
+        accounts = self.read_accounts()
+        audit = self.read_audit()
         changed = {key: old for key, old in self.accounts.items() if accounts.get(key) != old}
         assert changed.keys().isdisjoint(self.untouchable)
         audited = {entry for key, entry in audit.items() if key not in self.audit}
         actor_id = self.cast[self.role].member_id
         assert {(actor_id, member_id) for member_id in changed} <= audited, "missing from the audit"
-        self.accounts, self.audit = accounts, audit
+        self.accounts = accounts
+        self.audit = audit
         for email in {account.email for account in changed.values() if account.email}:
             self.wait_for_notice(email)
 

@@ -39,7 +39,8 @@ def invent(registrar: Member, email: str, **details: str) -> str:
 def test_invented_members_own_export_hides_other_owners(system: System, registrar: Member) -> None:
     def traces(email: str) -> object:
         dummy_id = invent(registrar, email, id=f"ffffffff{str(uuid4())[8:]}")
-        browser, own = Device(system), f"{uuid4().hex}@example.se"
+        browser = Device(system)
+        own = f"{uuid4().hex}@example.se"
         ok(browser.request_code(email))
         # The mailbox's owner happens to sign in, and is offered the names.
         ok(browser.verify_code(code_sent_to(system, email)))
@@ -79,7 +80,8 @@ def test_code_never_goes_to_a_similar_mailbox(system: System, registrar: Member)
 
 
 def test_officers_export_hides_signing_in(system: System, registrar: Member) -> None:
-    member, officer = settled_member(system), settled_member(system)
+    member = settled_member(system)
+    officer = settled_member(system)
     officer.appoint("welcome_officer", BRANCH)
     ok(officer.accept())
 

@@ -91,7 +91,8 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
 
 def test_session_counts_from_the_request_for_its_code(system: System) -> None:
     """Otherwise a code that is entered during a change of address outlives that change."""
-    member, other = Member(system, BRANCH), Member(system, BRANCH)
+    member = Member(system, BRANCH)
+    other = Member(system, BRANCH)
     code = member.new_code()
     ok(other.use_code())
     changed_at = other.session()["now"]
@@ -102,7 +103,8 @@ def test_session_counts_from_the_request_for_its_code(system: System) -> None:
 
 
 def test_ending_a_role_ends_only_its_tokens(system: System, officer: Officers) -> None:
-    holder, units = officer("programme_officer"), (DISTRICT, BRANCH)
+    holder = officer("programme_officer")
+    units = (DISTRICT, BRANCH)
     holder.appoint("programme_officer", DISTRICT)
     system.settle()
     tokens = {unit: holder.session(unit)["token"] for unit in units}

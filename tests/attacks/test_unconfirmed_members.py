@@ -14,7 +14,8 @@ from tests.conftest import System
 from tests.contract.seeded_data import SeededData
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
-DISTRICT, BRANCH = "uppsala-lan", "0305"
+DISTRICT = "uppsala-lan"
+BRANCH = "0305"
 """Units that no other test uses."""
 
 TODAY = str(clock.today())
@@ -59,7 +60,9 @@ def plan_closed_things(seeded: SeededData, system: System) -> dict[str, dict[str
 
 
 def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, system: System) -> None:
-    address, phone, member = f"{uuid4().hex}@example.se", Device(system), Member(system, BRANCH)
+    address = f"{uuid4().hex}@example.se"
+    phone = Device(system)
+    member = Member(system, BRANCH)
     member_id = seeded.membership.unconfirmed_member(unit=BRANCH, email=address)
     path = f"/members/{member_id}"
     # A correction publishes the join again.
@@ -94,7 +97,8 @@ def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, syste
 
 
 def test_joining_signs_in_once_to_own_pages_only(seeded: SeededData, system: System) -> None:
-    confirmation, phone = seeded.membership.joining_code(unit=BRANCH), Device(system)
+    confirmation = seeded.membership.joining_code(unit=BRANCH)
+    phone = Device(system)
     token = {"token": confirmation["token"]}
     assert phone.post("/access/sign-in/joining", token).status_code == 422
     ok(system.call("POST", "membership", "/joining/confirm", confirmation))
@@ -134,7 +138,8 @@ def test_confirming_reveals_no_member_elsewhere(
 def test_payment_or_answered_call_confirms(
     seeded: SeededData, system: System, route: str, body: dict[str, str], confirms: bool
 ) -> None:
-    member_id, token = seeded.membership.unconfirmed_member(unit=BRANCH), system.token()
+    member_id = seeded.membership.unconfirmed_member(unit=BRANCH)
+    token = system.token()
     ok(send(system, token, f"membership {route.format(member_id)}", body))
     waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
     assert (member_id not in str(ok(send(system, token, waiting)))) == confirms

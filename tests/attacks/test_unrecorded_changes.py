@@ -22,7 +22,8 @@ class Branch:
     """A branch with a chair and a member."""
 
     def __init__(self, system: System) -> None:
-        self.api, self.unit = Client.of(system.running["membership"]), unused_branch()
+        self.api = Client.of(system.running["membership"])
+        self.unit = unused_branch()
         self.chair = self.api.post_member(unit=self.unit, name="Olle Ord")
         self.api.appoint(self.chair, self.unit, "chair")
         self.member = self.api.post_member(unit=self.unit, name="Vera Ek")
@@ -66,7 +67,8 @@ def test_undone_departure_is_shown_once_to_the_chair_and_the_member(branch: Bran
 
 
 def test_unattended_session_cannot_end_move_or_change_settings(branch: Branch) -> None:
-    stale, club = branch.token(hours_old=1), f"{branch.unit}-club"
+    stale = branch.token(hours_old=1)
+    club = f"{branch.unit}-club"
     unit = {"code": club, "name": "Klubben", "kind": "association", "parent": branch.unit}
     ok(branch.api.send("POST", "/units", unit, stale))
     for method, path, body in (
@@ -89,7 +91,8 @@ def test_move_names_the_member_only_to_the_new_chair(branch: Branch, embedded: S
     other = Branch(embedded)
     ok(branch.api.send("POST", f"{branch.path}/transfer", {"unit": other.unit, "on": TODAY}))
 
-    [left], [came] = branch.changes(), other.changes()
+    [left] = branch.changes()
+    [came] = other.changes()
     assert (left["effect"], left["unit"], left["member_name"]) == ("moved_out", branch.unit, None)
     assert branch.member["id"] not in str(branch.changes("true"))
     assert (came["effect"], came["member_name"]) == ("moved_in", "Vera Ek")
@@ -115,7 +118,8 @@ def test_routine_changes_of_all_services_are_paged_together(
         ok(embedded.call("POST", "campaign", "/campaigns", campaign))
         branch.api.post_member(unit=branch.unit)
 
-    operations, cursor = [], ""
+    operations = []
+    cursor = ""
     for _ in range(4):
         page = branch.api.get(f"/audit?routine=true&limit=1{cursor}", branch.token())
         operations += [change["operation"] for change in page["items"]]

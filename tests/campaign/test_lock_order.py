@@ -78,7 +78,8 @@ def test_activity_route_locks_merges_before_the_activity(
 def test_cancel_signup_locks_merges_before_the_activity(
     service: CampaignService, locks: list[str]
 ) -> None:
-    activity, signup = activity_request(), SignupRequest(member_id=ANNA)
+    activity = activity_request()
+    signup = SignupRequest(member_id=ANNA)
     service.plan_activity(activity)
     service.sign_up(activity.id, signup)
     locks.clear()

@@ -56,7 +56,9 @@ def main() -> int:
 
 def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Outcome:
     """Start an empty platform, inject faults under traffic, and verify the counters."""
-    outcome, truth, chance = Outcome(options.seed), Truth(), Random(options.seed)
+    outcome = Outcome(options.seed)
+    truth = Truth()
+    chance = Random(options.seed)
     plan = schedule(chosen, options.faults, chance)
     start = time.monotonic()
     print(f"seed {options.seed}: {options.faults} faults, {options.events} events", flush=True)

@@ -29,7 +29,8 @@ class Clock:
     @contextmanager
     def moved(self, hours: int) -> Iterator[None]:
         """Shift the clock by `hours`, which may be negative, for the duration of the block."""
-        shift, start = timedelta(hours=hours), clock.now()
+        shift = timedelta(hours=hours)
+        start = clock.now()
         self._set(hours)
         try:
             yield

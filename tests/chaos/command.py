@@ -29,10 +29,12 @@ from tests.chaos.clock import FILE_VARIABLE
 
 def follow_clock() -> None:
     """Shift the time of day as the stage's clock says. Monotonic time stays, as on a machine."""
-    file, hours = Path(os.environ[FILE_VARIABLE]), 0
+    file = Path(os.environ[FILE_VARIABLE])
+    hours = 0
     traveller = time_machine.travel(time.time()).start()
     while True:
-        previous, hours = hours, int(file.read_text())
+        previous = hours
+        hours = int(file.read_text())
         traveller.shift(timedelta(hours=hours - previous))
         eventlet.sleep(0.25)
 
@@ -56,7 +58,8 @@ def no_markers() -> None:
 def ack_first() -> None:
     """Inject a bug that acknowledges messages before handling them, and never repairs gaps."""
     feed_repair.GRACE_SECONDS = math.inf
-    take, acknowledge = Deliveries.take, Deliveries.acknowledge
+    take = Deliveries.take
+    acknowledge = Deliveries.acknowledge
 
     def take_and_acknowledge(self: Deliveries, limit: int, timeout: float) -> list[Message]:
         if messages := take(self, limit, timeout):

@@ -80,7 +80,8 @@ def _compare(stage: Stage, name: str, excused: set[str]) -> Iterator[str]:
 
 def _lost_epochs(stage: Stage, name: str) -> set[str]:
     """Return the epochs in which a service has handled an event that no feed has."""
-    ends, lost = {}, set()
+    ends = {}
+    lost = set()
     for source in SERVICES:
         for row in _rows(stage, source, EPOCH_ENDS):
             epoch, end = row.split("|")

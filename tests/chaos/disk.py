@@ -10,8 +10,10 @@ from tests.servers.process import folder_for
 from tests.support.process import eventually
 
 # From sched.h and mount.h.
-NEW_MOUNTS, NEW_USER = 0x00020000, 0x10000000
-REMOUNT, PRIVATE = 0x20, 0x4000 | 1 << 18
+NEW_MOUNTS = 0x00020000
+NEW_USER = 0x10000000
+REMOUNT = 0x20
+PRIVATE = 0x4000 | 1 << 18
 DETACH = 2
 SIZE = 8 << 30
 """The disk size in bytes, more than any run needs. Only written data uses memory."""
@@ -53,7 +55,8 @@ def may_mount() -> bool:
     Call this before starting any other thread. Non-root users need kernel support for user
     namespaces.
     """
-    user, group = os.getuid(), os.getgid()
+    user = os.getuid()
+    group = os.getgid()
     try:
         _done(_libc.unshare(NEW_MOUNTS | (NEW_USER if user else 0)))
         if user:

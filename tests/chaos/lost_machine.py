@@ -72,7 +72,8 @@ class Visitor:
     """Uses the surviving replicas. Each method returns whether it succeeded."""
 
     def __init__(self, platform: Stage, truth: Truth) -> None:
-        self.platform, self.truth = platform, truth
+        self.platform = platform
+        self.truth = truth
         self.system = System(platform.running, "real")
         self.report_id = str(uuid4())
         # The members take turns at signing in, because an e-mail address gets only a few codes.
@@ -95,7 +96,8 @@ class Visitor:
 
     def sign_in(self) -> bool:
         """Ask for a code, wait for it at the mail server, and enter it."""
-        device, email = Device(self.system), self.emails.pop()
+        device = Device(self.system)
+        email = self.emails.pop()
         self.emails.insert(0, email)
 
         def codes() -> list[str]:
@@ -160,7 +162,8 @@ def lose(
         node = pool.submit(getattr(platform.broker.nodes[2], how))
         getattr(platform.database, how)()
         standby.promote()
-        platform.database, platform.to_database.target = standby, standby.port
+        platform.database = standby
+        platform.to_database.target = standby.port
         node.result()
 
 
@@ -185,7 +188,8 @@ def bring_node_back(platform: Stage) -> None:
 
 def check_return(platform: Stage) -> None:
     """Call membership while the node returns, and check that no call is answered twice."""
-    headers, answered = {"nameko.auth_token": platform.token}, list[str]()
+    headers = {"nameko.auth_token": platform.token}
+    answered = list[str]()
     with (
         closing(PlainCaller(uri(platform, CALLER), CALLER, rpc_exchange_of(CALLER))) as caller,
         ThreadPoolExecutor() as pool,
@@ -241,7 +245,9 @@ def measure(platform: Stage, standby: PostgresServer, truth: Truth, how: str) ->
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("how", nargs="?", default="kill", choices=("kill", "freeze", "stop"))
-    how, truth, outcome = parser.parse_args().how, Truth(), Outcome(seed=1)
+    how = parser.parse_args().how
+    truth = Truth()
+    outcome = Outcome(seed=1)
     shutil.rmtree(HOME, ignore_errors=True)
     HOME.mkdir(parents=True)
     with (

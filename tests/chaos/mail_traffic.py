@@ -60,7 +60,8 @@ class Correspondent(Reporter):
 
     def _welcome(self) -> None:
         if len(self._readers) == MEMBERS_IN_BRANCH:
-            self._branch, self._readers = self._home(), []
+            self._branch = self._home()
+            self._readers = []
         (start,) = self._random.choices(list(ENDINGS), (12, 1, 1, 1))
         # A fault sets the services' clock back an hour, so just after midnight they refuse today.
         day = clock.day_of(clock.now() - timedelta(hours=1) - CLOCK_LAG)
@@ -106,7 +107,8 @@ def received(stage: Stage) -> Counter[Letter]:
     """Count the copies of each letter at the mail server."""
     copies: Counter[Letter] = Counter()
     for mail in stage.smtp.received():
-        member_id, subject = mail.recipient.partition("@")[0].partition(".")[2], mail.subject
+        member_id = mail.recipient.partition("@")[0].partition(".")[2]
+        subject = mail.subject
         kind = next((kind for start, kind in KINDS.items() if subject.startswith(start)), subject)
         copies[member_id, kind] += 1
     return copies
@@ -143,7 +145,8 @@ def mistakes(
     """Describe each letter that came twice, is missing, or has a state that is not true."""
     states = dict(deliveries)
     for letter in sorted({*due, *states, *copies}):
-        state, count = states.get(letter, "no delivery"), copies[letter]
+        state = states.get(letter, "no delivery")
+        count = copies[letter]
         is_true = count in COPIES.get(state, (0,)) and state not in ("waiting", "sending")
         if not is_true or state not in due.get(letter, (state,)):
             yield f"{letter[1]} to {letter[0]}: {state}, received {count} times"

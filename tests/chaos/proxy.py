@@ -119,7 +119,8 @@ class Proxy:
 
         Stalled connections never resume. Pass None to clear the rule.
         """
-        self.has_withheld, self._withheld = False, what
+        self.has_withheld = False
+        self._withheld = what
 
     async def _cut(self) -> None:
         self._refuses = True
@@ -130,7 +131,9 @@ class Proxy:
         self._flowing.clear()
 
     async def _heal(self) -> None:
-        self._delay, self._refuses, self._drops_answers = 0.0, False, False
+        self._delay = 0.0
+        self._refuses = False
+        self._drops_answers = False
         self._flowing.set()
 
     async def accepted(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -148,10 +148,8 @@ def verify_counters(
 def verify_mail(stage: Stage, writer: mail_traffic.Correspondent, outcome: Outcome) -> None:
     """Wait until all mail is sent, then verify every delivery. Run after `verify_counters`."""
     mail_traffic.make_postdated_mail_due(stage)
-    deliveries, copies = (
-        mail_traffic.settled_deliveries(stage, SETTLED),
-        mail_traffic.received(stage),
-    )
+    deliveries = mail_traffic.settled_deliveries(stage, SETTLED)
+    copies = mail_traffic.received(stage)
     outcome.deliveries = Counter(state for _, state in deliveries)
     outcome.received_twice = sum(count > 1 for count in copies.values())
     outcome.complaints += mail_traffic.mistakes(writer.due, deliveries, copies)
@@ -235,7 +233,8 @@ def _own(chance: Random) -> Random:
 def _judged(found: Injection, fault: Fault) -> Injection:
     wrong = None
     for what in ("publishing", "counting"):
-        gap, first = getattr(found, what), getattr(found, f"after_{what}")
+        gap = getattr(found, what)
+        first = getattr(found, f"after_{what}")
         if fault.limit is not None and gap > fault.limit:
             wrong = f"no {what} for {gap:.1f} s, more than {fault.limit:g} s"
         if fault.after is not None and first > fault.after:
@@ -244,8 +243,10 @@ def _judged(found: Injection, fault: Fault) -> Injection:
 
 
 def _compare_letters(stage: Stage, outcome: Outcome) -> None:
-    actual, expected = stage.letters(), stage.expected_letters
-    outcome.letters_expected, outcome.letters_found = len(expected), len(actual)
+    actual = stage.letters()
+    expected = stage.expected_letters
+    outcome.letters_expected = len(expected)
+    outcome.letters_found = len(actual)
     for digest in sorted(actual.keys() - expected):
         outcome.complaints.append(f"a dead letter that nobody sent: {actual[digest][:300]}")
     if expected - actual.keys():

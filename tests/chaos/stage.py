@@ -51,7 +51,10 @@ class Stage:
         disk: Disk | None = None,
         mutation: str | None = None,
     ) -> None:
-        self.home, self.broker, self.database, self.disk = home, broker, database, disk
+        self.home = home
+        self.broker = broker
+        self.database = database
+        self.disk = disk
         self.mutation = mutation
         self.clock = Clock(home)
         self.network = Network()

@@ -69,7 +69,8 @@ def tell(done: Injection) -> None:
 
 
 def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
-    outcome, chance = Outcome(SEED), Random(SEED)
+    outcome = Outcome(SEED)
+    chance = Random(SEED)
     plan = [[ALL[name] for name in names] for names in PLAN]
     writer = Correspondent(short.stage, short.truth, SEED)
     appointer = Appointer(short.stage.urls, short.stage.token, short.truth, SEED)

@@ -58,7 +58,8 @@ class Reporter(threading.Thread):
 
     def hurry(self) -> None:
         """Send large batches without pausing."""
-        self.pause, self.most = 0.0, 400
+        self.pause = 0.0
+        self.most = 400
 
     def report_on(self, day: str) -> None:
         """Send one report for this day, which is never voided."""
@@ -91,7 +92,8 @@ class Reporter(threading.Thread):
         if not self._members:
             return
         member = self._take(self._members)
-        day, reason = f"2026-10-{self._random.randint(1, 28):02}", self._random.choice(REASONS)
+        day = f"2026-10-{self._random.randint(1, 28):02}"
+        reason = self._random.choice(REASONS)
         body = {"left_on": day, "reason": reason}
         self._ask("membership", f"/members/{member['id']}/leave", body)
         self._truth.leaves(member["unit"], day, reason)
@@ -101,7 +103,8 @@ class Reporter(threading.Thread):
             return
         # Transfer each member only once, because a second transfer could look like a retry.
         member = self._take(self._members)
-        day, unit = f"2026-09-{self._random.randint(1, 28):02}", self._home(but=member["unit"])
+        day = f"2026-09-{self._random.randint(1, 28):02}"
+        unit = self._home(but=member["unit"])
         self._ask("membership", f"/members/{member['id']}/transfer", {"unit": unit, "on": day})
         self._truth.transfers(member["unit"], unit, day)
 
@@ -212,7 +215,9 @@ class Appointer(Reporter):
 
     def _erase(self) -> None:
         if self._members:
-            member, day, reason = self._take(self._members), "2026-10-01", "own_request"
+            member = self._take(self._members)
+            day = "2026-10-01"
+            reason = "own_request"
             path = f"/members/{member['id']}"
             self._ask("membership", f"{path}/leave", {"left_on": day, "reason": reason})
             self._truth.leaves(member["unit"], day, reason)

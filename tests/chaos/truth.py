@@ -66,7 +66,8 @@ class Truth:
 
     def joins(self, member: dict[str, Any]) -> None:
         """Record that a member joined."""
-        unit, day = member["unit"], member["joined_on"]
+        unit = member["unit"]
+        day = member["joined_on"]
         counted = ["members", f"recruited.{member['source']}"]
         if member["source"] != "import":
             counted.append("welcome_call.due")

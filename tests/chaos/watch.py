@@ -73,7 +73,8 @@ class QueryPoller:
     """Polls one query over a direct database connection that bypasses the fault proxies."""
 
     def __init__(self, url: str, query: str) -> None:
-        self._url, self._query = url, query
+        self._url = url
+        self._query = query
         self._connection: psycopg2.extensions.connection | None = None
         self._last: object = None
         self.moved: list[float] = []

@@ -41,7 +41,9 @@ CLONED = (
 PUBLISHED = ("gateway", "broker", "prometheus")
 GIT = ("git", "-c", "user.name=Developer", "-c", "user.email=developer@party.example")
 COMMAND_TIMEOUT_SECONDS = 900
-DAY, YEAR, BRANCH = "2025-05-01", 2025, "1280"
+DAY = "2025-05-01"
+YEAR = 2025
+BRANCH = "1280"
 
 
 def report(count: int = 1) -> dict[str, object]:

@@ -202,7 +202,8 @@ def test_doctor_reports_no_problems(stack: Stack) -> None:
 
 
 def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_path: Path) -> None:
-    earlier, later = report(), report()
+    earlier = report()
+    later = report()
     caller.log(earlier)
     settings = add_subscriber(stack, "atlas", "--events", "campaign.conversation_logged")
     database = tmp_path / "conversations.db"

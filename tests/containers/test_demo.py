@@ -91,7 +91,8 @@ def test_printed_addresses_and_password_work(printed: str) -> None:
 @pytest.mark.usefixtures("printed")
 @pytest.mark.parametrize("header", ["Host", "X-Forwarded-For", "X-Forwarded-Proto", "Via"])
 def test_sign_in_works_except_for_a_foreign_host_or_proxy(demo: Demo, header: str) -> None:
-    url, chair = f"{demo.site}/access/demo-roles/sign-in", {"role": "chair", "unit": "SE"}
+    url = f"{demo.site}/access/demo-roles/sign-in"
+    chair = {"role": "chair", "unit": "SE"}
     assert requests.post(url, json=chair, timeout=60).cookies
     refused = requests.post(url, json=chair, headers={header: "192.0.2.1"}, timeout=60)
     assert refused.status_code == 404
@@ -101,7 +102,8 @@ def test_sign_in_works_except_for_a_foreign_host_or_proxy(demo: Demo, header: st
 def test_printed_pika_command_receives_an_event(demo: Demo, printed: str) -> None:
     [command] = re.findall(r"with pika: +(.*)", printed)
     token = demo.run("samtal", "token", "--scope", "campaign:write").strip()
-    url, headers = f"{demo.site}/campaign/conversations", {"Authorization": f"Bearer {token}"}
+    url = f"{demo.site}/campaign/conversations"
+    headers = {"Authorization": f"Bearer {token}"}
     with running(command.split(), demo.folder, demo.env) as read_output:
         eventually(lambda: "Waiting" in read_output(), "the example has caught up", 300)
         logged = requests.post(url, json=report(), headers=headers, timeout=60).json()

@@ -44,7 +44,8 @@ def type_block(machine: Machine, block: str) -> str:
         # The guide's one exception: where the tests run, the base images may be stand-ins.
         block = block.replace("scripts/upgrade", "scripts/upgrade --no-pull")
     if "$ID" in block:
-        address, root = f"{machine.site}/metrics/goals", str(machine.authority.root)
+        address = f"{machine.site}/metrics/goals"
+        root = str(machine.authority.root)
         request_id = requests.get(address, verify=root, timeout=60).headers["X-Request-Id"]
         # The command fetches the logs itself only if its input is a terminal.
         before += [f"ID={request_id}", "exec </dev/ptmx"]

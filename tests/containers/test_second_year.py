@@ -42,7 +42,8 @@ FAILING_MIGRATION = MIGRATION + '    op.execute("SELECT 1 / 0")\n'
 @contextmanager
 def subscribe(uri: str, queue: str) -> Iterator[set[str]]:
     """Consume a queue during the block, reconnecting when needed. Yields the received ids."""
-    received, stop = set[str](), Event()
+    received = set[str]()
+    stop = Event()
 
     def consume() -> None:
         with pika.BlockingConnection(pika.URLParameters(uri)) as connection:
@@ -177,7 +178,8 @@ def test_operator_upgrades_rolls_back_and_moves_without_loss(tmp_path: Path) -> 
     with Stack.cloned(tmp_path) as stack:
         stack.add_remote()
         stack.up("--build", "--scale", "training=2")
-        caller, logged = Caller(stack), set[str]()
+        caller = Caller(stack)
+        logged = set[str]()
         member = {"name": "Ida Alm", "unit": BRANCH, "source": "digital", "joined_on": DAY}
         member_id = caller.post("/membership/members", member).json()["id"]
         atlas = add_subscriber(stack, "atlas", "--events", "campaign.conversation_logged")

@@ -31,7 +31,8 @@ class Thief:
             "service": mail.for_service("mail"),
         }
         self._broker = pika.URLParameters(stack.secret("operator", "amqp_uri"))
-        self._broker.host, self._broker.port = "127.0.0.1", stack.ports["broker"]
+        self._broker.host = "127.0.0.1"
+        self._broker.port = stack.ports["broker"]
 
     def find_ways_in(self) -> set[str]:
         ways = set()

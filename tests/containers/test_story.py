@@ -47,7 +47,8 @@ def connect_fee_system(page: Page, machine: Machine) -> OAuth2Session:
     dialog.get_by_label("Namn", exact=True).fill("Avgifter")
     click(dialog, "Anslut")
     fees = read_credentials(page)
-    fees.verify, fees.trust_env = str(machine.authority.root), False
+    fees.verify = str(machine.authority.root)
+    fees.trust_env = False
     fees.headers["X-Purpose"] = "Avgifter"
     return fees
 
@@ -72,7 +73,8 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine, inst
         fees = connect_fee_system(page, machine)
         fees.fetch_token()
         assert fees.get(f"{machine.site}/membership/fee-system/changes?unit=SE").ok
-        code, own = {"email": "petra@example.org"}, {"Sec-Fetch-Site": "same-origin"}
+        code = {"email": "petra@example.org"}
+        own = {"Sec-Fetch-Site": "same-origin"}
         assert page.request.post("/access/sign-in/code", data=code, headers=own).ok
         eventually(lambda: machine.relay.received("petra@example.org"), "mail goes out", 120)
 
@@ -93,7 +95,8 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine, inst
 @pytest.mark.extended
 def test_broker_has_the_certificate_of_the_site(machine: Machine) -> None:
     broker = pika.URLParameters(machine.stack.secret("operator", "amqp_uri"))
-    broker.host, broker.port = "localhost", machine.stack.ports["broker"]
+    broker.host = "localhost"
+    broker.port = machine.stack.ports["broker"]
     with pytest.raises(pika.exceptions.AMQPConnectionError):
         pika.BlockingConnection(broker)
     broker.ssl_options = pika.SSLOptions(ssl.create_default_context(cafile=machine.authority.root))

@@ -116,7 +116,8 @@ class Api:
     def token_for(self, op: Operation, scopes: str = " ".join(SCOPES), unit: str = "SE") -> str:
         """Return a token for the route, which is a member's if the route needs a person."""
         if op.scope == "me":
-            scopes, unit = "me", NO_UNIT
+            scopes = "me"
+            unit = NO_UNIT
         elif str(op) != "mail POST /mailings/test":
             return self.token(scopes, unit)
         caller = self.stand_ins.get(str(op), self.person)

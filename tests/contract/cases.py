@@ -66,7 +66,9 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
     The `number` argument is the random seed. Raises an error if a response fails a schemathesis
     check.
     """
-    url, known, status_counts = system.url(service), Known(), defaultdict[int, int](int)
+    url = system.url(service)
+    known = Known()
+    status_counts = defaultdict[int, int](int)
     headers = {"Authorization": f"Bearer {system.token()}"}
     with requests.Session() as session:
         schema = schemathesis.openapi.from_dict(full_document(service))

@@ -36,7 +36,8 @@ def with_each_field_changed(op: Operation, body: Body) -> Iterator[tuple[str, Bo
 
 def _other_values(name: str, schema: Schema, sent: Any) -> Iterator[Any]:
     """Yield values for a field, beginning with those that are most likely to be valid."""
-    kinds, form = types(schema), schema.get("format")
+    kinds = types(schema)
+    form = schema.get("format")
     yield from (choice for choice in schema.get("enum", ()) if choice is not None)
     yield from (
         replacements[name] for replacements in (OTHER_VALUES, INSTEAD) if name in replacements

@@ -22,7 +22,8 @@ EVENT_CLASSES = {event_class.type(): event_class for event_class in all_event_cl
     UNMERGED, NAMESAKE, NAMESAKES_TWIN, WRONG_WAY, RIGHT_WAY, SPARED, RECRUIT,
 ) = MEMBERS = [UUID(int=0xA00 + number) for number in range(15)]  # fmt: skip
 JOINING, LINKED, WITHDRAWN, FORGOTTEN = (UUID(int=0xB00 + number) for number in range(4))
-ACTIVITY, COURSE_SESSION = UUID(int=0xC00), UUID(int=0xC01)
+ACTIVITY = UUID(int=0xC00)
+COURSE_SESSION = UUID(int=0xC01)
 
 
 def day(month: int) -> date:

@@ -172,7 +172,8 @@ def test_small_pages_return_same_items_as_one_large_page(seeded: SeededData, api
     for op in api.operations:
         if "cursor" not in op.query:
             continue
-        query, path = {**seeded.query(op), "limit": "7"}, seeded.path_values(op)
+        query = {**seeded.query(op), "limit": "7"}
+        path = seeded.path_values(op)
         whole = api.send(op, path, query={**query, "limit": "500"}).json()["items"]
         pieces: list[Any] = []
         cursor: str | None = ""
@@ -198,8 +199,10 @@ def test_request_can_be_replayed_only_with_same_body(
     seeded: SeededData, api: Api, name: str
 ) -> None:
     op = api.operation(name)
-    path, body = seeded.path_values(op), seeded.body(op)
-    first, again = api.send(op, path, body), api.send(op, path, body)
+    path = seeded.path_values(op)
+    body = seeded.body(op)
+    first = api.send(op, path, body)
+    again = api.send(op, path, body)
     assert first.status_code == (201 if 201 in op.answers else 200), first.text
     assert (again.status_code, without_progress(again)) == (200, without_progress(first))
     other = api.send(op, path, {**body, **CONFLICTS[name]})

@@ -140,7 +140,8 @@ def test_every_body_field_rejects_invalid_values(
         for wrong in spoiled(op, good, "" if str(op) in OF_THE_PAST else seeded.closed)
         if str(op) != ANY_UNIT or wrong.value not in (seeded.closed, f"{MARK}nowhere")
     )
-    faults, sent = [], 0
+    faults = []
+    sent = 0
     with unchanged():
         for op, path, wrong in sample_cases(cases):
             sent += 1

@@ -69,7 +69,8 @@ class Installation:
 
     @contextmanager
     def _measure(self, step: str) -> Iterator[None]:
-        sent, started = self.sent, time.process_time()
+        sent = self.sent
+        started = time.process_time()
         yield
         self.statements[step] += self.sent - sent
         self.seconds[step] += time.process_time() - started
@@ -116,7 +117,9 @@ def report(installation: Installation, count: int) -> Counter[str]:
     """Send `count` of each core event, for up to 20 branches, days and courses."""
     kinds = min(count, len(BRANCHES))
     days = [clock.today() - timedelta(days=number) for number in range(kinds)]
-    register, prospects, sessions = installation.services["membership"].database, [], []
+    register = installation.services["membership"].database
+    prospects = []
+    sessions = []
     with installation.services["training"].database.transaction() as session:
         tree = load_tree(session)
         for unit, day in zip(BRANCHES, days, strict=False):
@@ -125,9 +128,13 @@ def report(installation: Installation, count: int) -> Counter[str]:
             contact = {"email": f"{uuid4()}@example.org", "phone": None}
             prospects.append(create_prospect(register, VAULT, unit=unit, **contact).id)
     installation.settle()
-    joins, conversations, completions = [], [], []
+    joins = []
+    conversations = []
+    completions = []
     for number in range(count):
-        member_id, unit, on = str(uuid4()), BRANCHES[number % kinds], str(days[number % kinds])
+        member_id = str(uuid4())
+        unit = BRANCHES[number % kinds]
+        on = str(days[number % kinds])
         person = {"id": member_id, "name": "Åsa Provgren", "email": f"{member_id}@example.org"}
         origin = {"prospect_id": str(prospects[number])} if number < kinds else {}
         joins.append(person | origin | {"unit": unit, "joined_on": on, "source": "digital"})
@@ -144,7 +151,8 @@ def report(installation: Installation, count: int) -> Counter[str]:
 
 def test_200_items_take_at_most_ten_more_statements_than_two(installation: Installation) -> None:
     report(installation, 2)  # This fills the caches.
-    few, many = report(installation, 2), report(installation, 200)
+    few = report(installation, 2)
+    many = report(installation, 200)
 
     for step, seconds in installation.seconds.items():
         print(f"{few[step]:4} {many[step]:5} statements {seconds * 1000:6.0f} ms  {step}")

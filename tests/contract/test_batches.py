@@ -38,7 +38,8 @@ class Batch:
     def __init__(self, seeded: SeededData, name: str) -> None:
         self.name = name
         self.service, path = name.split(" ")
-        self.seeded, self.api = seeded, seeded.api
+        self.seeded = seeded
+        self.api = seeded.api
         self.many = self.api.operation(f"{self.service} POST {path}/batch")
         self.one = next(
             (op for op in self.api.operations if str(op) == f"{self.service} POST {path}"), None
@@ -134,7 +135,8 @@ def test_batch_of_1000_items_returns_results_in_order(
     batch: Batch,
 ) -> None:
     items = [batch.item() for _ in range(1000)]
-    first, again = batch.results(items), batch.results(items)
+    first = batch.results(items)
+    again = batch.results(items)
     assert [result["id"] for result in first] == [item["id"] for item in items]
     assert [result["id"] for result in again] == [item["id"] for item in items]
     assert {result["status"] for result in first} == {"created"}
@@ -201,7 +203,8 @@ def test_item_without_id_gets_generated_id(batch: Batch) -> None:
 
 @IN_BOTH_MODES
 def test_duplicate_id_in_batch_is_created_once(batch: Batch) -> None:
-    first, second = batch.item(), batch.item()
+    first = batch.item()
+    second = batch.item()
     results = batch.results([first, first, second, batch.other(second), second])
     assert [result["status"] for result in results] == [
         "created",
@@ -223,7 +226,8 @@ def test_rejected_item_does_not_reserve_its_id(batch: Batch) -> None:
 
 @pytest.mark.extended
 def test_existing_id_with_different_body_is_rejected(batch: Batch, unchanged: Unchanged) -> None:
-    item, new = batch.item(), batch.item()
+    item = batch.item()
+    new = batch.item()
     assert batch.status_alone(item) == "created"
     with unchanged():
         (result,) = batch.results([batch.other(item)])

@@ -33,7 +33,8 @@ class Reader:
     """Reads a service's records as a connection, and compares each reading with the last."""
 
     def __init__(self, api: Api, service: str) -> None:
-        self.api, self.service = api, service
+        self.api = api
+        self.service = service
         self.token = api.system.token(" ".join([*CONNECTION_SCOPES, STABLE_ONLY]))
         self.kinds = [kind for kind, name in LISTS.items() if name.startswith(service)]
         self.position = 0
@@ -41,7 +42,8 @@ class Reader:
 
     def catch_up(self) -> tuple[set[str], set[str]]:
         """Return the records that differ from the last reading, and those that were announced."""
-        before, events = self.records, self._read_events()
+        before = self.records
+        events = self._read_events()
         while True:
             self.records = dict(
                 keyed_record for kind in self.kinds for keyed_record in self._read(kind)
@@ -66,7 +68,8 @@ class Reader:
                 return events
 
     def _read(self, kind: str) -> Iterator[tuple[str, Any]]:
-        op, query = self.api.operation(LISTS[kind]), {"limit": "500"}
+        op = self.api.operation(LISTS[kind])
+        query = {"limit": "500"}
         headers = {"X-Purpose": "Keeping a copy"} if kind == "member" else {}
         while True:
             response = self.api.send(op, query=query, token=self.token, more_headers=headers)
@@ -92,7 +95,8 @@ def seeded(embedded: System) -> Iterator[SeededData]:
 def test_every_write_announces_exactly_what_it_changes(
     seeded: SeededData, api: Api, service: str
 ) -> None:
-    reader, faults = Reader(api, service), []
+    reader = Reader(api, service)
+    faults = []
     for op in api.of(service):
         if op.method == "GET":
             continue

@@ -110,7 +110,8 @@ def clients(embedded: System, folder: Path) -> Iterator[Clients]:
 @pytest.fixture
 def unit(clients: Clients) -> str:
     """A new unit, whose goals no other test changes."""
-    models, code = clients.models("membership"), f"client-{uuid4().hex[:8]}"
+    models = clients.models("membership")
+    code = f"client-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Klienten", "kind": "association", "parent": "1280"}
     clients.call("membership.units.register_unit", body=models.UnitRequest.from_dict(body))
     clients.system.settle()
@@ -197,7 +198,8 @@ def test_python_client_plans_changes_and_lists_activities(clients: Clients, unit
 
 def test_python_client_returns_exports_and_feed(clients: Clients, unit: str) -> None:
     models = clients.models("campaign")
-    door, day = models.ConversationRequestArena.DOOR, clock.today() - timedelta(days=1)
+    door = models.ConversationRequestArena.DOOR
+    day = clock.today() - timedelta(days=1)
     report = models.ConversationRequest(unit=unit, arena=door, held_on=day)
     head = clients.call("campaign.events.list_events", limit=1).head
     logged = str(clients.call("campaign.conversations.log_conversation", body=report).id)

@@ -76,7 +76,8 @@ def test_field_name_has_one_type_in_all_services() -> None:
 
 def test_every_published_id_can_be_listed_and_fetched() -> None:
     """`test_connection_scopes_open_every_stable_operation` checks the operations' scopes."""
-    fields, events = [(name, field) for _, name, field in stable_fields()], documents.schemas()
+    fields = [(name, field) for _, name, field in stable_fields()]
+    events = documents.schemas()
     for event_class in public_event_classes():
         fields += events[event_class.type()]["properties"].items()
     ids = {name.replace("_ids", "_id") for name, field in fields if "uuid" in shape_of(field)}
@@ -92,7 +93,8 @@ def test_every_published_id_can_be_listed_and_fetched() -> None:
 
 def test_connection_pages_every_list_by_a_key_that_cannot_change(seeded: SeededData) -> None:
     """A list only accepts a cursor with the columns of its sort key, which is normally the id."""
-    api, some_id = seeded.api, seeded.member_id
+    api = seeded.api
+    some_id = seeded.member_id
     keys = {
         "/conversations": [str(TOMORROW), some_id],
         "/templates": [f"{TOMORROW}T00:00:00Z", some_id],
@@ -109,9 +111,11 @@ def test_connection_pages_every_list_by_a_key_that_cannot_change(seeded: SeededD
 
 @pytest.mark.parametrize("scope", [STABLE_ONLY, FIXED_ORDER])
 def test_session_that_moves_between_two_pages_is_read_once(seeded: SeededData, scope: str) -> None:
-    api, course_id = seeded.api, seeded.training.course()
+    api = seeded.api
+    course_id = seeded.training.course()
     ids = [seeded.training.upcoming_session(course_id=course_id) for _ in range(2)]
-    op, token = api.operation("training GET /sessions"), api.token(f"training:read {scope}")
+    op = api.operation("training GET /sessions")
+    token = api.token(f"training:read {scope}")
     query = {"course_id": course_id, "limit": 1}
     first = api.send(op, query=query, token=token).json()
     (unread,) = set(ids) - {first["items"][0]["id"]}

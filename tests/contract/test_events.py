@@ -551,13 +551,15 @@ def run_periodic_jobs(system: System) -> None:
 def drive(seeded: SeededData) -> None:
     """Run each action that publishes an event."""
     api = seeded.api
-    member, report = seeded.membership.member(), seeded.campaign.conversation()
+    member = seeded.membership.member()
+    report = seeded.campaign.conversation()
     wave_id = answered_wave(
         api.system, seeded.branch, MIN_PANEL_ANSWERS, participated=True, rewarding=4
     )
     # A background job closes this consultation a few seconds later.
     seeded.campaign.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
-    held_role, mentorship = seeded.membership.held_role(), seeded.membership.mentorship()
+    held_role = seeded.membership.held_role()
+    mentorship = seeded.membership.mentorship()
     newcomer = seeded.membership.member()
     api.system.settle()
     offer = seeded.training.offer(member_id=newcomer)
@@ -675,7 +677,8 @@ def drive(seeded: SeededData) -> None:
 
 def drive_welcome(seeded: SeededData) -> None:
     """Call a member on the day of joining, and void the call."""
-    send, today = seeded.api.system.call, str(clock.today())
+    send = seeded.api.system.call
+    today = str(clock.today())
     path = f"/members/{seeded.membership.member(joined_on=today)}/calls"
     call = send("POST", "membership", path, {"called_on": today, "answer": "reached"}).json()
     assert send("POST", "membership", f"/member-calls/{call['id']}/void", {}).ok
@@ -795,7 +798,8 @@ def handled(seeded: SeededData) -> Iterator[str]:
 
 def mailed(seeded: SeededData, member_id: str, unit: str) -> Iterator[str]:
     """Send `PERSON` a mailing and a test message, and yield the response bodies."""
-    system, draft = seeded.api.system, {"unit": unit, "subject": "Nytt", "text": "Hej."}
+    system = seeded.api.system
+    draft = {"unit": unit, "subject": "Nytt", "text": "Hej."}
     yield system.call("POST", "mail", "/mailings", {**draft, "member_ids": [member_id]}).text
     link_token = token_sent_to(system, PERSON["email"])
     yield system.call("POST", "mail", "/choices/lookup", {"token": link_token}).text
@@ -852,7 +856,8 @@ def test_feed_is_paginated_by_after_and_limit(seeded: SeededData, api: Api, serv
         return payload
 
     # More events may be published meanwhile, so compare each response with its own head.
-    first, long = page(), page(limit=5000)
+    first = page()
+    long = page(limit=5000)
     epoch = first["epoch"]
     assert UUID(epoch)
     assert len(first["items"]) == min(first["head"], 1000)
@@ -870,7 +875,8 @@ def test_feed_is_paginated_by_after_and_limit(seeded: SeededData, api: Api, serv
 
 
 def test_events_carry_trace_id_of_originating_request(seeded: SeededData, api: Api) -> None:
-    op, request_id = api.operation("membership POST /members"), f"request-{uuid4()}"
+    op = api.operation("membership POST /members")
+    request_id = f"request-{uuid4()}"
     body = seeded.body(op)
     headers = {"traceparent": TRACE, "X-Request-Id": request_id}
     answer = api.send(op, body=body, more_headers=headers)
@@ -978,7 +984,8 @@ def test_event_envelopes_and_data_match_contract(
             "datacontenttype": "application/json",
         }
         assert {name: event.pop(name) for name in fixed} == fixed
-        kind, subject = event.pop("type"), event.pop("subject")
+        kind = event.pop("type")
+        subject = event.pop("subject")
         assert mismatch(event, ENVELOPE) == [], kind
         assert mismatch(event["data"], EVENTS[kind]) == [], kind
         traced = {"correlationid", "causationid", "traceparent"} & set(event)

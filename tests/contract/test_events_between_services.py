@@ -83,7 +83,8 @@ def test_every_optional_field_is_sampled_both_present_and_absent(
     event_class: type[DomainEvent],
 ) -> None:
     document = schema.of(event_class)
-    envelope, data = checker(schema.envelope()), checker(document)
+    envelope = checker(schema.envelope())
+    data = checker(document)
     samples = list(bodies(event_class))
     for body in samples:
         whole = orjson.loads(body)

@@ -30,10 +30,8 @@ def test_adding_enum_value_is_not_a_breaking_change() -> None:
 
 
 def test_every_subscriber_schema_accepts_unknown_enum_values() -> None:
-    schemas, by_type = (
-        documents.schemas(),
-        {event_class.type(): event_class for event_class in all_event_classes()},
-    )
+    schemas = documents.schemas()
+    by_type = {event_class.type(): event_class for event_class in all_event_classes()}
     errors = {}
     for handler in subscriptions():
         data = decode(next(bodies(by_type[handler.event_type]))).data

@@ -215,7 +215,8 @@ class Store:
     """One service's database, with its export and its erasure."""
 
     def __init__(self, service: str, database: Database) -> None:
-        self.service, self.database = service, database
+        self.service = service
+        self.database = database
         service_class(service)
         names = inspect(database.engine).get_table_names()
         tables = [Base.metadata.tables[name] for name in names if "schema_version" not in name]

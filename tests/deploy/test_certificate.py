@@ -107,7 +107,8 @@ def test_own_certificate_may_have_a_wildcard(
 def test_unusable_own_certificate_is_refused(tmp_path: Path) -> None:
     other = self_signed(tmp_path / "other.pem", "DNS:other.example")
     expired = self_signed(tmp_path / "expired.pem", "DNS:localhost", days=1)
-    mixed, begin = tmp_path / "mixed.pem", "-----BEGIN CERTIFICATE"
+    mixed = tmp_path / "mixed.pem"
+    begin = "-----BEGIN CERTIFICATE"
     key = other.read_text().partition(begin)[0]
     mixed.write_text(key + begin + expired.read_text().partition(begin)[2])
     assert "get one for localhost" in run(other).output

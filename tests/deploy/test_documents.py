@@ -105,7 +105,8 @@ def parse(line: str) -> None:
     """Parse a command line, raising UsageError for an unknown command or option."""
     plain = re.sub(r"[\[\]…]", "", line)
     words = [PLACEHOLDERS.get(word, word) for word in shlex.split(plain) if word != "--help"]
-    command, context = cli, click.Context(cli)
+    command = cli
+    context = click.Context(cli)
     while isinstance(command, click.Group) and words:
         name, match, words = command.resolve_command(context, words)
         assert match is not None

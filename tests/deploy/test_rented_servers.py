@@ -258,7 +258,8 @@ def test_installation_runs_rebuilds_and_restores(
     servers: ExternalServers, tmp_path: Path, route: str
 ) -> None:
     changes = direct(servers) if route == "direct" else {}
-    env, backup = set_up(servers, tmp_path, changes), tmp_path / "one.backup"
+    env = set_up(servers, tmp_path, changes)
+    backup = tmp_path / "one.backup"
     samtal(["migrate"], tmp_path, env)
     with closing(process.start(SERVICES, tmp_path, env)) as running:
         report_and_count(running, 1)

@@ -28,14 +28,16 @@ pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
 VHOST = "restore"
 PUBLISHERS = ("membership", "campaign")
 SUBSCRIBERS = tuple(name for name in SERVICES if name not in PUBLISHERS)
-BRANCH, YEAR = "1280", 2025
+BRANCH = "1280"
+YEAR = 2025
 
 
 class Installation:
     """An installation whose database server and virtual host the test can destroy."""
 
     def __init__(self, home: Path, broker: RabbitServer) -> None:
-        self.home, self.broker = home, broker
+        self.home = home
+        self.broker = broker
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
         self.env = {"SAMTAL_AMQP_URI": f"{broker.uri}{VHOST}"}
 

@@ -126,7 +126,8 @@ def opens(server: PostgresServer, url: str, database: str) -> bool:
 
 
 def test_second_run_changes_no_secret(folder: Path, key_file: Path) -> None:
-    first, keys = contents(folder), key_file.read_text("utf-8")
+    first = contents(folder)
+    keys = key_file.read_text("utf-8")
     make(folder)
     assert (contents(folder), key_file.read_text("utf-8")) == (first, keys)
     assert (folder.stat().st_mode & 0o777, key_file.stat().st_mode & 0o777) == (0o700, 0o600)
@@ -149,7 +150,8 @@ def test_secrets_of_release_candidate_are_refused_and_kept(folder: Path, key_fil
 
 
 def test_rotation_replaces_every_secret(folder: Path, key_file: Path) -> None:
-    before, old = contents(folder), KeyFile.read(key_file)
+    before = contents(folder)
+    old = KeyFile.read(key_file)
     make(folder, "--rotate")
     after = contents(folder)
     assert not {*before.values()} & {*after.values()}
@@ -188,7 +190,8 @@ def test_lost_key_file_comes_back_from_the_installation(folder: Path, key_file: 
 def test_wrong_key_file_is_refused_and_replaces_nothing(
     folder: Path, key_file: Path, lines: str, remedy: str
 ) -> None:
-    first, keys = contents(folder), KeyFile.read(key_file)
+    first = contents(folder)
+    keys = KeyFile.read(key_file)
     other = Fernet.generate_key().decode()
     wrong = lines.format(secret=keys.secret, key=keys.data_keys[0], other=other)
     key_file.write_text(wrong, "utf-8")
@@ -198,7 +201,8 @@ def test_wrong_key_file_is_refused_and_replaces_nothing(
 
 
 def test_data_key_is_rotated_in_two_steps(folder: Path, key_file: Path) -> None:
-    keys, new = KeyFile.read(key_file), Fernet.generate_key().decode()
+    keys = KeyFile.read(key_file)
+    new = Fernet.generate_key().decode()
     for data_keys in ((new, *keys.data_keys), (new,)):
         key_file.write_text(KeyFile(keys.secret, data_keys).text(), "utf-8")
         make(folder)

@@ -29,7 +29,8 @@ MERGED_ON = date(FIRST_YEAR + 2, 7, 1)
 MOVED_ON = date(FIRST_YEAR + 2, 10, 1)
 """The day on which Kildare moves to the district South."""
 
-KEPT_AFTER_LEAVING, KEPT_AFTER_RECORDING = timedelta(days=365), timedelta(days=90)
+KEPT_AFTER_LEAVING = timedelta(days=365)
+KEPT_AFTER_RECORDING = timedelta(days=90)
 
 
 @dataclass
@@ -184,7 +185,9 @@ class Party:
         return [person for person in lapsed if is_within(person.branch, unit, self.today)]
 
     def record_departure(self, person: Person, day: date | None, reason: str) -> None:
-        person.left_on, person.reason, person.recorded_on = day, reason, self.today
+        person.left_on = day
+        person.reason = reason
+        person.recorded_on = self.today
         for term in self.held_terms():
             if term.person is person:
                 term.ended_on = day
@@ -256,7 +259,8 @@ class Party:
 
     def tasks(self, unit: str) -> set[str]:
         """Return the yearly tasks that the unit's officers should be asked to do today."""
-        today, children = self.today, self.children(unit)
+        today = self.today
+        children = self.children(unit)
         year = today.year + (today.month > 1)
         has_turn = unit == PARTY or ("recruited", unit, year) in self.targets
         is_divided = not children or ("recruited", children[0], year) in self.targets

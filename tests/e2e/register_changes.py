@@ -24,7 +24,9 @@ class RegisterChanges:
     """
 
     def __init__(self, system: System, folder: Path, random: Random) -> None:
-        self.system, self._folder, self._random = system, folder, random
+        self.system = system
+        self._folder = folder
+        self._random = random
         self.code_name_ids: set[str] = set()
         self.erased_emails: list[str] = []
         self.opt_outs: dict[str, bool] = {}
@@ -54,7 +56,8 @@ class RegisterChanges:
             *(self.unsubscribe, self.record_opt_out, self.leave_and_return, self.leave_and_erase),
             *(self.resign, self.join_and_lapse, self.merge, self.pseudonymise),
         ]
-        self._follow_ups, self.opt_outs = {}, {}
+        self._follow_ups = {}
+        self.opt_outs = {}
         self._random.shuffle(changes)
         return changes
 
@@ -107,7 +110,8 @@ class RegisterChanges:
 
     def leave_and_return(self) -> None:
         member_id = self._untouched.pop()["id"]
-        path, today = f"/members/{member_id}", str(clock.today())
+        path = f"/members/{member_id}"
+        today = str(clock.today())
         self._post(f"{path}/leave", left_on=today, reason="own_request")
         if self._random.getrandbits(1):
             self._later(member_id, f"{path}/leave/void", left_on=today)
@@ -130,7 +134,8 @@ class RegisterChanges:
         self._later(member["id"], "/lapses/endings", unit=unit, count=1)
 
     def merge(self) -> None:
-        path, into = self._pick(), self._untouched.pop()["id"]
+        path = self._pick()
+        into = self._untouched.pop()["id"]
         self._post(f"{path}/merge", into=into)
         if self._random.getrandbits(1):
             self._later(into, f"{path}/merge/void")

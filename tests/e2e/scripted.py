@@ -30,7 +30,8 @@ def start(
 ) -> ServiceProcess:
     """Fork `SCRIPT... run SERVICES...`, and wait until the services pass the health check."""
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-    log, variables = home / f"{'-'.join(services)}.log", process.environment(home, ports, env)
+    log = home / f"{'-'.join(services)}.log"
+    variables = process.environment(home, ports, env)
     with log.open("ab") as output:
         files = output.fileno(), output.fileno()
         forked = fork_server.fork([*script, "run", *services], variables, *files)

@@ -22,7 +22,9 @@ class Platform:
     """The broker, databases and services, with a fault proxy in front of the broker."""
 
     def __init__(self, home: Path, broker: RabbitServer, database: PostgresServer) -> None:
-        self.home, self.broker, self.database = home, broker, database
+        self.home = home
+        self.broker = broker
+        self.database = database
         self.network = Network()
         self.to_broker = self.network.proxy(broker.nodes[0].port)
         self.env = {

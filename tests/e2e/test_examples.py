@@ -41,7 +41,9 @@ class Example:
     """Runs an example subscriber as a separate process in its own folder."""
 
     def __init__(self, name: str, folder: Path, env: dict[str, str]) -> None:
-        self.name, self._folder, self._env = name, folder, env
+        self.name = name
+        self._folder = folder
+        self._env = env
         self._process: subprocess.Popen[bytes] | None = None
 
     def start(self, catch_up_seconds: int = 3600) -> None:
@@ -80,7 +82,8 @@ class Site:
     """All services on a broker of their own, which a test may restart."""
 
     def __init__(self, running: ServiceProcess, broker: RabbitServer) -> None:
-        self.running, self.broker = running, broker
+        self.running = running
+        self.broker = broker
         self.examples: list[Example] = []
         self._expected: dict[str, int] = {}
 

@@ -20,8 +20,12 @@ from tests.support.process import eventually
 
 pytestmark = pytest.mark.servers
 
-VHOST, EXCHANGE, KEY = "frameworks", "campaign.events", "conversation_logged"
-ATLAS, NEIGHBOUR, PRODUCER = "fw_atlas", "fw_atlas_error", "fw_producer"
+VHOST = "frameworks"
+EXCHANGE = "campaign.events"
+KEY = "conversation_logged"
+ATLAS = "fw_atlas"
+NEIGHBOUR = "fw_atlas_error"
+PRODUCER = "fw_producer"
 
 ALLOWED = {
     "pika, amqplib: exclusive": (f"{ATLAS}.5f0a6d0c", {"exclusive": True}),

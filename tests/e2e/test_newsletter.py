@@ -46,7 +46,8 @@ class Newsletter:
             "POLL_SECONDS": "0.3",
             "PAGE_SIZE": "7",
         }
-        self.file, self._process = folder / "members.db", ExitStack()
+        self.file = folder / "members.db"
+        self._process = ExitStack()
         self.restart()
 
     def restart(self) -> None:
@@ -104,7 +105,8 @@ def restarted_a_day_later(system: System, home: Path) -> Iterator[None]:
 
 @pytest.mark.story(23)
 def test_copy_equals_the_register_after_random_changes_and_kills(tmp_path: Path) -> None:
-    random, home = Random(SEED), tmp_path / "samtal"
+    random = Random(SEED)
+    home = tmp_path / "samtal"
     home.mkdir()
     with ExitStack() as stack:
         started = stack.enter_context(closing(fork_server.start(SERVICES, home, SHARED)))

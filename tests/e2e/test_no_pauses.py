@@ -29,7 +29,8 @@ SCOPES = f"membership:write campaign:write training:read training:write {STABLE_
 def call(system: System, service: str, path: str, body: Any = None) -> Any:
     """Call as a connection of the branch does. Retry after 429 and 503, and after nothing else."""
     headers = {"Authorization": f"Bearer {system.token(SCOPES, BRANCH)}"}
-    method, url = "GET" if body is None else "POST", system.url(service) + path
+    method = "GET" if body is None else "POST"
+    url = system.url(service) + path
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while True:
         response = requests.request(method, url, json=body, headers=headers, timeout=30)
@@ -52,7 +53,8 @@ def counters(system: System) -> Counter[str]:
 
 
 def test_new_members_are_usable_at_once_and_counted_exactly(system: System) -> None:
-    before, today = counters(system), str(clock.today())
+    before = counters(system)
+    today = str(clock.today())
     courses = call(system, "training", "/courses?kind=member_education")["items"]
     course = next(listed_course for listed_course in courses if not listed_course["required"])
     plan = {"course_id": course["id"], "unit": BRANCH, "starts_on": today, "mode": "physical"}

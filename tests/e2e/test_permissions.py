@@ -30,7 +30,8 @@ CALLER = "ombud"
 OWN_RPC = f"{CALLER}.rpc"
 NEIGHBOUR = "ombud_2"
 LOGGED = "conversation_logged"
-SPY, KEY = f"{CALLER}.spy", "5f0a6d0c-6a54-4d0e-9a51-5f0a6d0c7f11"
+SPY = f"{CALLER}.spy"
+KEY = "5f0a6d0c-6a54-4d0e-9a51-5f0a6d0c7f11"
 
 
 def publish(exchange: str, key: str = LOGGED) -> dict[str, Any]:
@@ -67,7 +68,9 @@ class RestrictedSystem:
     """All services in a dedicated virtual host, each with its own broker user."""
 
     def __init__(self, home: Path, broker: RabbitServer, env: dict[str, str]) -> None:
-        self.home, self.broker, self.env = home, broker, env
+        self.home = home
+        self.broker = broker
+        self.env = env
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
         self.system = System({}, "real")
 
@@ -242,9 +245,12 @@ def test_detour_around_topic_permissions_reaches_no_internal_method(
     body = payload(body={"person_ids": [str(uuid4())], "purpose": "mail"})
     token = restricted.system.token()
     with restricted.caller() as caller:
-        address, copy = "membership.x.internal_get_recipients", "membership.x"
+        address = "membership.x.internal_get_recipients"
+        copy = "membership.x"
         if detour == "dead letter":
-            address, copy, queue = "membership.x.x", str(uuid4()), f"{CALLER}.{uuid4()}"
+            address = "membership.x.x"
+            copy = str(uuid4())
+            queue = f"{CALLER}.{uuid4()}"
             forward = {
                 "x-message-ttl": 0,
                 "x-dead-letter-exchange": OWN_RPC,
@@ -263,9 +269,11 @@ def test_detour_around_topic_permissions_reaches_no_internal_method(
 
 def test_system_that_replaces_its_exchange_gains_nothing(restricted: RestrictedSystem) -> None:
     """A fanout exchange has no topic permissions, so its owner can bind and publish any key."""
-    token, exchange = restricted.system.token(), f"{NEIGHBOUR}.rpc"
+    token = restricted.system.token()
+    exchange = f"{NEIGHBOUR}.rpc"
     with restricted.caller(NEIGHBOUR) as attacker, restricted.caller() as victim:
-        channel, queue = attacker.channel, f"{NEIGHBOUR}.spy"
+        channel = attacker.channel
+        queue = f"{NEIGHBOUR}.spy"
         channel.exchange_delete(exchange)
         channel.exchange_declare(exchange, "fanout")
         channel.queue_declare(queue, exclusive=True)

@@ -132,7 +132,9 @@ def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     load(real, 1)
     register_members(real, 5)
     real.settle()
-    before, published, counted = boards(real), heads(real), counted_heads(real)
+    before = boards(real)
+    published = heads(real)
+    counted = counted_heads(real)
     output = in_process.operate(real.running["metrics"], "rebuild").stdout
     match = re.search(r"Rebuilt from (\d+) events\.", output)
     assert match
@@ -150,7 +152,8 @@ def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
 def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
     load(system, 2)
     system.settle()
-    before, sent = conversations(system), 0
+    before = conversations(system)
+    sent = 0
     with watched(system) as seen:
         eventually(lambda: seen, "the board is read")
         begin(system)
@@ -233,7 +236,8 @@ def counted_heads(system: System) -> int:
 def test_events_lost_in_restore_are_not_counted_after_rebuild(
     tmp_path: Path,
 ) -> None:
-    home, backup = tmp_path / "home", tmp_path / "campaign.db"
+    home = tmp_path / "home"
+    backup = tmp_path / "campaign.db"
     running = fork_server.start(SERVICES, home)
     try:
         system = System(dict.fromkeys(SERVICES, running), "embedded")

@@ -28,7 +28,8 @@ class VirtualHost:
     """A dedicated virtual host and databases for these tests."""
 
     def __init__(self, home: Path, uri: str, databases: PostgresServer) -> None:
-        self.home, self.uri = home, uri
+        self.home = home
+        self.uri = uri
         self.env = {"SAMTAL_AMQP_URI": self.uri, **clone_all_databases(databases, "refusal")}
         self.transport = connect(self.uri)
         self.channel: amqp.Channel = self.transport.channel()

@@ -21,7 +21,8 @@ def test_poison_is_dead_lettered_without_redelivery_or_blocking(
         (b"{}", {"content_type": "text/html"}),
         (b'{"specversion":"1.0"}', {"headers": {"nameko.call_id_stack": 5}}),
     ]
-    had, delivered = platform.dead_letter_count(), platform.broker.counted("redelivered")
+    had = platform.dead_letter_count()
+    delivered = platform.broker.counted("redelivered")
     platform.publish_raw(*poison)
     platform.report(2)
     eventually(

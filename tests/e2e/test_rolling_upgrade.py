@@ -52,7 +52,8 @@ class Traffic:
     def switch(self, service: str, replica: ServiceProcess) -> None:
         """Send the service's future requests to the given replica, and stop the old replica."""
         with self._lock:
-            previous, self._replicas[service] = self._replicas[service], replica
+            previous = self._replicas[service]
+            self._replicas[service] = replica
             sent = self.statuses.total()
         assert previous.stop() == 0
         eventually(lambda: self.statuses.total() > sent, f"the new {service} has answered")
@@ -82,7 +83,9 @@ def test_no_request_is_lost_during_rolling_upgrade(
         return int(platform.database.execute(query, database="campaign"))
 
     write_next_release(tmp_path)
-    traffic, letters, stored = Traffic(platform.running), platform.dead_letter_count(), count("id")
+    traffic = Traffic(platform.running)
+    letters = platform.dead_letter_count()
+    stored = count("id")
     with traffic.flowing():
         env = environment(platform.home, {}, platform.env)
         migrate = [sys.executable, "-m", "samtal", "migrate"]
@@ -108,7 +111,8 @@ def add_field_to_calls(folder: Path) -> None:
 
 
 def check_calls_to_and_from_mail(platform: Platform) -> None:
-    membership, mail_log = platform.running["membership"], platform.running["mail"].log
+    membership = platform.running["membership"]
+    mail_log = platform.running["mail"].log
     failures = mail_log.read_bytes().count(b"call_failed")
     eventually(lambda: platform.get("mail", "/week?unit=1280")["missing"] == [], "mail calls four")
     assert platform.get("access", "/mail-status") == {"is_stopped": False}

@@ -26,7 +26,8 @@ def counters(system: System) -> Counter[str]:
 
 
 def test_writes_to_three_services_are_counted_exactly_once(real: System) -> None:
-    before, today = counters(real), str(clock.today())
+    before = counters(real)
+    today = str(clock.today())
     member = {"unit": BRANCH, "joined_on": today, "source": "digital", "name": "Kim Öst"}
     member_id = post_twice(real, "membership", "/members", member)
     report = {"unit": BRANCH, "arena": "door", "held_on": today, "count": 3}

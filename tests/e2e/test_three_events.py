@@ -24,7 +24,8 @@ def counters(system: System, unit: str) -> Counter[str]:
     "system", [pytest.param("embedded", marks=pytest.mark.quick), "real"], indirect=True
 )
 def test_three_core_events_count_once_for_branch_district_and_party(system: System) -> None:
-    branch, today = unused_branch(), str(clock.today())
+    branch = unused_branch()
+    today = str(clock.today())
     district = system.call("GET", "membership", f"/units/{branch}").json()["parent"]
     system.settle()
     before = {unit: counters(system, unit) for unit in (branch, district, "SE")}

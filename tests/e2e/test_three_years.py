@@ -41,7 +41,8 @@ from tests.support.programmes import copy_programme, edit
 pytestmark = pytest.mark.extended
 
 TIME_ZONE = "Europe/Helsinki"
-NIGHT, MORNING = time(0, 30), time(9, 30)
+NIGHT = time(0, 30)
+MORNING = time(9, 30)
 """At night, the party's date is one day ahead of the date in UTC."""
 
 ONE_DAY = timedelta(days=1)
@@ -146,7 +147,8 @@ class Life:
     # What members do.
 
     def found_party(self) -> None:
-        party, year_end = self.party, date(FIRST_YEAR, 12, 31)
+        party = self.party
+        year_end = date(FIRST_YEAR, 12, 31)
         for branch in party.branches * 8:
             day = FIRST_DAY - timedelta(days=self.chance.randrange(40, 900))
             self.join(branch, day, year_end)
@@ -180,13 +182,16 @@ class Life:
         return self.chance.choice([p for p in members if not party.holds_role(p)])
 
     def live_a_quarter(self) -> None:
-        party, today, chance = self.party, self.party.today, self.chance
+        party = self.party
+        today = self.party.today
+        chance = self.chance
         for _ in range(3):
             day = today - timedelta(days=chance.randrange(20))
             paid_until = date(day.year, 12, 31) if chance.random() < 0.8 else None
             self.join(chance.choice(party.branches), day, paid_until)
         for branch in chance.sample(party.branches, 2):
-            day, count = today - chance.randrange(2) * ONE_DAY, chance.randrange(3, 20)
+            day = today - chance.randrange(2) * ONE_DAY
+            count = chance.randrange(3, 20)
             report = {"unit": branch, "arena": "door", "held_on": day, "count": count}
             self.call("POST", "campaign", "/conversations", **report)
             party.chats.append((day, branch, count))
@@ -247,7 +252,8 @@ class Life:
 
     def elect(self, unit: str, last_day: date) -> None:
         """Re-elect the unit's convenor. Meath also elects a new greeter."""
-        party, old = self.party, self.party.held_terms(unit)
+        party = self.party
+        old = self.party.held_terms(unit)
         board = {term.role: term.person for term in old if term.role == "convenor"}
         board = board or {"convenor": self.pick("meath" if unit == "east" else unit)}
         while unit == "meath" and board.get("greeter", board["convenor"]) is board["convenor"]:
@@ -285,7 +291,8 @@ class Life:
             self.party.record_departure(person, person.without_renewal().left_on, "unpaid")
 
     def do_task(self, unit: str, thing: Mapping[str, Any]) -> None:
-        party, year = self.party, thing["year"]
+        party = self.party
+        year = thing["year"]
         match thing["kind"]:
             case "confirm_board":
                 self.elect(unit, party.today.replace(year=party.today.year + 1) - ONE_DAY)
@@ -308,7 +315,8 @@ class Life:
 
     def compare_lapse_advice(self, unit: str) -> None:
         """Nobody is ever reminded here, so ending must wait unless only officers have lapsed."""
-        party, week = self.party, self.call("GET", "mail", f"/week?unit={unit}")
+        party = self.party
+        week = self.call("GET", "mail", f"/week?unit={unit}")
         lines = week["year_turn"] + week["things"]
         states = {line["state"] or "open" for line in lines if line["kind"] == "end_lapses"}
         expected = set()
@@ -360,7 +368,8 @@ class Life:
 
     def compare_register(self) -> None:
         """Compare who has been erased, and in January each branch's voting roll of last June."""
-        party, day = self.party, date(self.party.today.year - 1, 6, 15)
+        party = self.party
+        day = date(self.party.today.year - 1, 6, 15)
         erased = {person.id for person in party.people if person.is_erased(party.today)}
         listed = self.call("GET", "membership", f"/members?unit={PARTY}&status=erased&limit=100")
         self.compare("erased", {member["id"] for member in listed["items"]}, erased)
@@ -420,7 +429,9 @@ class Life:
 
 @contextmanager
 def installation(folder: Path, env: Mapping[str, str]) -> Iterator[Life]:
-    home, [port], start = folder / "home", free_ports(1), timestamp(FIRST_DAY, NIGHT)
+    home = folder / "home"
+    [port] = free_ports(1)
+    start = timestamp(FIRST_DAY, NIGHT)
     env = {**env, PORT_VARIABLE: str(port), START_VARIABLE: str(start)}
     running = process.start(SERVICES, home, env, module=("tests.support.moved_clock",))
     with closing(running), time_machine.travel(start) as traveller:

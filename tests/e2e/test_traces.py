@@ -27,7 +27,8 @@ from tests.support.process import ServiceProcess, eventually
 
 pytestmark = pytest.mark.slow
 
-TRACE, CALLER = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
+TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
+CALLER = "00f067aa0ba902b7"
 
 
 @dataclass

@@ -59,7 +59,8 @@ def hosted(container_factory, caplog):
 
     caplog.set_level(logging.DEBUG, "nameko")
     caplog.set_level(logging.DEBUG, "nameko_tracer")
-    settings, client = config.load(), container_factory(Client, {})
+    settings = config.load()
+    client = container_factory(Client, {})
     for cls in (MembershipService, CampaignService):
         traced = type("Traced", (cls,), {"tracer": PrivateTracer(), "recorder": Recorder()})
         # Without `container_config`, the settings come from the environment.
@@ -158,6 +159,7 @@ def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
 
 
 def test_traced_caller_of_consultation_link_hides_the_member():
-    member, consultation = str(uuid4()), str(uuid4())
+    member = str(uuid4())
+    consultation = str(uuid4())
     caller = Caller(member, frozenset({"campaign:answer"}), "SE", 0, resource=consultation)
     assert member not in f"{caller} {caller!r}"

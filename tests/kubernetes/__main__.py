@@ -29,7 +29,8 @@ from tests.support.process import PROJECT, eventually
 
 NODE = Path(__file__).with_name("node")
 NODE_ADDRESS = "10.244.0.1"
-IMAGE, PAUSE_IMAGE = "samtal-kubernetes:test", "samtal-kubernetes:pause"
+IMAGE = "samtal-kubernetes:test"
+PAUSE_IMAGE = "samtal-kubernetes:pause"
 MANIFESTS = "infra/deploy/kubernetes"
 PASSWORD = "node"
 ANSWERS = {
@@ -40,7 +41,9 @@ ANSWERS = {
     "Branch:": "Stockholm",
     "with it? [y/N]:": "y",
 }
-CLIENTS, MAX_REPORTS_PER_CLIENT, REPORT_INTERVAL_SECONDS = 4, 5000, 0.2
+CLIENTS = 4
+MAX_REPORTS_PER_CLIENT = 5000
+REPORT_INTERVAL_SECONDS = 0.2
 LIMIT_SECONDS = 600
 
 
@@ -242,7 +245,8 @@ def spread_and_lose_node(cluster: Cluster) -> None:
 
 def report_during(disturb: Callable[[Cluster], None], cluster: Cluster) -> int:
     """Report conversations until the pods have recovered. Return the number of reports."""
-    caller, is_over = CountingCaller(cluster), Event()
+    caller = CountingCaller(cluster)
+    is_over = Event()
 
     def send_reports() -> int:
         sent = 0
@@ -285,7 +289,9 @@ def exercise(cluster: Cluster, relay: SmtpServer) -> None:
     cluster.type(read_guide("samtal setup"))
     cluster.await_pods()
     cluster.authorise()
-    caller, today, total = Caller(cluster), clock.today(), 0
+    caller = Caller(cluster)
+    today = clock.today()
+    total = 0
     member = {"name": "Kim Öst", "email": "kim@party.example", "unit": BRANCH, "source": "digital"}
     caller.post("/membership/members", {**member, "joined_on": str(today)}).raise_for_status()
     eventually(lambda: relay.received(member["email"]), "the welcome message arrives", 300)

@@ -113,7 +113,8 @@ class FakeLookups:
         }
 
     def recipients(self, request: RecipientsRequest) -> RecipientsResponse:
-        ids, despite_bounce = request.person_ids, request.despite_bounce
+        ids = request.person_ids
+        despite_bounce = request.despite_bounce
         if self.is_down:
             raise Unavailable
         self.read_ids += ids

@@ -55,7 +55,9 @@ def test_route_locks_tree_then_identities_then_row(
             locks.append(state.bind_mapper.class_.__name__)
 
     service: Any = MembershipService()
-    service.database, service.tree, service.vaults = database, Mock(get=get_tree), Mock()
+    service.database = database
+    service.tree = Mock(get=get_tree)
+    service.vaults = Mock()
     service.caller = Caller("test", frozenset(SCOPES), unit="SE", expires=0)
     monkeypatch.setattr(identities, "advisory_lock", lambda *_: locks.append("identities"))
     event.listen(Session, "do_orm_execute", note_row_lock)

@@ -74,7 +74,9 @@ from tests.support.example_counts import examples
 
 pytestmark = pytest.mark.slow
 
-STEPS, RUNS, PARTS = 50, 50, 4
+STEPS = 50
+RUNS = 50
+PARTS = 4
 """The number of steps per run, of runs per test, and of tests.
 
 `make test-all` runs all the tests. Splitting the runs keeps each test short.
@@ -238,7 +240,8 @@ class Register(RuleBasedStateMachine):
 
     @rule(data=st.data())
     def join(self, data: st.DataObject) -> None:
-        home, day = self.some_home(data), self.some_day(data, BEGINNING)
+        home = self.some_home(data)
+        day = self.some_day(data, BEGINNING)
         source = data.draw(st.sampled_from(SOURCES))
         person = Person(uuid4(), [Membership(source, [(day, home)])])
         request = join_request(
@@ -259,7 +262,8 @@ class Register(RuleBasedStateMachine):
     @rule(data=st.data())
     def leave(self, data: st.DataObject) -> None:
         person = self.someone(data, "member")
-        since, before = person.since, person.last.previous_left_on
+        since = person.since
+        before = person.last.previous_left_on
         if before is not None:
             # A member cannot leave twice on the same day.
             since = max(since, before + timedelta(days=1))
@@ -270,13 +274,16 @@ class Register(RuleBasedStateMachine):
         with self.transaction() as session:
             request = DepartureRequest(left_on=day, reason=reason)
             assert end_membership(session, locked(session, Member, person.id), request)[1]
-        person.last.left_on, person.last.reason, person.status = day, reason, "left"
+        person.last.left_on = day
+        person.last.reason = reason
+        person.status = "left"
 
     @precondition(lambda self: self.count.of_status("member"))
     @rule(data=st.data())
     def transfer(self, data: st.DataObject) -> None:
         person = self.someone(data, "member")
-        day, home = self.some_day(data, person.since), self.some_home(data)
+        day = self.some_day(data, person.since)
+        home = self.some_home(data)
         # The service would treat a transfer with the same date and unit as a replay, so skip it.
         earlier_moves = [
             place for membership in person.memberships for place in membership.places[1:]
@@ -294,7 +301,8 @@ class Register(RuleBasedStateMachine):
     @rule(data=st.data())
     def rejoin(self, data: st.DataObject) -> None:
         person = self.someone(data, "left")
-        home, day = self.some_home(data), self.some_day(data, person.since)
+        home = self.some_home(data)
+        day = self.some_day(data, person.since)
         source = data.draw(st.sampled_from(SOURCES))
         before = [
             (membership.places[0], membership.source) for membership in person.memberships[1:]
@@ -322,9 +330,11 @@ class Register(RuleBasedStateMachine):
             assert merge_members(session, VAULT, mistake.id, into.id, lambda _: None)[1]
         self.count.people.remove(mistake)
         self.merges.append((mistake, into, mistake.tasks))
-        into.tasks, mistake.tasks = into.tasks + mistake.tasks, []
+        into.tasks = into.tasks + mistake.tasks
+        mistake.tasks = []
         self.moved_calls[mistake.id] = set(mistake.calls)
-        into.calls, mistake.calls = into.calls | mistake.calls, {}
+        into.calls = into.calls | mistake.calls
+        mistake.calls = {}
 
     @precondition(lambda self: self.reversible_merges())
     @rule(data=st.data())
@@ -353,7 +363,8 @@ class Register(RuleBasedStateMachine):
     @rule(data=st.data())
     def start_task(self, data: st.DataObject) -> None:
         person = self.someone(data, "member")
-        joined_on, home = person.last.places[0][0], person.last.places[-1][1]
+        joined_on = person.last.places[0][0]
+        home = person.last.places[-1][1]
         day = self.some_day(data, joined_on)
         task = Task(uuid4(), home, day, (day - joined_on).days, first=not person.tasks)
         request = RoleRequest(
@@ -416,7 +427,9 @@ class Register(RuleBasedStateMachine):
     def void_departure(self, data: st.DataObject) -> None:
         person = self.someone(data, "left")
         self.let_stay(person, person.last.left_on)
-        person.last.left_on, person.last.reason, person.status = None, "", "member"
+        person.last.left_on = None
+        person.last.reason = ""
+        person.status = "member"
 
     @precondition(lambda self: self.rejoined())
     @rule(data=st.data())
@@ -426,7 +439,8 @@ class Register(RuleBasedStateMachine):
         self.let_stay(person, last.previous_left_on)
         same_home = person.last.places[-1][1] == last.places[0][1]
         person.last.places += last.places[same_home:]
-        person.last.left_on, person.last.reason = None, ""
+        person.last.left_on = None
+        person.last.reason = ""
         self.count_days(person)
 
     def rejoined(self) -> list[Person]:
@@ -473,7 +487,8 @@ class Register(RuleBasedStateMachine):
         if len(last.places) > 1 and last.places[1][1] == right["unit"]:
             del last.places[1]
         last.source = right["source"]
-        last.left_on, last.reason = right.get("left_on"), right.get("reason", "")
+        last.left_on = right.get("left_on")
+        last.reason = right.get("reason", "")
         self.count_days(person)
 
     @precondition(lambda self: self.count.of_status("left"))

@@ -49,7 +49,8 @@ def nothing_happens(membership: Client) -> Iterator[None]:
 
 def count_listed_members(membership: Client) -> int:
     """Return the number of members."""
-    seen, cursor = 0, ""
+    seen = 0
+    cursor = ""
     while True:
         page = membership.send("GET", f"/members?limit=500{cursor}").json()
         seen += len(page["items"])

@@ -42,7 +42,9 @@ DAYS = [date(2025, 11, 1) + timedelta(days=n) for n in range(0, 150, 10)]
 TODAY = date(2026, 6, 30)
 ROLE_IDS = [UUID(int=number) for number in range(1, 6)]
 ANNA, BO, CLAES = (UUID(int=number) for number in range(101, 104))
-YEARLY, ONCE, OF_TWO = "planning.open_activity", "organise.delegate_roles", "organise.values"
+YEARLY = "planning.open_activity"
+ONCE = "organise.delegate_roles"
+OF_TWO = "organise.values"
 SOURCE_BY_PREFIX = {
     "obligation": "training",
     "course": "training",

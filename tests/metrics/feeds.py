@@ -33,7 +33,8 @@ class MemoryFeed:
 
     def publish(self, name: str, data: dict[str, Any]) -> None:
         """Append a version 1 event to the feed."""
-        position, event_id = len(self.entries) + 1, uuid4()
+        position = len(self.entries) + 1
+        event_id = uuid4()
         body = orjson.dumps(
             {
                 "id": event_id,

@@ -31,7 +31,8 @@ def samtal(
     """
     assert "run" not in arguments[:2], "It would patch this process: use tests.support.fork_server."
     variables = dict.fromkeys(os.environ) | environment(home, {}, env)
-    on_terminate, code = signal.getsignal(signal.SIGTERM), 0
+    on_terminate = signal.getsignal(signal.SIGTERM)
+    code = 0
     with (
         patch.object(sys, "argv", ["samtal", *arguments]),
         CliRunner().isolation(typed, env=variables) as streams,

@@ -50,7 +50,9 @@ class Metrics:
     """
 
     def __init__(self, port: int) -> None:
-        self.port, self.slept, self.back_after = port, list[float](), 0
+        self.port = port
+        self.slept = list[float]()
+        self.back_after = 0
         self.meanwhile: Callable[[], object] = lambda: None
         self.stack = ExitStack()
 

@@ -59,7 +59,8 @@ def test_conversation_import_is_idempotent(
     rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(15)]
     rows[7] = f"{uuid4()};0114;door;2026-02-30;2;"
     rows[12] = "=1;0114;door;2026-03-01;two;"
-    file, rejects = conversations(tmp_path, *rows), tmp_path / "rejects.csv"
+    file = conversations(tmp_path, *rows)
+    rejects = tmp_path / "rejects.csv"
     for summary in ("13 created, 0 exists", "0 created, 13 exists"):
         arguments = ("import", "conversations", file, "--rejects", str(rejects))
         result = operate(running, *arguments, ok=False)

@@ -22,7 +22,8 @@ def test_another_run_waits_but_a_step_of_the_same_run_does_not(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv(HELD_VARIABLE, raising=False)
-    command, outside = [sys.executable, "-c", RUN, tmp_path / "lock"], dict(os.environ)
+    command = [sys.executable, "-c", RUN, tmp_path / "lock"]
+    outside = dict(os.environ)
     with machine_lock(tmp_path / "lock"):
         other = subprocess.Popen(command, cwd=PROJECT, env=outside, stderr=subprocess.PIPE)
         assert b"Waiting for another run" in other.stderr.readline()

@@ -195,7 +195,8 @@ def test_newest_release_tag_is_preferred_to_the_branch(clone: Clone) -> None:
 def test_repeated_upgrade_finishes_and_keeps_the_way_back(
     clone: Clone, fault: str, step: str, state: str
 ) -> None:
-    old, new = clone.commit, clone.publish({"code": "new"})
+    old = clone.commit
+    new = clone.publish({"code": "new"})
     assert state in clone.upgrade(ok=False, **{fault: step})
     assert f"To go back to {old}" in clone.upgrade()
     assert clone.commit == new

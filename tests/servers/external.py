@@ -94,7 +94,8 @@ def _pgbouncer(folder: Path, database: PostgresServer, host: str, port: int) -> 
         "client_tls_sslmode = require\nserver_tls_sslmode = require\n"
         "client_tls_cert_file = server.pem\nclient_tls_key_file = server.key\n"
     )
-    command, user = ["pgbouncer", "pgbouncer.ini"], USER if os.getuid() == 0 else None
+    command = ["pgbouncer", "pgbouncer.ini"]
+    user = USER if os.getuid() == 0 else None
     return Process(
         "pgbouncer", command, folder, lambda: is_listening(port), env=clean_env(), user=user
     )

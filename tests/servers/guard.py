@@ -132,7 +132,8 @@ def main() -> None:
     """Track processes and folders until stdin closes, then remove the ones that remain."""
     left: list[str] = []
     for line in sys.stdin:
-        sign, what = line[0], line[1:].rstrip("\n")
+        sign = line[0]
+        what = line[1:].rstrip("\n")
         if sign == "+":
             left.append(what)
         else:

@@ -13,7 +13,8 @@ from pymap.backend.dict import DictBackend
 from pymap.imap import IMAPServer
 from pysasl.hashing import Cleartext
 
-USER, PASSWORD = "studs", 'hem "ligt'
+USER = "studs"
+PASSWORD = 'hem "ligt'
 
 
 async def serve(port: int) -> None:

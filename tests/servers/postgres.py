@@ -152,7 +152,8 @@ class PostgresServer(Process):
     @contextmanager
     def copied_back(self) -> Iterator[None]:
         """Copy the stopped server's files, and put them back at the end of the block."""
-        data, copy = self._folder / "data", self._folder / "copy"
+        data = self._folder / "data"
+        copy = self._folder / "copy"
         self.stop()
         subprocess.run(["cp", "--archive", data, copy], check=True)
         self.start()

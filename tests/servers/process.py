@@ -101,9 +101,15 @@ class Process:
         discard: signal.Signals = signal.SIGKILL,
         user: str | None = None,
     ) -> None:
-        self.name, self.log = name, folder / f"{name}.log"
-        self._command, self._folder, self._answers = command, folder, answers
-        self._env, self._gently, self._discard, self._user = env, gently, discard, user
+        self.name = name
+        self.log = folder / f"{name}.log"
+        self._command = command
+        self._folder = folder
+        self._answers = answers
+        self._env = env
+        self._gently = gently
+        self._discard = discard
+        self._user = user
         self._popen: subprocess.Popen[bytes] | None = None
 
     @property

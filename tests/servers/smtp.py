@@ -28,7 +28,8 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
-USER, PASSWORD = "samtal", "p@ss word"
+USER = "samtal"
+PASSWORD = "p@ss word"
 LOGIN = "samtal:p%40ss%20word"
 ACCEPTED = "250 Queued"
 
@@ -132,7 +133,8 @@ class SmtpServer:
 
 def create_certificate(folder: Path, host: str = "127.0.0.1") -> None:
     """Write `key.pem` and a self-signed `certificate.pem`, which is valid on any test's clock."""
-    key, name = ec.generate_private_key(ec.SECP256R1()), x509.Name.from_rfc4514_string("CN=mail")
+    key = ec.generate_private_key(ec.SECP256R1())
+    name = x509.Name.from_rfc4514_string("CN=mail")
     addresses = x509.SubjectAlternativeName([x509.IPAddress(ip_address(host))])
     certificate = (
         x509.CertificateBuilder()
@@ -182,13 +184,15 @@ async def _serve(folder: Path, port: int, tls: str | None, utf8: bool, host: str
         is_known = tuple(arguments[-1]) == (USER.encode(), PASSWORD.encode())
         return AuthResult(success=is_known, handled=False)
 
-    context, options = None, {"enable_SMTPUTF8": utf8, "hostname": "mail"}
+    context = None
+    options = {"enable_SMTPUTF8": utf8, "hostname": "mail"}
     if tls:
         context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         context.load_cert_chain(folder / "certificate.pem", folder / "key.pem")
         options |= {"authenticator": authenticate, "auth_required": True}
         options |= {"tls_context": context} if tls == "starttls" else {"auth_require_tls": False}
-    handler, loop = Handler(folder), asyncio.get_running_loop()
+    handler = Handler(folder)
+    loop = asyncio.get_running_loop()
     await loop.create_server(
         lambda: SMTP(handler, **options),
         sock=socket.create_server((host, port)),

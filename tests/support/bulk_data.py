@@ -24,7 +24,10 @@ from tests.servers import PostgresServer
 MEAN_REPORT_SIZE = 3
 """A report has one to five conversations."""
 
-ID, DAY, UNIT, AMOUNT = UUID(int=1), date(2, 2, 2), "<unit>", 987_654
+ID = UUID(int=1)
+DAY = date(2, 2, 2)
+UNIT = "<unit>"
+AMOUNT = 987_654
 """Placeholders in a sample event, for the columns of the same names. See `publish`."""
 
 NOON = "(day + time '12:00')"
@@ -86,7 +89,8 @@ def publish(
     The rows need the columns `id`, `day` and `unit`. `values` maps any further placeholders in the
     sample's JSON to SQL.
     """
-    instant, event_id = datetime(1, 1, 1, tzinfo=UTC), f"md5('{sample.type()}' || id)::uuid"
+    instant = datetime(1, 1, 1, tzinfo=UTC)
+    event_id = f"md5('{sample.type()}' || id)::uuid"
     values = {str(ID): "id", str(DAY): "day", UNIT: "unit", **values}
     values |= {str(UUID(int=2)): event_id, clock.rfc3339(instant): "day || 'T12:00:00.000000Z'"}
     body = outbox.encode(sample, UUID(int=2), instant)
@@ -98,7 +102,8 @@ def publish(
     url = server.url(name).replace("://", "+psycopg2://", 1)
     with closing(Database(url, name)) as database, database.transaction() as session:
         feed = session.get_one(FeedHead, 1)
-        before, feed.head = feed.head, feed.head + count
+        before = feed.head
+        feed.head = feed.head + count
         feed.partitioned_until = partitions.extend(session, feed.partitioned_until or 0, feed.head)
     server.execute(
         f"""INSERT INTO feed (position, event_id, name, time, body)

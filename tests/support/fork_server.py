@@ -37,7 +37,9 @@ NUMBER = 20
 """The width in bytes of a process id or exit code sent over the pipe."""
 
 # Keep the original functions. The runner patches in eventlet versions, which need its event loop.
-read, write, waitpid = os.read, os.write, os.waitpid
+read = os.read
+write = os.write
+waitpid = os.waitpid
 
 
 class Forked:
@@ -190,7 +192,8 @@ def _whole(file: int) -> str:
 
 
 def _import_all(kind: str) -> None:
-    main, run = import_module("samtal.main"), import_module("samtal.installation.run")
+    main = import_module("samtal.main")
+    run = import_module("samtal.installation.run")
     if kind == "green":
         import_module("samtal.installation.runner")
         import_module("tests.support.job_control")

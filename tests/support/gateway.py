@@ -39,7 +39,8 @@ def gateway(
         text = re.sub(rf"http://{name}:\d+", f"http://127.0.0.1:{upstream}", text)
     for old, new in (("8080", port), ("8081", http_port or spare)):
         text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
-    path, log = folder / "nginx.conf", folder / "log"
+    path = folder / "nginx.conf"
+    log = folder / "log"
     path.write_text(text, encoding="utf-8")
     # If started as root, nginx would otherwise switch to a user that cannot write to `folder`.
     settings = "daemon off; user root;"

@@ -33,12 +33,14 @@ NEVER_SECONDS = 24 * 3600
 
 _names: dict[Timer, set[str]] = {}
 _locks: dict[Timer, Semaphore] = {}
-_start_timer, _run_job = Timer.start, Timer.handle_timer_tick
+_start_timer = Timer.start
+_run_job = Timer.handle_timer_tick
 
 
 def install() -> None:
     """Take control of the jobs that this process will start, and listen for the test's requests."""
-    Timer.start, Timer.handle_timer_tick = _start, _run_in_turn
+    Timer.start = _start
+    Timer.handle_timer_tick = _run_in_turn
     if port := os.getenv(JOBS_PORT_VARIABLE):
         listener = eventlet.listen(("127.0.0.1", int(port)))
         eventlet.spawn(eventlet.wsgi.server, listener, _run_named_jobs, log_output=False)
@@ -46,7 +48,8 @@ def install() -> None:
 
 def _start(job: Timer) -> None:
     service = job.container.service_name
-    _names[job], _locks[job] = {f"{service}.{job.method_name}"}, Semaphore()
+    _names[job] = {f"{service}.{job.method_name}"}
+    _locks[job] = Semaphore()
     if job.interval <= FREQUENT_JOB_SECONDS:
         _names[job].add(service)
     would_disturb = SHARED_VARIABLE in os.environ and job.interval > REQUEST_JOB_SECONDS

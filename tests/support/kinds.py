@@ -159,7 +159,8 @@ def pytest_collection_modifyitems(
     config: pytest.Config, items: list[pytest.Item]
 ) -> Generator[None]:
     """Select by kind, let pytest apply `-k` and `-m`, and set aside the tests that cannot run."""
-    kinds, chosen = {item: kind_of(item) for item in items}, chosen_kinds(config)
+    kinds = {item: kind_of(item) for item in items}
+    chosen = chosen_kinds(config)
     for item, kind in kinds.items():
         item.add_marker(kind)
         if is_extended(item):

@@ -79,7 +79,8 @@ class LoneService:
 
     def launch(self, env: Mapping[str, str], ports: Mapping[str, int]) -> ServiceProcess:
         """Start the service without waiting for it to be ready."""
-        variables, log = environment(self.folder / "var", ports, env), self.folder / "service.log"
+        variables = environment(self.folder / "var", ports, env)
+        log = self.folder / "service.log"
         with log.open("ab") as output:
             process = subprocess.Popen(
                 self._command("run", self.name),

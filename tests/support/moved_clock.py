@@ -11,7 +11,8 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import Any
 
-PORT_VARIABLE, START_VARIABLE = "TEST_CLOCK_PORT", "TEST_CLOCK_START"
+PORT_VARIABLE = "TEST_CLOCK_PORT"
+START_VARIABLE = "TEST_CLOCK_START"
 
 
 def main() -> None:

@@ -25,7 +25,8 @@ PROJECT = Path(__file__).resolve().parents[2]
 TIMEOUT_SECONDS = 120.0
 """The timeout for polling, requests and shutdowns. It is long to allow for busy machines."""
 
-JOBS_PORT_VARIABLE, SHARED_VARIABLE = "TEST_JOBS_PORT", "TEST_SHARED_INSTALLATION"
+JOBS_PORT_VARIABLE = "TEST_JOBS_PORT"
+SHARED_VARIABLE = "TEST_SHARED_INSTALLATION"
 SHARED = {SHARED_VARIABLE: "1"}
 """The environment of an installation that tests share. See `tests.support.job_control`."""
 
@@ -55,7 +56,8 @@ def eventually(condition: Callable[[], Any], what: str, seconds: float = TIMEOUT
 
     Raises AssertionError on timeout. `what` describes the condition in the error message.
     """
-    deadline, pause = time.monotonic() + seconds, 0.01
+    deadline = time.monotonic() + seconds
+    pause = 0.01
     while True:
         result = condition()
         if result:

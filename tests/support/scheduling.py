@@ -33,7 +33,8 @@ CACHE_KEY = "samtal/groups"
 
 
 def group_of(item: pytest.Item) -> str | None:
-    names, folder = fixtures_of(item), folder_of(item)
+    names = fixtures_of(item)
+    folder = folder_of(item)
     system = next((SYSTEMS[name] for name in SYSTEMS if name in names), None)
     return f"{system} for {folder}" if system and folder in LARGE_FOLDERS else system
 

@@ -34,9 +34,11 @@ from tests.training import factories as make
 
 pytestmark = pytest.mark.slow
 
-OLD_UNIT, NEW_UNIT = "1001", "1002"
+OLD_UNIT = "1001"
+NEW_UNIT = "1002"
 MEMBERS = make.people(4)
-TODAY, JOINED = make.NOW.date(), date(2026, 1, 10)
+TODAY = make.NOW.date()
+JOINED = date(2026, 1, 10)
 AUTUMN = make.NOW.replace(month=10)
 DAYS = [TODAY + timedelta(days=offset) for offset in (5, 0, -5, -10, 300)]
 
@@ -87,7 +89,9 @@ class History:
     """
 
     def __init__(self, session: Session) -> None:
-        self.session, self.unit, self.members = session, OLD_UNIT, list(MEMBERS)
+        self.session = session
+        self.unit = OLD_UNIT
+        self.members = list(MEMBERS)
         self.sessions: list[ModelSession] = []
         self.completions: list[ModelCompletion] = []
         branches = [
@@ -115,7 +119,8 @@ class History:
         held, _ = self._choose(step)
         with self._attempt(is_refused=bool(self._completions_in(held))):
             cancel_session(self.session, held.row, "other")
-            held.is_cancelled, held.offered = True, set()
+            held.is_cancelled = True
+            held.offered = set()
             held.seats = dict.fromkeys(held.seats, "withdrawn")
 
     def enrol(self, step: Step) -> None:
@@ -158,7 +163,8 @@ class History:
             self._settle(*self.sessions)
 
     def merge_members(self, step: Step) -> None:
-        duplicate, survivor = self._choose(step)[1], self.members[step.session % len(self.members)]
+        duplicate = self._choose(step)[1]
+        survivor = self.members[step.session % len(self.members)]
         if duplicate == survivor:
             return
         make.deliver(self.session, [make.merged(duplicate, survivor)])
@@ -204,7 +210,8 @@ class History:
             change = SessionChange(starts_on=day, capacity=capacity)
             if change_session(self.session, self.tree, held.row, change):
                 update_participants(self.session, held.row)
-            held.day, held.capacity = day, capacity
+            held.day = day
+            held.capacity = capacity
             self._settle(held)
 
     def _settle(self, *sessions: ModelSession) -> None:

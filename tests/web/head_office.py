@@ -20,7 +20,8 @@ from tests.web.menus import choose_more, open_tab
 from tests.web.steps.members import add_member
 
 BRANCH = "1280"
-QUESTION, PROPOSAL = "Ska kongressen hållas på våren?", "Fler nattåg till Norrland."
+QUESTION = "Ska kongressen hållas på våren?"
+PROPOSAL = "Fler nattåg till Norrland."
 
 
 def add_members_and_proposal(system: System) -> list[str]:

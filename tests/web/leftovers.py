@@ -58,7 +58,8 @@ class Leftovers:
 
     def follow_links(self, page: Page, *addresses: str) -> set[str]:
         """Read each kind of screen that links lead to, and return the kinds. None may fail."""
-        waiting, screens = list(addresses), set()
+        waiting = list(addresses)
+        screens = set()
         while waiting:
             address = waiting.pop(0)
             if screen_of(address) not in screens:

@@ -17,4 +17,4 @@ SLEEP = """() => {
 
 STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),
     ...(await indexedDB.databases()).map((database) => database.name),
-  ...(await caches.keys())].join("")"""
+    ...(await caches.keys())].join("")"""

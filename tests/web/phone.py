@@ -25,7 +25,9 @@ def count_conversations(system: System, unit: str) -> int:
 
 class Phone:
     def __init__(self, context: BrowserContext, system: System, proxy: Proxy, link: dict[str, Any]):
-        self.system, self.proxy, self.link = system, proxy, link
+        self.system = system
+        self.proxy = proxy
+        self.link = link
         self.address = f"http://localhost:{proxy.port}"
         self._count_before = count_conversations(system, link["unit"])
         self.use(context)

@@ -40,7 +40,8 @@ def undo(page: Page) -> None:
 def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     page: Page, embedded: System
 ) -> None:
-    unit, title = unused_branch(), "<b>Torgmöte</b>"
+    unit = unused_branch()
+    title = "<b>Torgmöte</b>"
     sign_in(page, embedded, unit=unit)
     page.goto("/activities")
     press(page, "Planera ett möte")

@@ -11,7 +11,8 @@ from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.annual_reports import print_on_a4
 
-DISTRICT, BRANCH = "vasterbotten", "2409"
+DISTRICT = "vasterbotten"
+BRANCH = "2409"
 """Robertsfors, which no other test reports conversations from."""
 
 

@@ -13,7 +13,8 @@ from tests.web.conftest import check_accessibility
 def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: System) -> None:
     token = token_in(embedded, uuid4(), "course")
     stop = page.get_by_role("button", name="Stäng av inbjudningar")
-    invitations, no_calls = page.get_by_label("Inbjudningar"), page.get_by_label("Ring mig inte")
+    invitations = page.get_by_label("Inbjudningar")
+    no_calls = page.get_by_label("Ring mig inte")
 
     def turned_off() -> list[str]:
         choices = embedded.call("POST", "mail", "/choices/lookup", {"token": token}).json()

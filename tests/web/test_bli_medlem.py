@@ -27,7 +27,11 @@ from tests.web.steps.joining import enter_code, prospects, send, send_details
 from tests.web.steps.mailbox import wait_for_mail
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
-EDA, TORSBY, KIL, MUNKFORS, YDRE = "1730", "1737", "1715", "1762", "0512"
+EDA = "1730"
+TORSBY = "1737"
+KIL = "1715"
+MUNKFORS = "1762"
+YDRE = "0512"
 """Branches that no other test uses."""
 
 
@@ -90,7 +94,8 @@ def confirm_newcomer(officer: Page, browser: Browser, system: System, address: s
 def test_prospect_comes_to_an_activity_and_joins(
     page: Page, browser: Browser, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
-    activity, address = plan_activity(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"
+    activity = plan_activity(embedded, EDA, "Språkkafé")
+    address = f"{uuid4().hex}@example.se"
     area = {"id": str(uuid4()), "unit": EDA, "name": "Torget", "mode": "visits"}
     entrances = [{"label": "Torget 1", "floors": 1, "doors": 2}]
     ok(embedded.call("POST", "campaign", "/areas", {**area, "entrances": entrances}))
@@ -140,12 +145,14 @@ def test_prospect_comes_to_an_activity_and_joins(
 
 @pytest.mark.parametrize("button", ["Logga ut", "Inte du?"])
 def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, button: str) -> None:
-    address, form = f"{uuid4().hex}@example.se", f"/bli-medlem/{YDRE}"
+    address = f"{uuid4().hex}@example.se"
+    form = f"/bli-medlem/{YDRE}"
     page.goto(form)
     send_details(page, "Bo Ström", address)
     enter_code(page, joining_code_sent_to(embedded, address))
     expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
-    own, public = page.context.new_page(), page.context.new_page()
+    own = page.context.new_page()
+    public = page.context.new_page()
     own.goto("/me/details")
     expect(own.locator(".facts")).to_contain_text("Bo Ström")
     public.goto(form)
@@ -219,7 +226,8 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     page.get_by_label("Betalsida").fill("https://example.org/betala")
     page.get_by_role("button", name="Spara").click()
     expect(page.get_by_role("button", name="Ångra")).to_be_visible()
-    address, name = f"{uuid4().hex[:8]}@example.se", "Gun Postsson"
+    address = f"{uuid4().hex[:8]}@example.se"
+    name = "Gun Postsson"
     old = {"unit": KIL, "joined_on": "2010-02-01", "source": "import", "name": name}
     for phone in ("070-174 06 31", "070-174 06 32"):
         details = {"email": f"{uuid4().hex[:8]}@example.se", "phone": phone}

@@ -44,7 +44,8 @@ def test_no_place_in_the_menu_refuses_the_role(
 
 
 def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=9)))
     sign_in(page, embedded, "treasurer", unit)
     page.goto("/fees")
@@ -64,7 +65,8 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
 
 
 def test_treasurer_reinstates_and_exempts(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     member = Member(embedded, unit, name="Sune Sen")
     departure = {"left_on": str(today()), "reason": "unpaid"}
     assert embedded.call("POST", "membership", f"/members/{member.member_id}/leave", departure).ok
@@ -84,7 +86,8 @@ def test_treasurer_reinstates_and_exempts(page: Page, embedded: System) -> None:
 
 
 def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     nominee = Member(embedded, unit, name="Nora Norén")
     sign_in(page, embedded, "member", unit, name="Frida Förslag")
     page.goto("/me/help")

@@ -14,7 +14,8 @@ from tests.support.secret_mail import address_code_sent_to
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import expect_notice, press_action
 
-BRANCH, WARNING = unused_branch(), "har kommit tillbaka flera gånger"
+BRANCH = unused_branch()
+WARNING = "har kommit tillbaka flera gånger"
 
 
 def test_member_removes_the_flag_with_a_code(page: Page, embedded: System) -> None:

@@ -58,7 +58,9 @@ def search(page: Page, text: str) -> None:
 
 @pytest.mark.story(4)
 def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded: System) -> None:
-    unit, name, email = "2081", "Nora Nykvist", f"{uuid4().hex}@example.se"
+    unit = "2081"
+    name = "Nora Nykvist"
+    email = f"{uuid4().hex}@example.se"
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
     create(embedded, "membership", "/roles", role)
@@ -118,7 +120,8 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
 
 
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:
-    unit, name = unused_branch(), "Linnéa Lindén"
+    unit = unused_branch()
+    name = "Linnéa Lindén"
     starts_at, ends_at = (rfc3339(now() + timedelta(hours=hours)) for hours in (48, 50))
     activity = {"unit": unit, "kind": "theme_meeting", "title": "Kafé", "mode": "physical"}
     times = {"starts_at": starts_at, "ends_at": ends_at}
@@ -157,7 +160,8 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
 
 
 def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) -> None:
-    unit, name = unused_branch(), "Nour <b>Ny</b>"
+    unit = unused_branch()
+    name = "Nour <b>Ny</b>"
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
     create(embedded, "membership", "/roles", role)
@@ -233,7 +237,8 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
 
 
 def test_party_gets_a_branchs_calls_only_on_request(page: Page, embedded: System) -> None:
-    unit, name = unused_branch(), "Nils Närmast"
+    unit = unused_branch()
+    name = "Nils Närmast"
     sign_in(page, embedded, "welcome_officer", unit)
     send_form(embedded, unit, name=name)
     sign_in(page, embedded, unit="SE")
@@ -265,7 +270,8 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
 
 
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:
-    unit, names = unused_branch(), ["Ada Sida", "Bo Sida", "Cia Sida", "Dan Sida"]
+    unit = unused_branch()
+    names = ["Ada Sida", "Bo Sida", "Cia Sida", "Dan Sida"]
     for day, name in enumerate(names, 1):
         add_member(embedded, unit, name, joined_on="2020-01-01", paid_until=f"2021-01-0{day}")
     reads: list[str] = []
@@ -344,8 +350,10 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
 def test_officers_browser_stores_nothing_about_a_member(
     playwright: Playwright, embedded: System, tmp_path: Path
 ) -> None:
-    unit, chance = unused_branch(), random.Random(4)
-    person, control = Person(chance), word(chance)
+    unit = unused_branch()
+    chance = random.Random(4)
+    person = Person(chance)
+    control = word(chance)
     create(embedded, "membership", "/members", person.joining(unit))
     # A whole browser also stores its history, and what was typed into forms.
     with playwright.chromium.launch_persistent_context(

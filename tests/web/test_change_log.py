@@ -10,8 +10,10 @@ from tests.web.conftest import check_accessibility, sign_in
 
 
 def test_everyday_changes_are_shown_on_request(page: Page, embedded: System) -> None:
-    unit, main = unused_branch(), page.get_by_role("main")
-    chair, member = sign_in(page, embedded, "chair", unit), Member(embedded, unit, name="Vera Ek")
+    unit = unused_branch()
+    main = page.get_by_role("main")
+    chair = sign_in(page, embedded, "chair", unit)
+    member = Member(embedded, unit, name="Vera Ek")
     departure = {"left_on": str(clock.today()), "reason": "own_request"}
     ok(chair.call("POST", "membership", f"/members/{member.member_id}/leave", departure))
 

@@ -32,7 +32,8 @@ def test_link_signs_in_with_one_tap_and_leads_on(page: Page, embedded: System) -
 
 
 def test_link_for_a_new_address_survives_signing_in(page: Page, embedded: System) -> None:
-    member, email = Member(embedded, BRANCH), f"{uuid4().hex}@example.se"
+    member = Member(embedded, BRANCH)
+    email = f"{uuid4().hex}@example.se"
     ok(member.use_code())
     token = member.session()["token"]
     ok(embedded.call("POST", "membership", "/me/address", {"email": email}, token))

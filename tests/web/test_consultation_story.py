@@ -27,7 +27,8 @@ from tests.web.steps.members import add_member
 
 BRANCH = "1280"
 QUESTION = "Vad ska vi driva?"
-HEARD, PROPOSAL = "Bussen ska gå till midnatt.", "Varje skola ska ha en sjuksköterska."
+HEARD = "Bussen ska gå till midnatt."
+PROPOSAL = "Varje skola ska ha en sjuksköterska."
 DIVISIVE = "Centrum ska vara bilfritt."
 REPLY = "Vi driver bussarna och sjuksköterskorna."
 
@@ -97,7 +98,8 @@ def take_part(phone: Page) -> None:
 def agree_with_all(system: System, address: str) -> None:
     body = {"token": mailed_token(system, address, "r")}
     link = ok(system.call("POST", "access", "/consultation-links/token", body))
-    path, token = f"/consultations/{link['consultation_id']}", link["token"]
+    path = f"/consultations/{link['consultation_id']}"
+    token = link["token"]
     statements = ok(system.call("GET", "campaign", f"{path}/question", token=token))["statements"]
     ballot = [{"statement_id": statement["id"], "answer": "agree"} for statement in statements]
     ok(system.call("POST", "campaign", f"{path}/answers", {"ballot": ballot}, token))

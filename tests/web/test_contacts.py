@@ -9,7 +9,8 @@ from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import click
 
-BRANCH, ADDRESS = unused_branch(), "styrelsen@example.org"
+BRANCH = unused_branch()
+ADDRESS = "styrelsen@example.org"
 
 SHOWS_PHONE = {"shows_name": True, "shows_phone": True, "shows_email": False}
 

@@ -62,7 +62,9 @@ def test_organiser_reads_the_outline_of_a_course_from_above(page: Page, embedded
 
 @pytest.mark.story(8)
 def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedded: System) -> None:
-    unit, title, email = "2260", "Ny i Ånge", f"{uuid4().hex}@example.se"
+    unit = "2260"
+    title = "Ny i Ånge"
+    email = f"{uuid4().hex}@example.se"
     names = ("Alva Ahl", "Bo Berg", "Cilla Carp", "Dan Dahl")
     joined_on = str(add_months(today() + timedelta(days=3), -6))
     for name in names:
@@ -124,7 +126,8 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
 
 @pytest.mark.story(26)
 def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
-    unit, names = unused_branch(), ("Alva Ahl", "Bo Berg", "Cilla Carp", "Dan Dahl", "Eva Ek")
+    unit = unused_branch()
+    names = ("Alva Ahl", "Bo Berg", "Cilla Carp", "Dan Dahl", "Eva Ek")
     joined_on = str(today() - timedelta(days=30))
     alva, bo, cilla, dan, eva = (add_member(embedded, unit, n, joined_on=joined_on) for n in names)
     sign_in(page, embedded, "study_organiser", unit, joined_on="2020-01-01")
@@ -188,7 +191,8 @@ def test_session_that_was_not_held_is_cancelled(page: Page, embedded: System) ->
 def test_unreported_session_is_noted_until_nobody_completed_it(
     page: Page, embedded: System
 ) -> None:
-    unit, day = unused_branch(), today() - timedelta(days=1)
+    unit = unused_branch()
+    day = today() - timedelta(days=1)
     plan_session(embedded, unit, "academy", days=-1)
     sign_in(page, embedded, "chair", unit)
     page.goto(f"/annual-report?year={day.year}")
@@ -250,7 +254,8 @@ def test_district_sees_who_is_waiting_in_each_branch(page: Page, embedded: Syste
 
 
 def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
-    unit, title = "2282", "Ny i Kramfors"
+    unit = "2282"
+    title = "Ny i Kramfors"
     plan_session(embedded, unit, "member_education", title)
     sign_in(page, embedded, "member", unit)
     embedded.settle()

@@ -71,7 +71,8 @@ def readme_request(system: System) -> str:
 def test_engineer_watches_each_core_event_being_counted(page: Page, embedded: System) -> None:
     page.goto("/start")
     page.get_by_role("link", name="Watch an event being counted").click()
-    status, listing = page.get_by_role("status"), page.locator("pre")
+    status = page.get_by_role("status")
+    listing = page.locator("pre")
     for action, event_type, goal in BUTTONS:
         before = read_counters(embedded, goal)
         expect_counters(page, goal, before, 0)

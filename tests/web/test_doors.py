@@ -11,7 +11,8 @@ from tests.web.steps.doors import start_canvass, take_area
 
 
 def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: System) -> None:
-    name, dialog = "<b>Norra</b> torget", page.get_by_role("dialog")
+    name = "<b>Norra</b> torget"
+    dialog = page.get_by_role("dialog")
     sign_in(page, embedded, unit="0760")
     page.goto("/doors")
     expect(page.get_by_text("Här finns inga områden än")).to_be_visible()
@@ -59,7 +60,8 @@ def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: Sys
 def test_canvass_hands_out_areas_that_the_officer_follows(
     browser: Browser, page: Page, embedded: System
 ) -> None:
-    unit, dialog = "0761", page.get_by_role("dialog")
+    unit = "0761"
+    dialog = page.get_by_role("dialog")
     area = {"unit": unit, "name": "Byn", "door_count": 40}
     path = f"/areas/{embedded.call('POST', 'campaign', '/areas', area).json()['id']}"
     sign_in(page, embedded, unit=unit)

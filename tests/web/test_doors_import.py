@@ -55,7 +55,8 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
 
     click(page, "Läs in valresultat")
     page.get_by_label("Vilket val?").fill("Valet")
-    islands, other = [8340101, "Öarna", 1000, 800, 750, 300], ["08340102", "RT 90", 9, 8, 7, 6]
+    islands = [8340101, "Öarna", 1000, 800, 750, 300]
+    other = ["08340102", "RT 90", 9, 8, 7, 6]
     for content, reason in (
         (b"%PDF\0", "slutar på .xlsx"),
         (workbook(COLUMNS[:-1], islands), "väntade sig en kolumn för: Röster på S"),
@@ -129,10 +130,8 @@ def test_doors_open_on_map_of_districts_with_progress(page: Page, embedded: Syst
     sign_in(page, embedded, "programme_officer", unit)
     page.goto("/doors/districts")
     click(page, "Läs in gränser")
-    byn, skogen = (
-        district("08810101", "Byn", square()),
-        district("08810102", "Skogen", square(501_000)),
-    )
+    byn = district("08810101", "Byn", square())
+    skogen = district("08810102", "Skogen", square(501_000))
     send_file(page, borders(byn, skogen))
     expect(row_of(page, "Valdistrikt", "Skogen")).to_be_visible()
     area = {"unit": unit, "name": "Torget", "door_count": 40, "district": "08810101"}
@@ -151,7 +150,8 @@ def test_doors_open_on_map_of_districts_with_progress(page: Page, embedded: Syst
 
 
 def test_district_read_twice_gets_each_address_once(page: Page, embedded: System) -> None:
-    unit, dialog = "0861", page.get_by_role("dialog")
+    unit = "0861"
+    dialog = page.get_by_role("dialog")
     sign_in(page, embedded, "programme_officer", unit)
     page.goto("/doors/districts")
     click(page, "Läs in gränser")
@@ -174,7 +174,8 @@ def test_district_read_twice_gets_each_address_once(page: Page, embedded: System
 
 
 def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: System) -> None:
-    unit, dialog = "0821", page.get_by_role("dialog")
+    unit = "0821"
+    dialog = page.get_by_role("dialog")
     area = {"unit": unit, "name": "Byn", "door_count": 800}
     area_id = embedded.call("POST", "campaign", "/areas", area).json()["id"]
     sign_in(page, embedded, "programme_officer", unit)

@@ -105,7 +105,8 @@ def test_crossing_border_is_corrected_and_snaps_to_its_neighbour(
     page.get_by_role("button", name="Skriv bara antalet dörrar").click()
     page.get_by_label("Antal dörrar").fill("40")
     west, north, east, south = box_of(page.locator(".map path").first)
-    middle, far = (west + east) / 2, east + 60
+    middle = (west + east) / 2
+    far = east + 60
     for x, y in ((middle, north + 40), (far, north + 40), (far, south - 40), (middle, south - 40)):
         page.mouse.click(x, y)
     page.get_by_role("button", name="Klar med gränsen").click()

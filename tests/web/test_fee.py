@@ -24,7 +24,9 @@ from tests.web.steps.joining import enter_code, send_details
 from tests.web.steps.mailbox import recipients, wait_for_mail
 
 YEAR = clock.today().year
-BRANCH, NAME, EMAIL = "1280", "Maja Ström", "maja@example.se"
+BRANCH = "1280"
+NAME = "Maja Ström"
+EMAIL = "maja@example.se"
 LINK = "https://pay.example/?amount=150&message=fee"
 
 

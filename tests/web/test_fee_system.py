@@ -41,7 +41,9 @@ def apply(page: Page, label: str) -> None:
 def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     page: Page, embedded: System, tmp_path: Path
 ) -> None:
-    year, file, main = today().year, tmp_path / "avgifter.csv", page.get_by_role("main")
+    year = today().year
+    file = tmp_path / "avgifter.csv"
+    main = page.get_by_role("main")
     numbers = {name: f"{BRANCH}{n}" for n, name in enumerate(NAMES)}
     for name in NAMES[1:]:
         Member(embedded, BRANCH, name=name, member_number=numbers[name])

@@ -47,7 +47,8 @@ SMALL_TEXTS = """() => [...document.querySelectorAll(":is(main, .side) *")]
 @pytest.fixture(scope="module")
 def addresses(embedded: System) -> list[str]:
     """Every route's address. The activity, the area and the people have markup in their names."""
-    activity, area = str(uuid4()), str(uuid4())
+    activity = str(uuid4())
+    area = str(uuid4())
     question = str(uuid4())
     starts_at = now() + timedelta(days=3)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
@@ -76,7 +77,8 @@ def addresses(embedded: System) -> list[str]:
         response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
         assert response.ok, response.text
     values = {"activities": activity, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
-    values["bli-medlem"], values["me"] = BRANCH, activity
+    values["bli-medlem"] = BRANCH
+    values["me"] = activity
     values["courses"] = plan_session(embedded, BRANCH, "academy", MARKUP)
     values["consultations"] = question
     wave = {"id": question, "name": MARKUP, "opens_on": str(today()), "closes_on": str(today())}

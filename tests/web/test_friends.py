@@ -15,7 +15,8 @@ from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import enter_code, invite_prospects, prospects, send_details, share
 from tests.web.steps.mailbox import mailed_path
 
-BRANCH, OTHER_BRANCH = "2460", "2462"
+BRANCH = "2460"
+OTHER_BRANCH = "2462"
 """Vännäs and Vilhelmina, which no other browser test uses."""
 
 

@@ -36,7 +36,8 @@ def expect_unit(page: Page, name: str) -> None:
 
 @pytest.mark.story(27)
 def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) -> None:
-    unit, year = unused_branch(), today().year
+    unit = unused_branch()
+    year = today().year
     sign_in(page, embedded, "member", unit)
     # On any day of the year, one conversation meets its target, and a vacant role is behind.
     given = {"conversations": 1, "welcome_officers": 1}
@@ -136,7 +137,8 @@ def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System)
         ["Värvade medlemmar", "Väljarsamtal", "Lokala aktiviteter"]
     )
     assert "token" not in page.url
-    value, link = cards.nth(1).locator(".figure b"), cards.nth(1).get_by_role("link")
+    value = cards.nth(1).locator(".figure b")
+    link = cards.nth(1).get_by_role("link")
     before = int(value.inner_text())
     expect(cards.nth(1)).to_contain_text("Inget mål satt")
     expect(cards.nth(1).locator(".bar")).to_have_count(0)
@@ -246,7 +248,8 @@ def test_overview_shows_goals_and_activities_independently(page: Page, embedded:
     times = {"starts_at": f"{day}T18:00:00+01:00", "ends_at": f"{day}T19:00:00+01:00"}
     planned = embedded.call("POST", "campaign", "/activities", {**activity, **times}).json()
     sign_in(page, embedded, "chair", BRANCH)
-    link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator("[data-goal]")
+    link = page.get_by_role("link", name="<b>Fika</b>")
+    cards = page.locator("[data-goal]")
     page.route("**/metrics/**", lambda route: route.abort())
     page.goto("/")
     expect(link).to_have_attribute("href", f"/activities/{planned['id']}")

@@ -78,7 +78,8 @@ def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedd
         route.fetch()
         route.abort()
 
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     sign_in(page, embedded, "member", unit)
     embedded.settle()
     report_from_home(page)

@@ -26,7 +26,9 @@ from tests.web.controls import click, expect_notice, follow, submit
 from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.joining import send, share
 
-BRANCH, HOST, COFFEE = "1082", "Omar Provlind", "Fika och politik"
+BRANCH = "1082"
+HOST = "Omar Provlind"
+COFFEE = "Fika och politik"
 
 
 def add_templates(system: System) -> None:

@@ -88,7 +88,8 @@ def test_open_question_is_answered_before_importing(
     page: Page, embedded: System, tmp_path: Path
 ) -> None:
     sign_in(page, embedded, "registrar", BRANCH)
-    file, year = tmp_path / "paid.csv", today().year - 1
+    file = tmp_path / "paid.csv"
+    year = today().year - 1
     rows = f"Personnr;Namn;Betald\n550607-9804;Dag Betalsson;{year}-12-19"
     file.write_text(rows, "utf-8")
     page.goto("/members/import")

@@ -267,7 +267,9 @@ def meet_and_join(officer: Visitor, ireland: Installation) -> None:
 def test_irish_installation_runs_three_stories_without_anything_swedish(
     ireland: Installation,
 ) -> None:
-    system, leftovers, invitation_of = ireland.system, ireland.leftovers, ireland.invitation_of
+    system = ireland.system
+    leftovers = ireland.leftovers
+    invitation_of = ireland.invitation_of
     with ireland.create_passkey(ireland.set_up(), "Convenor in the whole movement") as leader:
         follow_checklist(leader, ireland)
         with ireland.create_passkey(invitation_of("declan"), "Convenor in West") as region:

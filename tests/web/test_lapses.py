@@ -15,7 +15,9 @@ BRANCH = unused_branch()
 
 
 def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: System) -> None:
-    year, main, dialog = today().year - 2, page.locator("main"), page.get_by_role("dialog")
+    year = today().year - 2
+    main = page.locator("main")
+    dialog = page.get_by_role("dialog")
     for name in ("Lars Lind", "Mona Malm"):
         Member(embedded, BRANCH, name=name, joined_on=f"{year}-01-10", paid_until=f"{year}-12-31")
     sign_in(page, embedded, "registrar", BRANCH)

@@ -11,7 +11,8 @@ from tests.support.secret_mail import texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check_accessibility, new_page, sign_in
 
-BRANCH, FAR_BRANCH = "2280", "2281"
+BRANCH = "2280"
+FAR_BRANCH = "2281"
 
 
 def save(page: Page, done: str) -> None:

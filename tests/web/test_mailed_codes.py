@@ -21,11 +21,13 @@ BRANCH = "2083"
 
 
 def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None:
-    member, email = Member(embedded, BRANCH), f"{uuid4().hex}@example.se"
+    member = Member(embedded, BRANCH)
+    email = f"{uuid4().hex}@example.se"
     ok(member.use_code())
     token = member.session()["token"]
     ok(embedded.call("POST", "membership", "/me/address", {"email": email}, token))
-    address_code, code = address_code_sent_to(embedded, email), member.new_code()
+    address_code = address_code_sent_to(embedded, email)
+    code = member.new_code()
 
     page.goto(code_link_sent_to(embedded, member.email))
     page.get_by_label("E-postadress").fill(f" {member.email}\u200b")

@@ -153,7 +153,8 @@ def test_waiting_mailing_says_why_sending_is_paused(page: Page, embedded: System
     sign_in(page, embedded, unit="2505")
     body = {"unit": "2505", "subject": "Torgdag", "text": "Kom."}
     message_id = embedded.call("POST", "mail", "/mailings", body).json()["id"]
-    reply, instant = "550 5.4.5 Daily user sending quota exceeded", "2026-12-29T10:00:00Z"
+    reply = "550 5.4.5 Daily user sending quota exceeded"
+    instant = "2026-12-29T10:00:00Z"
     pause = {"reason": "refusing", "reply": reply, "since": instant, "until": instant}
     transport = {"is_local_mailbox": False, "pause": pause}
     page.route(f"**/mail/messages/{message_id}", as_waiting)

@@ -22,10 +22,14 @@ from tests.web.controls import expect_notice, press_action
 from tests.web.steps.goal_board import figures
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
-DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
+DISTRICT = "dalarna"
+BRANCH = "2062"
+OTHER_BRANCH = "2034"
 """Mora and Orsa, which no other test uses."""
 
-ACTIVITY, TASK, QUESTION = "Möte om skolan", "Koka kaffe på mötena", "Ska skoldagen börja senare?"
+ACTIVITY = "Möte om skolan"
+TASK = "Koka kaffe på mötena"
+QUESTION = "Ska skoldagen börja senare?"
 
 
 def follow(page: Page, name: str) -> None:

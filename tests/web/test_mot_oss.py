@@ -16,7 +16,12 @@ from tests.web.steps.joining import prospects, send
 
 __all__ = ["embedded"]
 
-BODEN, LULEA, KALIX, PAJALA, HAPARANDA, KIRUNA = "2582", "2580", "2514", "2521", "2583", "2584"
+BODEN = "2582"
+LULEA = "2580"
+KALIX = "2514"
+PAJALA = "2521"
+HAPARANDA = "2583"
+KIRUNA = "2584"
 """Branches of Norrbotten. No other test plans activities there."""
 
 
@@ -126,7 +131,8 @@ def test_district_activity_asks_for_the_branch(page: Page, embedded: System) -> 
 
 
 def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded: System) -> None:
-    activity, email = plan_activity(embedded, HAPARANDA, "Bussarna"), f"{uuid4().hex}@example.se"
+    activity = plan_activity(embedded, HAPARANDA, "Bussarna")
+    email = f"{uuid4().hex}@example.se"
     body = {"token": uuid4().hex, "unit": HAPARANDA, "wish": "come", "consent": True}
     body |= {"name": "Kim Öst", "email": email, "activity_id": activity}
     assert embedded.call("POST", "membership", "/interest", body).ok

@@ -107,7 +107,9 @@ def follow_numbers(page: Page, unit: str, *, is_thorough: bool) -> dict[str, boo
     The screens are those of the menus, or one of each kind if `is_thorough`.
     A table's column is alike in all rows, so only its first two numbers are followed.
     """
-    reader, screens, results = Reader(page), {"/ []"}, {}
+    reader = Reader(page)
+    screens = {"/ []"}
+    results = {}
     addresses = ["/"]
     for address in addresses:
         reader.open(address)

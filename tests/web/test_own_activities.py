@@ -64,7 +64,8 @@ def test_member_waits_gets_a_seat_and_withdraws(page: Page, embedded: System) ->
 
 
 def test_activity_has_a_description_and_somebody_to_ask(page: Page, embedded: System) -> None:
-    unit, address = "2181", "sandviken@example.org"
+    unit = "2181"
+    address = "sandviken@example.org"
     sign_in(page, embedded, "member", unit)
     ok(embedded.call("PUT", "membership", f"/units/{unit}/contact-address", {"email": address}))
     plan(embedded, "Skolan i Sandviken", unit=unit, mode="physical", place="Kulturhuset")

@@ -73,7 +73,8 @@ def test_more_options_close_and_get_the_focus_back(screen: Page) -> None:
 
 
 def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
-    name, save = screen.get_by_role("textbox"), screen.get_by_role("button", name="Spara")
+    name = screen.get_by_role("textbox")
+    save = screen.get_by_role("button", name="Spara")
     rejection = {"type": "invalid", "status": 422, "errors": {"name": ["Taken."]}}
     screen.route("/saved", lambda route: route.fulfill(status=422, json=rejection))
     screen.get_by_role("button", name="Ny").click()

@@ -13,7 +13,8 @@ from tests.web.controls import press, submit
 
 
 def test_chair_confirms_an_expelled_chairs_mailings_together(page: Page, embedded: System) -> None:
-    unit, later = unused_branch(), clock.now() + timedelta(days=30)
+    unit = unused_branch()
+    later = clock.now() + timedelta(days=30)
     author = signed_in(embedded, "vice_chair", unit)
     sign_in(page, embedded, "chair", unit)
     draft = {"unit": unit, "subject": "Följ mig", "send_at": clock.rfc3339(later)}

@@ -21,7 +21,9 @@ from tests.web.controls import press, submit
 from tests.web.steps.goal_board import figures
 from tests.web.steps.members import add_member, choose_more_option, choose_search_result, create
 
-DISTRICT, HOME, NEW_HOME = "halland", "1383", "1381"
+DISTRICT = "halland"
+HOME = "1383"
+NEW_HOME = "1381"
 BRANCH = "1860"
 """Varberg, Laholm and Laxå are branches that no other browser test uses."""
 

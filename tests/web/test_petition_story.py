@@ -26,8 +26,11 @@ from tests.web.steps.petitions import DEMAND, sign_petition, start_petition
 
 BRANCH = unused_branch()
 
-MEMBER, SIGNER, REPRESENTATIVE = "Maja Testdal", "Sixten Uppman", "Rut Provlind"
-FIRST_ACTIVITY, SECOND_ACTIVITY = "Kvällsbussen i riksdagen", "Bussgruppen träffas"
+MEMBER = "Maja Testdal"
+SIGNER = "Sixten Uppman"
+REPRESENTATIVE = "Rut Provlind"
+FIRST_ACTIVITY = "Kvällsbussen i riksdagen"
+SECOND_ACTIVITY = "Bussgruppen träffas"
 
 
 def record_election(chair: Page) -> None:

@@ -13,7 +13,8 @@ from tests.web.own_installation import embedded
 
 __all__ = ["embedded"]
 
-DISTRICT, BRANCH = "jamtland", "2380"
+DISTRICT = "jamtland"
+BRANCH = "2380"
 TITLE = "Fika för nya medlemmar"
 
 
@@ -25,7 +26,8 @@ def publish_annual_plan(system: System, district: str = DISTRICT) -> None:
         assert response.ok, response.text
         return str(response.json()["id"])
 
-    year, named = today().year, {"unit": district, "title": TITLE}
+    year = today().year
+    named = {"unit": district, "title": TITLE}
     template = post("/templates", {**named, "kind": "social", "material": "Kaffe"})
     term = {"starts_on": f"{year}-01-01", "ends_on": f"{year + 1}-12-31"}
     annual_plan = post("/annual-plans", {**named, **term})

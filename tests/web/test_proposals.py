@@ -13,10 +13,13 @@ from tests.web.menus import choose_list, choose_more
 from tests.web.steps.goal_board import figures
 from tests.web.steps.member_voice import fill_in
 
-BRANCH, DISTRICT, OTHER_BRANCH = "2026", "dalarna", "2021"
+BRANCH = "2026"
+DISTRICT = "dalarna"
+OTHER_BRANCH = "2021"
 """Gagnef and Vansbro, which no other browser test uses."""
 
-PROPOSAL, HEARD = "Fler bussar till byarna på helgen.", "Bussen går för sällan."
+PROPOSAL = "Fler bussar till byarna på helgen."
+HEARD = "Bussen går för sällan."
 
 
 def test_members_proposal_is_passed_up_and_its_answer_returns(

@@ -22,7 +22,8 @@ def change_address(chair: Member, member: Member, address: str) -> None:
 def test_chair_sees_changed_and_shared_addresses_before_appointing(
     page: Page, embedded: System
 ) -> None:
-    unit, address = "0765", "paret@example.org"
+    unit = "0765"
+    address = "paret@example.org"
     chair = sign_in(page, embedded, "chair", unit)
     member = Member(embedded, unit, name="Siv Parsson")
     Member(embedded, unit, name="Ulf Parsson", email=address)
@@ -58,7 +59,8 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
 
 
 def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     first, second = (Member(embedded, unit, name=name) for name in ("Ada Först", "Bo Sedan"))
     for role in ("treasurer", "welcome_officer"):
         first.appoint(role, unit)
@@ -86,7 +88,8 @@ def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedde
 
 
 def test_ending_a_role_warns_that_its_links_end(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     officer = signed_in(embedded, "programme_officer", unit, name="Bo Avgångsson")
     sign_in(page, embedded, "chair", unit)
     page.goto("/roles")

@@ -15,7 +15,9 @@ from tests.conftest import System
 from tests.web.conftest import check_accessibility, expect_on_board, sign_in
 from tests.web.controls import field, press, save
 
-BRANCH, DISTRICT, BRANCH_BELOW = "1444", "uppsala-lan", "0305"
+BRANCH = "1444"
+DISTRICT = "uppsala-lan"
+BRANCH_BELOW = "0305"
 """Grästorp, and Håbo with its district, which no other test uses."""
 
 CONTACT = "styrelsen@grastorp.example"
@@ -118,7 +120,8 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
 
 
 def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: System) -> None:
-    reached, missed = Member(embedded, BRANCH_BELOW), Member(embedded, BRANCH_BELOW, email=None)
+    reached = Member(embedded, BRANCH_BELOW)
+    missed = Member(embedded, BRANCH_BELOW, email=None)
     for holder in (reached, missed):
         body = {"member_id": holder.member_id, "unit": BRANCH_BELOW, "started_on": str(today())}
         ok(embedded.call("POST", "membership", "/roles", body | {"role": "treasurer"}))

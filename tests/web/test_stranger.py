@@ -19,7 +19,8 @@ from tests.web.steps.mailbox import wait_for_mail
 from tests.web.steps.petitions import DEMAND, start_petition
 from tests.web.steps.sign_in import create_passkey, new_device
 
-NAME, ADDRESS = "Lea Hassan", "lea@example.org"
+NAME = "Lea Hassan"
+ADDRESS = "lea@example.org"
 
 
 def expect_preview(page: Page, path: str) -> None:

@@ -16,7 +16,8 @@ from tests.web.steps.roles import click_and_choose_member
 
 
 def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     sign_in(page, embedded, "welcome_officer", unit)
     member = Member(embedded, unit, name="Vilma Villig", interests=["kultur"])
     page.goto("/")
@@ -94,7 +95,8 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
 
 
 def test_chair_records_election_and_candidate(page: Page, embedded: System) -> None:
-    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
     chair = sign_in(page, embedded, "chair", unit)
     member = Member(embedded, unit, name="Karin Kassör", competences=["ekonomi"])
     page.goto("/roles")

@@ -25,7 +25,8 @@ from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
 
 NewLink = Callable[..., dict[str, Any]]
 
-UNIT, CANVASS_UNIT = "1282", "1292"
+UNIT = "1282"
+CANVASS_UNIT = "1292"
 """Landskrona and Ängelholm, which no other test reports from."""
 
 HAS_ASKED = """async () => {

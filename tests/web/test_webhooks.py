@@ -42,7 +42,8 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         dialog.get_by_label("Hemlig header").fill("X-Api-Key")
         dialog.get_by_label("Headerns värde").fill("sesame")
         click(dialog, "Spara")
-        site.secret, site.status = read_secret(dialog), 410
+        site.secret = read_secret(dialog)
+        site.status = 410
 
         conversation_id = report(system)
         eventually(lambda: "stopped" in installation.samtal("webhook", "list"), "delivery stops")
@@ -52,7 +53,8 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         check_accessibility(page)
         click(card, "Ny signeringsnyckel: atlas")
         click(dialog, "Ny signeringsnyckel")
-        site.secret, site.status = read_secret(dialog), 204
+        site.secret = read_secret(dialog)
+        site.status = 204
         click(card, "Försök igen nu: atlas")
         eventually(lambda: received(site) == [conversation_id], "the event arrives")
         expect(card).not_to_contain_text("Stoppad")

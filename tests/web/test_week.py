@@ -12,7 +12,8 @@ from tests.conftest import System
 from tests.web.conftest import sign_in
 from tests.web.steps.members import add_member
 
-BRANCH, NEIGHBOUR = "1764", "1763"
+BRANCH = "1764"
+NEIGHBOUR = "1763"
 """Grums and Forshaga, which no other test on a shared installation uses."""
 
 
@@ -54,7 +55,8 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
     expect(page.get_by_role("listitem").filter(has_text="Bestäm nästa möte")).to_be_visible()
 
     page.goto(f"/?unit={BRANCH}")
-    card, dialog = week_card(page), page.get_by_role("dialog")
+    card = week_card(page)
+    dialog = page.get_by_role("dialog")
     expect(card.get_by_role("listitem")).to_have_count(3)
     expect(card).to_contain_text("6 lediga platser")
     card.get_by_role("button", name="Bjud in 1 till medlemsutbildning").click()

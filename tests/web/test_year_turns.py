@@ -139,7 +139,8 @@ def enter_new_board(page: Page, branch: Branch) -> None:
 
 def remind_of_fee(branch: Branch) -> None:
     """Nobody is reminded unless their branch has lately recorded a payment."""
-    system, fee = branch.system, {"paid_until": f"{NEW_YEAR + 1}-12-31"}
+    system = branch.system
+    fee = {"paid_until": f"{NEW_YEAR + 1}-12-31"}
     ok(system.call("PATCH", "membership", f"/members/{branch.chair.member_id}", fee))
     ok(system.call("POST", "mail", "/fee-reminders", {"unit": BRANCH}))
     for leaver in branch.leavers:

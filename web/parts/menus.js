@@ -17,7 +17,8 @@ function positionList() {
   if (!opener || !(list instanceof HTMLElement)) return;
   const { left, top, bottom } = opener.getBoundingClientRect();
   const { clientWidth, clientHeight } = document.documentElement;
-  const [above, below] = [top - 2 * MARGIN_PX, clientHeight - bottom - 2 * MARGIN_PX];
+  const above = top - 2 * MARGIN_PX;
+  const below = clientHeight - bottom - 2 * MARGIN_PX;
   const isAbove = list.scrollHeight > below && above > below;
   list.style.maxHeight = `${isAbove ? above : below}px`;
   list.style.top = `${isAbove ? top - MARGIN_PX / 2 - list.offsetHeight : bottom + MARGIN_PX / 2}px`;

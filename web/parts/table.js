@@ -72,7 +72,8 @@ export class Table {
     const sortBy = this.#sorted?.sortBy;
     if (!sortBy) return rows;
     return [...rows].sort((first, second) => {
-      const [a, b] = [sortBy(first) ?? null, sortBy(second) ?? null];
+      const a = sortBy(first) ?? null;
+      const b = sortBy(second) ?? null;
       if (a === null || b === null) return Number(a === null) - Number(b === null);
       return this.#direction * (typeof a === "number" ? a - Number(b) : compareTexts(a, String(b)));
     });

@@ -129,7 +129,8 @@ forms.join = async (form) => {
     source: conversation.read() ? "conversation" : "digital",
     interest_token: receipts.read()?.find(({ token }) => token)?.token ?? null,
   };
-  const [body, requestId] = [withToken(request), newId()];
+  const body = withToken(request);
+  const requestId = newId();
   try {
     /** @type {Membership["JoiningResponse"]} */
     const result = await send("/membership/joining", body, { "X-Request-Id": requestId });
@@ -160,7 +161,8 @@ async function confirm(proof, email, requestId = newId()) {
   pending.write(null);
   history.replaceState(null, "", location.origin + location.pathname + location.search);
   if (result.confirmed) {
-    const [{ name, email }, earlier] = [result.confirmed, visitor()];
+    const { name, email } = result.confirmed;
+    const earlier = visitor();
     confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });
     remember({ name, email, phone: earlier?.email === email ? earlier?.phone : null });
   }
@@ -195,7 +197,8 @@ async function openLink(form_id, code) {
     return update(hasCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
   }
   if (preview.petition_id !== petitionId) return update({ isBadLink: true });
-  const [token, { email }] = [newId(), preview];
+  const token = newId();
+  const { email } = preview;
   forms.link = (form) => confirm({ token, code: codeOf(form), form_id }, email);
   show("linked", { ...preview, place: preview.unit_name });
   fieldOf(findForm("link"), "code")?.setAttribute("value", code.replace(/(\d{4})(?=\d)/g, "$1 "));
@@ -203,7 +206,8 @@ async function openLink(form_id, code) {
 
 /** Leaves the step that waits for a code, if the mail's link was tapped in another tab. */
 function followOtherTab() {
-  const [form, latest] = [pending.read(), confirmed.read()];
+  const form = pending.read();
+  const latest = confirmed.read();
   if (!form || latest?.form !== formName || latest.at < form.at || latest.email !== form.email) return;
   pending.write(null);
   if (petitionId) thankSigner();
@@ -213,7 +217,8 @@ function followOtherTab() {
 /** Opens the step that the link asks for, or else the step at which the visitor left the page. */
 export async function resumeConfirming() {
   if (!firstForm) return;
-  const [code, form] = [linkValue("code"), pending.read()];
+  const code = linkValue("code");
+  const form = pending.read();
   setInterval(checkMail, MAIL_CHECK_MS);
   addEventListener("storage", followOtherTab);
   if (code !== null) return openLink(linkValue("form") ?? "", code);

@@ -59,9 +59,11 @@ function thank(form, sent) {
 }
 
 forms.interest = async (form) => {
-  const [email, phone] = [textOf(form, "email") || null, textOf(form, "phone") || null];
+  const email = textOf(form, "email") || null;
+  const phone = textOf(form, "phone") || null;
   const person = { name: textOf(form, "name"), email, phone };
-  const [unit, wantsMail] = [textOf(form, "unit") || (page.unit ?? ""), isTicked(form, "wants_mail")];
+  const unit = textOf(form, "unit") || (page.unit ?? "");
+  const wantsMail = isTicked(form, "wants_mail");
   if (!email && !phone) throw new Refusal("no_contact");
   if (!email && wantsMail) throw new Refusal("invalid", ["email"]);
   const { token, isConfirmed } = await register({

@@ -201,7 +201,8 @@ export function remember(person) {
 
 /** Keeps the tokens in the link, which the next page's URL lacks. */
 export function readLink() {
-  const [token, id] = [linkValue("v"), linkValue("c")?.toLowerCase()];
+  const token = linkValue("v");
+  const id = linkValue("c")?.toLowerCase();
   if (token) via.write(token.slice(0, 64));
   if (id && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(id)) conversation.write(id);
 }

@@ -30,7 +30,8 @@ async function redrawPicture(file) {
   image.src = await readAsUrl(file);
   await image.decode();
   const scale = Math.min(1, MAX_SIDE_PIXELS / Math.max(image.width, image.height));
-  const [width, height] = [Math.ceil(image.width * scale), Math.ceil(image.height * scale)];
+  const width = Math.ceil(image.width * scale);
+  const height = Math.ceil(image.height * scale);
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
   context.fillStyle = "white";

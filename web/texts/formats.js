@@ -72,7 +72,8 @@ export const addDays = (day, days) => new Date(Date.parse(day) + days * DAY_MS).
 export function instantOf(day, time = "00:00") {
   const wanted = Date.parse(`${day}T${time}Z`);
   const offsetAt = (/** @type {number} */ instant) => Date.parse(`${wallClock(instant)}Z`) - instant;
-  const [before, after] = [offsetAt(wanted - DAY_MS), offsetAt(wanted + DAY_MS)];
+  const before = offsetAt(wanted - DAY_MS);
+  const after = offsetAt(wanted + DAY_MS);
   const hasChanged = offsetAt(wanted - before) !== before && offsetAt(wanted - after) === after;
   return new Date(wanted - (hasChanged ? after : before)).toISOString();
 }

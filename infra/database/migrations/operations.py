@@ -19,7 +19,8 @@ def forbid_changes(table: str, message: str, *, deletable: str = "FALSE") -> Non
 
     `deletable` is an SQL condition on the row `OLD`, and allows deleting the rows that meet it.
     """
-    name, is_kept = f"{table}_is_append_only", f"NOT coalesce({deletable}, FALSE)"
+    name = f"{table}_is_append_only"
+    is_kept = f"NOT coalesce({deletable}, FALSE)"
     if op.get_bind().dialect.name == "postgresql":
         op.execute(
             f"CREATE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "

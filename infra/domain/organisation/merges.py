@@ -36,7 +36,8 @@ def store_merges(session: Session, model: Any, merges: Sequence[Event[MergeData]
     """Store merges of duplicate members and their reversals. The highest revision wins."""
     stored = rows_by_id(session, model, {merge.data.member_id for merge in merges})
     for merge in merges:
-        member_id, revision = merge.data.member_id, merge.data.revision
+        member_id = merge.data.member_id
+        revision = merge.data.revision
         is_void = merge.type == VOIDED_EVENT
         if member_id not in stored:
             stored[member_id] = model(member_id=member_id, revision=-1)
@@ -79,7 +80,8 @@ def with_duplicates(
     session: Session, model: Any, ids: Collection[UUID], *only: ColumnElement[bool]
 ) -> set[UUID]:
     """Return these member ids, plus the ids of all duplicates that were merged into them."""
-    all_ids, new = set(ids), set(ids)
+    all_ids = set(ids)
+    new = set(ids)
     while new:
         query = select(model.member_id).where(model.into_id.in_(new), *only)
         new = set(session.scalars(query)) - all_ids

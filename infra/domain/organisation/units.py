@@ -111,7 +111,9 @@ class Units:
         version = session.scalar(VERSION) or 0
         tree = self._tree if version == self._version else load_tree(session)
         if session.info.get(STARTED_AT, now) > self._invalidated_at:
-            self._tree, self._version, self._checked_at = tree, version, now
+            self._tree = tree
+            self._version = version
+            self._checked_at = now
         return tree
 
 
@@ -188,7 +190,8 @@ def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
     bump_tree_version(session)
     session.execute(update(Unit).where(Unit.code == merge.code).values(successor=merge.into))
     closed = select(Unit.code, Unit.successor).where(~Unit.open, Unit.code != merge.code)
-    successors, into = dict(session.execute(closed).all()), merge.into
+    successors = dict(session.execute(closed).all())
+    into = merge.into
     while successor := successors.pop(into, None):
         into = successor
     return replace(merge, into=into)

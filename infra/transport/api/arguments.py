@@ -62,7 +62,8 @@ class Arguments:
     """
 
     def __init__(self, method: Callable[..., Any], route: Route) -> None:
-        self.method, self.route = method, route
+        self.method = method
+        self.route = route
         self.names = list(signature(method).parameters)[1:]
         self.variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
         self.request_names = self.variables + [name for name in self.names if name in REQUEST_PARTS]
@@ -128,7 +129,8 @@ class Arguments:
         action.is_routine = self.route.change_log == "short"
         action.unit = next(iter(self._units(request)), request.get("code"))
         # A second id is left out, because it could tie a member to a union's course or meeting.
-        first, rest = self.variables[:1], self.variables[1:]
+        first = self.variables[:1]
+        rest = self.variables[1:]
         path = [str(request[name]) for name in first + [n for n in rest if not n.endswith("_id")]]
         action.record = "/".join(path) or _id_of(request.get("body"))
         return action
@@ -153,7 +155,8 @@ class Arguments:
         self, service: Any, session: Session, request: dict[str, Any], *, lock: bool
     ) -> dict[str, Any]:
         """Check access to the units and rows in a request, and return all that was loaded."""
-        values, units = {**request, "session": session}, self._units(request)
+        values = {**request, "session": session}
+        units = self._units(request)
         if units or self.rows or "tree" in self.names:
             tree = values["tree"] = service.unit_tree(session, lock=self.locks_tree)
             for unit in units:
@@ -182,7 +185,8 @@ def _id_of(record: object) -> str | None:
 
 def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[str, PathRow]:
     """Find the URL variable with the id for each parameter of `method` that is a database row."""
-    hints, rows = get_type_hints(method, include_extras=True), {}
+    hints = get_type_hints(method, include_extras=True)
+    rows = {}
     del hints["return"]
     for name, hint in hints.items():
         model, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)

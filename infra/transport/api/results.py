@@ -86,7 +86,8 @@ class RawResponse:
 
 
 def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
-    cursor, about = None, context.current()
+    cursor = None
+    about = context.current()
     while True:
         # Every piece is read for the same caller, on whom the order of a list can depend.
         with _STREAMS.acquire(), context.use_context(about):

@@ -136,10 +136,8 @@ class Application:
     def _start_span(
         self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
     ) -> tracing.Span:
-        name, parent = (
-            f"{environ['REQUEST_METHOD']} {endpoint.url}",
-            environ.get("HTTP_TRACEPARENT"),
-        )
+        name = f"{environ['REQUEST_METHOD']} {endpoint.url}"
+        parent = environ.get("HTTP_TRACEPARENT")
         return tracing.start(self._service, name, "SERVER", parent, seconds_ago)
 
     def _match(self, environ: WSGIEnvironment) -> tuple[Any, Any]:

@@ -127,7 +127,8 @@ def _store_with_wait(
     part: LoadedItems[Item], store: Store[Item], wait: EventWait
 ) -> dict[int, CreateResult[Any]]:
     """Store a chunk, and retry items that lacked data from another service's late event."""
-    loaded, problems = dict(part.valid), part.problems
+    loaded = dict(part.valid)
+    problems = part.problems
     stored = _store(part, store)
     late = {key: item for key, item in loaded.items() if key in problems and problems[key].owner}
     if any(wait.catch_up(problems[index]) for index in late):
@@ -169,7 +170,8 @@ def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
     for code, count in Counter(problem.code for problem in problems).items():
         alike = [problem for problem in problems if problem.code == code]
         merged = Problem(errors={name: [] for problem in alike for name in problem.errors})
-        merged.code, merged.missing_scope = code, alike[0].missing_scope
+        merged.code = code
+        merged.missing_scope = alike[0].missing_scope
         log.info("items_rejected", count=count, **describe_refusal(merged, [cls]))
 
 

@@ -18,7 +18,8 @@ def with_gateway_routing(own: WSGIApplication) -> WSGIApplication:
         service, slash, path = environ["PATH_INFO"].removeprefix("/").partition("/")
         if not slash or service not in applications:
             return own(environ, start_response)
-        environ["SCRIPT_NAME"], environ["PATH_INFO"] = f"/{service}", f"/{path}"
+        environ["SCRIPT_NAME"] = f"/{service}"
+        environ["PATH_INFO"] = f"/{path}"
         return applications[service](environ, start_response)
 
     return application

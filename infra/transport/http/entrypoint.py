@@ -66,7 +66,8 @@ def http(
     themselves.
     """
     if method == "GET" or scope in (None, "me") or untraced:
-        passkey, change_log = False, None
+        passkey = False
+        change_log = None
 
     def register(function: Method) -> Method:
         hints = get_type_hints(function)
@@ -132,7 +133,8 @@ class HttpEntrypoint(HttpRequestHandler):
     def __init__(self, route: Route, **options: Any) -> None:
         super().__init__(route.method, route.url, **options)
         self.route = route
-        self.untraced, self.quiet = route.untraced, route.quiet
+        self.untraced = route.untraced
+        self.quiet = route.quiet
 
     def stop(self) -> None:
         # nameko would stop the server last, after it has closed the database.
@@ -142,7 +144,8 @@ class HttpEntrypoint(HttpRequestHandler):
 
     def handle_request(self, request: Any) -> Response:
         """Authorise and run a request. `Application` turns exceptions into error responses."""
-        route, caller = self.route, self._authorise(request)
+        route = self.route
+        caller = self._authorise(request)
         if route.body is None:
             return self._respond(request, caller, b"")
         with self.admission.reserve_memory(expected_size(request, route.max_body)):

@@ -59,7 +59,8 @@ def table_as_workbook(table: Sequence[Sequence[Any]]) -> RawResponse:
 
 def _read_all(read: Read) -> list[Any]:
     rows: list[Any] = []
-    cursor, characters = None, 0
+    cursor = None
+    characters = 0
     while True:
         page = read(cursor)
         rows += page.items

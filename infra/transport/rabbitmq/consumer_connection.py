@@ -65,7 +65,8 @@ class ConsumerConnection:
     def open_channel(self) -> None:
         """Open the channel. Call this first, and again to continue after Refused."""
         if isinstance(self._error, Refused):
-            self._error, self._replies = None, Queue()
+            self._error = None
+            self._replies = Queue()
         self.check()
         self._loop.add_callback_threadsafe(self._open_channel)
         self._wait()

@@ -74,7 +74,8 @@ class Deliveries:
                 time.sleep(BACKLOG_INTERVAL_SECONDS)
         self._connection.check()
         # Green threads switch only when they wait, so no message can arrive during these lines.
-        batch, self._messages = self._messages[:limit], self._messages[limit:]
+        batch = self._messages[:limit]
+        self._messages = self._messages[limit:]
         # Delivery tags are sequential per channel, and this channel has only one consumer.
         self._taken_tag = self._received_tag - len(self._messages)
         if not self._messages:

@@ -117,7 +117,8 @@ class ConfirmChannel:
         self._channel.events["basic_ack"].add(self._on_ack)
         self._channel.events["basic_nack"].add(self._on_nack)
         self._producer = kombu.Producer(self._channel, auto_declare=False)
-        connection.on_blocked, connection.on_unblocked = self._on_blocked, self._on_unblocked
+        connection.on_blocked = self._on_blocked
+        connection.on_unblocked = self._on_unblocked
         self._is_blocked = False
         self._published = self._confirmed = 0
         self._unconfirmed: set[int] = set()

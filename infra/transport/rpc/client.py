@@ -44,7 +44,8 @@ class Rpc:
         Raises Unavailable if the other service cannot answer now; the call may still have run. An
         error that is not in `call.raises` is logged, and raised as CallFailed.
         """
-        method, body = INTERNAL_PREFIX + call.name, dump(call.request, request)
+        method = INTERNAL_PREFIX + call.name
+        body = dump(call.request, request)
         try:
             reply = self.send(call.service, method, self.sign_token(), body=body)
             response: Response = schema_of(call.response, ignore_unknown=True).load(reply)
@@ -137,7 +138,8 @@ class RpcClient(DependencyProvider):
             server = embedded_servers[service]
             # The call goes on in its own thread if the time limit interrupts this one.
             return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
-        call_id, replies = str(uuid4()), list[amqp.Message]()
+        call_id = str(uuid4())
+        replies = list[amqp.Message]()
         # The broker drops a call that no service has taken when the time is up.
         options = {"headers": headers, "expiration": self._timeout_seconds, "mandatory": True}
         with self._pools[service].borrow() as channel:
@@ -175,8 +177,10 @@ def _error_of(error: Mapping[str, Any]) -> Exception:
         return deserialize(error)  # type: ignore[no-any-return]
     more = dict(error["problem"])
     kind = PROBLEMS.get(more.pop("status"), Problem)
-    code, detail = more.pop("type"), more.pop("detail", "")
+    code = more.pop("type")
+    detail = more.pop("detail", "")
     problem = Conflict(code, detail) if kind is Conflict else kind(detail)
-    problem.code, problem.errors = code, more.pop("errors", {})
+    problem.code = code
+    problem.errors = more.pop("errors", {})
     problem.more = {name: value for name, value in more.items() if name != "title"}
     return problem

@@ -55,9 +55,14 @@ class RpcEntrypoint(Entrypoint):
 
     def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run the call in a message, and return its result as JSON."""
-        service, untraced = self.container.service_name, self.route.untraced
-        about, span, error, status = context.Context(service=service), None, None, 200
-        name, parent = f"call {self.method_name}", headers.get("nameko.traceparent")
+        service = self.container.service_name
+        untraced = self.route.untraced
+        about = context.Context(service=service)
+        span = None
+        error = None
+        status = 200
+        name = f"call {self.method_name}"
+        parent = headers.get("nameko.traceparent")
         if not untraced:
             span = None if self.route.quiet else tracing.start(service, name, "SERVER", parent)
             request_id = headers.get("nameko.correlation_id")
@@ -70,7 +75,8 @@ class RpcEntrypoint(Entrypoint):
             except Exception as raised:
                 is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
                 reported = raised if is_nameko else as_problem(raised, self)
-                error, status = type(reported).__name__, getattr(reported, "status", 400)
+                error = type(reported).__name__
+                status = getattr(reported, "status", 400)
                 problem = reported if isinstance(reported, Problem) else Malformed()
                 refusal = self.route.describe_refusal(problem)
                 raise reported from None
@@ -98,7 +104,8 @@ class RpcEntrypoint(Entrypoint):
             log.info("call_answered", method=self.method_name, ms=ms, error=error, **refusal)
 
     def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
-        route, token = self.route, headers.get("nameko.auth_token")
+        route = self.route
+        token = headers.get("nameko.auth_token")
         if not isinstance(token, str) or not token:
             raise Unauthorized('Send the token as context_data={"auth_token": …}.')
         caller = self.resources.tokens.caller(f"Bearer {token}")

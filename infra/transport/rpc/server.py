@@ -81,7 +81,8 @@ class RpcServer(SharedExtension):
         if uri is None:
             embedded_servers[self.container.service_name] = self
         else:
-            self._nodes, self._channels = Nodes(uri), ChannelPool(uri)
+            self._nodes = Nodes(uri)
+            self._channels = ChannelPool(uri)
             self._main = rpc_queue_of(self.container.service_name)
             self._spare = spare_queue_of(self.container.service_name)
             self._thread = spawn_thread(self.container, self._run)
@@ -123,7 +124,8 @@ class RpcServer(SharedExtension):
 
     def _consume(self, connection: amqp.Connection) -> None:
         service = self.container.service_name
-        queue, self._last_tag = self._main if self._declare_main() else self._spare, 0
+        queue = self._main if self._declare_main() else self._spare
+        self._last_tag = 0
         with time_limit():
             # A refusal resets its channel, so the consumer has a channel of its own.
             control = connection.channel()
@@ -162,7 +164,8 @@ class RpcServer(SharedExtension):
 
     def _take_calls(self, control: amqp.Channel, queue: str) -> None:
         """Take calls until the service stops, or can return from the spare queue to the main."""
-        connection, probe = control.connection, None
+        connection = control.connection
+        probe = None
         while True:
             if queue == self._spare:
                 # It has its own thread, because declaring a lost queue hangs until the time limit.

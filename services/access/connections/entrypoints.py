@@ -38,7 +38,8 @@ class ConnectionEntrypoints(AccessBase):
         self.require_current_roles()
         with self.database.transaction() as session:
             connection, is_new, secret = use_cases.create_connection(session, self.caller, body)
-        described, shown = _describe(tree, connection), None if body.secret else secret
+        described = _describe(tree, connection)
+        shown = None if body.secret else secret
         return Created(from_attributes(schemas.NewConnection, described, secret=shown), is_new)
 
     @http("PATCH", "/connections/<name>", "access:settings", change_log="short")
@@ -104,7 +105,8 @@ class ConnectionEntrypoints(AccessBase):
 
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:
-    scopes, unit = connection.scopes.split(), tree.check_known(connection.unit)
+    scopes = connection.scopes.split()
+    unit = tree.check_known(connection.unit)
     events = connection.events.split()
     return from_attributes(
         ConnectionResponse, connection, scopes=scopes, events=events, unit_name=unit.name

@@ -136,7 +136,9 @@ def take_over(session: Session, caller: Caller, owned: Owned, name: str, change:
     """
     owner_id = member_id_of(caller)
     is_news = owner_id is not None and (owner_id != owned.owner_id or owned.is_suspension_final)
-    owned.owner_id, owned.suspended_at, owned.is_suspension_final = owner_id, None, False
+    owned.owner_id = owner_id
+    owned.suspended_at = None
+    owned.is_suspension_final = False
     others = (
         [chair_id for chair_id in list_chair_ids(session) if chair_id != owner_id]
         if is_news

@@ -82,7 +82,8 @@ class DemoEntrypoints(AccessBase):
                 return next(iter(holder_ids(session, [role], unit)), None)
         token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
         # Choose the earliest member without a role, who stays the same when visitors add others.
-        query, members = {"status": "member"}, []
+        query = {"status": "member"}
+        members = []
         while True:
             page = self.rpc.send("membership", "list_members", token, **query)
             members += page["items"]
@@ -94,7 +95,8 @@ class DemoEntrypoints(AccessBase):
             key=lambda member: (member["joined_on"] is None, member["joined_on"], member["id"])
         )
         with self.database.read_only() as session:
-            tree, ids = self.units.tree(session), [UUID(member["id"]) for member in members]
+            tree = self.units.tree(session)
+            ids = [UUID(member["id"]) for member in members]
             return next(
                 (member_id for member_id in ids if not held_roles(session, tree, member_id)), None
             )

@@ -83,7 +83,8 @@ class InvitationEntrypoints(AccessBase):
             use_cases.reset_access(session, self.units.tree(session), body.member_id)
             role = KnownRole(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
             invitation = use_cases.invite(session, role, "setup")
-            invitation.state, invitation.digest = "invited", digest(token)
+            invitation.state = "invited"
+            invitation.digest = digest(token)
             return from_attributes(schemas.SetupInvitation, invitation, token=token)
 
     @http("POST", "/invitations/preview", None)
@@ -146,7 +147,8 @@ class InvitationEntrypoints(AccessBase):
         raise NotFound(INVITATION_NOT_FOUND)
 
     def _send_invitation(self, invitation: Invitation) -> bool:
-        member_id, token = invitation.member_id, new_token()
+        member_id = invitation.member_id
+        token = new_token()
         address_id = next(
             (identity.address_id for identity in self.get_identities([member_id])), None
         )

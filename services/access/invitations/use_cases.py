@@ -75,7 +75,8 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
     }
     holders = []
     for held_role in roles:
-        invitation, until = invitations.get(held_role.member_id), None
+        invitation = invitations.get(held_role.member_id)
+        until = None
         state: State = "uninvited"
         if any((held_role.member_id, unit) in can_access for unit in tree.path(held_role.unit)):
             state = "passkey"

@@ -166,7 +166,8 @@ def create_link(
 
     The token is None if the link already existed.
     """
-    token, now = new_token(), clock.now()
+    token = new_token()
+    now = clock.now()
     # SQLite stores no time zone.
     request = replace(request, until=request.until.astimezone(UTC))
 

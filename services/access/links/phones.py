@@ -174,7 +174,8 @@ def _new_device(link: CanvassLink, device_id: UUID, subject: str) -> DeviceSessi
 
 
 def _renew_secret(session: Session, device: DeviceSession) -> str:
-    secret, device.used_at = new_token(), clock.now()
+    secret = new_token()
+    device.used_at = clock.now()
     device.digest = digest(secret)
     session.add(device)
     return secret
@@ -234,7 +235,8 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, CanvassLi
 
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
     """Return a page of the devices in a unit and its descendants, latest sign-in first."""
-    device, now = DeviceSession, clock.now()
+    device = DeviceSession
+    now = clock.now()
     columns = (device.id, device.subject, device.opened_at, device.used_at)
     of_link = (
         CanvassLink.id.label("link_id"),

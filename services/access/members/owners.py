@@ -37,7 +37,9 @@ def sync_suspensions(session: Session) -> bool:
     The chairs are mailed once about each final suspension. Returns whether anything changed.
     """
     advisory_lock(session, AdvisoryLock.CONNECTIONS)
-    chair_ids, now, final_names = list_chair_ids(session), clock.now(), set()
+    chair_ids = list_chair_ids(session)
+    now = clock.now()
+    final_names = set()
     has_changed = False
     for row in take_unless_failed(_list_owned(session), "name", lambda row: row.name):
         if row.is_suspension_final:

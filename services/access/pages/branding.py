@@ -21,7 +21,8 @@ DEFAULT_COLOUR = "#0d6b7a"
 
 def name_in_programme(programme: Programme) -> str | None:
     """Return the party's name from `units.csv`, or None if it is just a generic "the party"."""
-    name, level = programme.root.name, programme.levels["party"]
+    name = programme.root.name
+    level = programme.levels["party"]
     return None if name.casefold() in map(str.casefold, level.the.values()) else name
 
 

@@ -142,12 +142,14 @@ def _polygons(layout: Layout, background: str, variant: int) -> Iterator[tuple[l
     for (x, y, radius), tint, marks in bubbles:
         centre = complex(x, y) + radius * complex(dice.uniform(-0.1, 0.1), dice.uniform(-0.1, 0.1))
         tilted = radius * complex(1, dice.uniform(-0.16, 0.16))
-        outline, side = dice.choice([ROUND, SQUARE]), dice.choice([1, -1])
+        outline = dice.choice([ROUND, SQUARE])
+        side = dice.choice([1, -1])
         yield [centre + tilted * complex(side * point.real, point.imag) for point in outline], tint
         for mark in marks:
             yield [centre + tilted * point for point in mark], background
     if layout.front:
-        (x, y, radius), (fill, ink) = layout.front, _front_tints(background)
+        (x, y, radius) = layout.front
+        (fill, ink) = _front_tints(background)
         yield [complex(x, y) + radius * point for point in ROUND], fill
         # Pillow cannot draw the SVG icons, so a preview has dots instead.
         if layout is PREVIEW:
@@ -163,11 +165,9 @@ def _front_tints(background: str) -> tuple[str, str]:
 @lru_cache(maxsize=512)
 def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
     """Draw a cover that fills a box of any shape, cropping itself as needed."""
-    layout, tints, background = (
-        LAYOUTS[layout_name],
-        derive_tints(colour),
-        background_of(icon, variant),
-    )
+    layout = LAYOUTS[layout_name]
+    tints = derive_tints(colour)
+    background = background_of(icon, variant)
     drawing = f'<rect width="100%" height="100%" fill="{tints[background]}"/>'
     for points, tint in _polygons(layout, background, variant):
         pairs = " ".join(f"{point.real:.1f},{point.imag:.1f}" for point in points)
@@ -191,7 +191,8 @@ def draw_preview(colour: str, background: str, variant: int) -> bytes:
     tints = derive_tints(colour)
     # Pillow does not smooth edges, so the cover is drawn at twice its size and then reduced.
     image = Image.new("RGB", (2 * PREVIEW.width, 2 * PREVIEW.height), tints[background])
-    canvas, png = ImageDraw.Draw(image), BytesIO()
+    canvas = ImageDraw.Draw(image)
+    png = BytesIO()
     for points, tint in _polygons(PREVIEW, background, variant):
         canvas.polygon([(2 * point.real, 2 * point.imag) for point in points], tints[tint])
     image.reduce(2).save(png, "PNG")

@@ -46,7 +46,8 @@ class PageEntrypoints(Service):
         match = covers.FILE_NAME.fullmatch(name)
         if match is None or match["icon"] not in covers.read_icons():
             raise NotFound("There is no such cover.")
-        icon, variant = match["icon"], int(match["variant"])
+        icon = match["icon"]
+        variant = int(match["variant"])
         if match["layout"]:
             svg = covers.draw_svg(f"#{match['colour']}", icon, match["layout"], variant)
             return RawResponse.tagged(svg.encode(), "image/svg+xml", covers.HEADERS, compress=True)

@@ -89,7 +89,8 @@ class PublicPageEntrypoints(Service):
 
     def _render(self, key: PageKey, language: str, preview_language: str) -> RawResponse:
         with self.database.read_only() as session:
-            tree, organisation = self.unit_tree(session), read_organisation(session)
+            tree = self.unit_tree(session)
+            organisation = read_organisation(session)
         web_files = files.web_files_of(self.settings)
         renderer = Renderer(
             wording=Wording(language, web_files),

@@ -49,7 +49,8 @@ class Wording:
 
     def text(self, key: str, **values: object) -> Markup:
         """Return a text as HTML, with the values escaped. `count` chooses singular or plural."""
-        text, count = self._texts[key], values.get("count")
+        text = self._texts[key]
+        count = values.get("count")
         if not isinstance(text, str):
             text = text["one" if count == 1 else "other"]
         if isinstance(count, int):

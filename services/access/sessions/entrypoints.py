@@ -124,10 +124,8 @@ class SessionEntrypoints(Service):
 
 
 def _describe(tree: Tree, own: PersonSession, held_role: KnownRole) -> schemas.HeldRoleResponse:
-    unit, is_open = (
-        tree.check_known(held_role.unit),
-        grant_covers_unit(tree, own.reach, held_role.unit),
-    )
+    unit = tree.check_known(held_role.unit)
+    is_open = grant_covers_unit(tree, own.reach, held_role.unit)
     return from_attributes(
         schemas.HeldRoleResponse,
         held_role,

@@ -36,7 +36,8 @@ class Limit:
 
     def count(self, session: Session, settings: Config, client_key: str) -> None:
         """Count an attempt. Raises TooManyRequests, with `Retry-After`, if over the limit."""
-        digest, now = keyed_hash(settings, self.name, client_key), clock.now()
+        digest = keyed_hash(settings, self.name, client_key)
+        now = clock.now()
         advisory_lock_by_hash(session, digest[:7])
         query = select(func.count(), func.min(Attempt.expires_at))
         used, free_at = session.execute(

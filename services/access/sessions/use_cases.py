@@ -57,7 +57,8 @@ def open_session(
 ) -> dict[str, str]:
     """Sign a member in, ending any earlier session in the browser. Returns the cookie header."""
     end_browser_session(session, settings, headers)
-    secret, now = new_token(), clock.now()
+    secret = new_token()
+    now = clock.now()
     opened = PersonSession(id=uuid4(), digest=digest(secret), **vars(proof))
     opened.opened_at = proof.opened_at or now
     opened.device = describe_device(headers.user_agent)

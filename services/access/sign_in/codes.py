@@ -125,6 +125,7 @@ def try_sign_in_code(
 
     A code works in any browser. `cookie` only reserves the last attempt for the browser that asked.
     """
-    where, is_own = SignInCode.address == address.blind_index, SignInCode.browser == digest(cookie)
+    where = SignInCode.address == address.blind_index
+    is_own = SignInCode.browser == digest(cookie)
     hash_with_key = partial(keyed_hash, settings)
     return try_code(session, SignInCode, typed, hash_with_key, where=where, is_own=is_own)

@@ -254,7 +254,8 @@ class SignInEntrypoints(AccessBase):
         return person
 
     def _reach_of_new_passkey(self, session: Session) -> str:
-        person, tree = self._lock_confirmed(session), self.units.tree(session)
+        person = self._lock_confirmed(session)
+        tree = self.units.tree(session)
         reach = choose_unit(tree, person.reach, held_roles(session, tree, person.member_id), None)
         if reach is None:
             raise Forbidden("Passkeys are for roles, and this session opens none. Use a code.")

@@ -61,7 +61,10 @@ class Deliverer:
         feeds: Mapping[str, Feed],
         allowed: Collection[Network],
     ) -> None:
-        self._database, self.cipher, self._feeds, self.allowed = database, cipher, feeds, allowed
+        self._database = database
+        self.cipher = cipher
+        self._feeds = feeds
+        self.allowed = allowed
         self._outage = outages.database(database.service)
         self.stopping = Event()
 
@@ -83,7 +86,8 @@ class Deliverer:
         Returns False if there were no new events, or if the page was not delivered completely.
         """
         with self._database.read_only() as session:
-            feed, webhook = session.get(FeedPosition, key), session.get(Webhook, key.webhook)
+            feed = session.get(FeedPosition, key)
+            webhook = session.get(Webhook, key.webhook)
         if feed is None or webhook is None:
             # The webhook was removed concurrently.
             return False
@@ -156,7 +160,8 @@ class Deliverer:
             # The webhook can change in the middle of a page.
             webhook = session.get_one(Webhook, feed.webhook)
         values: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
-        event_type, failure = type_of(feed.source, entry.name), None
+        event_type = type_of(feed.source, entry.name)
+        failure = None
         about = {"webhook": feed.webhook, "source": feed.source}
         trace = trace_fields(
             orjson.loads(entry.body).get("correlationid"),
@@ -171,7 +176,8 @@ class Deliverer:
                 if trace:
                     log.info("webhook_delivered", **about, status=status, **trace)
         except SendFailed as error:
-            failure, values = error, _schedule_retry(failures + 1, error)
+            failure = error
+            values = _schedule_retry(failures + 1, error)
         leased = row.filter_by(leased_until=lease)
         recording = leased.filter_by(position=feed.position).values(**values)
         is_recorded = False

@@ -105,7 +105,8 @@ class WebhookEntrypoints(AccessBase):
         The caller becomes the webhook's owner, which lifts a suspension. For `overlap_seconds`,
         requests are also signed with the earlier secrets, unless the webhook was suspended.
         """
-        cipher, overlap = self.deliverer.cipher, body.overlap_seconds
+        cipher = self.deliverer.cipher
+        overlap = body.overlap_seconds
         self.require_current_roles()
         with self.database.transaction() as session:
             secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)

@@ -103,14 +103,16 @@ def configure(
         # A new webhook is not in the session yet, and `create` has recorded it.
         if webhook in session:
             record_change(session, caller, webhook.name, "changed")
-        webhook.url, webhook.events = request.url, events
+        webhook.url = request.url
+        webhook.events = events
         session.add(webhook)
         session.flush()
     feeds = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
     for source in feeds.keys() - {event.partition(".")[0] for event in events}:
         session.delete(feeds[source])
     for source in starts.keys() - feeds.keys():
-        epoch, head = starts[source].epoch, starts[source].head
+        epoch = starts[source].epoch
+        head = starts[source].head
         place = {"epoch": epoch, "position": head, "start_position": head}
         session.add(FeedPosition(webhook=webhook.name, source=source, **place))
     session.flush()
@@ -123,7 +125,8 @@ def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange
         if request.url != webhook.url and _header_name(cipher, webhook):
             raise invalid("header", "The URL is new. Give the secret header again, or remove it.")
         return False
-    stored, header = _decrypt(cipher, webhook), request.header
+    stored = _decrypt(cipher, webhook)
+    header = request.header
     headers = {request.url: {header.name: header.value}} if header else {}
     if headers == stored.get("headers", {}):
         return False

@@ -69,8 +69,10 @@ def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
         # A void names the former holder, and has the revision of the start that follows it.
         is_void = event.type == held_roles.VOIDED_EVENT
         if seat is new_seat or (data.revision >= seat.revision and not is_void):
-            seat.member_id, seat.unit = data.member_id, data.unit
-            seat.role, seat.sphere = data.role, data.sphere
+            seat.member_id = data.member_id
+            seat.unit = data.unit
+            seat.role = data.role
+            seat.sphere = data.sphere
         seat.apply(event)
         session.add(seat)
 

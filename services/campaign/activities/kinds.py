@@ -27,7 +27,8 @@ class ActivityKindRequest:
 
 
 def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKind, bool]:
-    kind, is_new = _programme_kinds().get(request.word), False
+    kind = _programme_kinds().get(request.word)
+    is_new = False
     if kind is None:
         is_new = bool(insert_ignore(session, ActivityKind, [vars(request)], "word"))
         kind = session.get_one(ActivityKind, request.word)

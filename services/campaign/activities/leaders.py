@@ -122,7 +122,8 @@ def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[
     public sees only leaders who have also agreed to be named.
     """
     home = request.reader_id and _confirmed_unit(session, request.reader_id)
-    officer_unit, leaders = request.officer_unit, []
+    officer_unit = request.officer_unit
+    leaders = []
     for activity in session.scalars(select(Activity).where(Activity.id.in_(request.activity_ids))):
         is_coming = activity.status == "planned" and activity.ends_at > clock.now()
         will_lead = activity.has_leader and is_coming

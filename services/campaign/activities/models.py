@@ -119,8 +119,10 @@ class Activity(Replayable):
         return f"{self.id}@activity.samtal"
 
     def reset_leader_answer(self) -> None:
-        self.leader_answer, self.leader_is_public = "asked" if self.leader_id else None, False
-        self.leader_notice_version, self.is_hosted = None, False
+        self.leader_answer = "asked" if self.leader_id else None
+        self.leader_is_public = False
+        self.leader_notice_version = None
+        self.is_hosted = False
 
     def check_planned(self) -> None:
         if self.status != "planned":
@@ -144,7 +146,8 @@ class Activity(Replayable):
             return False
         if not clock.day_of(self.starts_at) <= day <= clock.day_of(self.ends_at):
             raise invalid("held_on", "The activity was not planned for that day.")
-        self.status, self.held_on = "held", day
+        self.status = "held"
+        self.held_on = day
         return True
 
     def evaluate(self, grade: int | None, worked: str | None, improve: str | None) -> None:
@@ -152,12 +155,17 @@ class Activity(Replayable):
             raise Conflict(
                 "activity_not_held", "The activity was not held. Record its attendance first."
             )
-        self.grade, self.worked, self.improve = grade, worked, improve
+        self.grade = grade
+        self.worked = worked
+        self.improve = improve
 
     def reopen(self) -> None:
         """Mark a held activity as planned again, clearing its attendee counts and evaluation."""
         self.evaluate(None, None, None)
-        self.status, self.members, self.guests, self.signatures = "planned", 0, 0, None
+        self.status = "planned"
+        self.members = 0
+        self.guests = 0
+        self.signatures = None
 
 
 class ActivityKind(Base):

@@ -138,7 +138,8 @@ def describe_open(
     pictures = find_pictures(session, (activity.picture_owner for activity in activities))
     items = []
     for activity in activities:
-        organiser, picture = None, pictures.get(activity.picture_owner)
+        organiser = None
+        picture = pictures.get(activity.picture_owner)
         if unit is None or not tree.within(activity.unit, unit):
             organiser = from_attributes(Organiser, tree.check_known(activity.unit))
         items.append(from_attributes(OpenActivity, activity, organiser=organiser, picture=picture))
@@ -174,7 +175,8 @@ class StageCounts:
 
 
 def stage_conditions() -> dict[str, ColumnElement[bool]]:
-    is_planned, now = Activity.status == "planned", clock.now()
+    is_planned = Activity.status == "planned"
+    now = clock.now()
     return {
         "upcoming": is_planned & (Activity.ends_at > now),
         "unreported": is_planned & (Activity.ends_at <= now),

@@ -63,7 +63,8 @@ class Hours(NamedTuple):
     def on(self, day: date) -> dict[str, datetime]:
         """Return the start and end on `day`. Times that daylight saving skips are moved forward."""
         local = datetime.combine(day, self.start, clock.TIME_ZONE)
-        start, end = local.astimezone(UTC), (local + self.length).astimezone(UTC)
+        start = local.astimezone(UTC)
+        end = (local + self.length).astimezone(UTC)
         return {"starts_at": start, "ends_at": end if end > start else start + self.length}
 
 
@@ -84,7 +85,8 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
     dates = select(func.count()).where(Activity.series_id == request.id)
     if not is_new and session.scalar(dates) != request.count:
         raise Conflict("id_in_use", ID_IN_USE)
-    hours, first_day = Hours.between(first.starts_at, first.ends_at), clock.day_of(first.starts_at)
+    hours = Hours.between(first.starts_at, first.ends_at)
+    first_day = clock.day_of(first.starts_at)
     for number in range(1, request.count):
         times: dict[str, Any] = hours.on(nth_day(first_day, request.every, number))
         if times["ends_at"] > LAST_INSTANT:
@@ -103,7 +105,8 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
     later = lock_later_dates(session, first)
     groups = {_group_of(name) for name in dict(provided_fields(request))}
     followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
-    before, old_day = {group: _values(group, first) for group in groups}, first.held_on
+    before = {group: _values(group, first) for group in groups}
+    old_day = first.held_on
     with grouped_announcements(session):
         change_activity(session, tree, first, request)
         changed = [
@@ -192,16 +195,12 @@ def take_down_series(session: Session, activity: Activity, units: Container[str]
     ]
     with grouped_announcements(session):
         for series_date in dates:
-            series_date.title, series_date.closed_reason = (
-                REMOVED,
-                series_date.closed_reason and REMOVED,
-            )
-            (
-                series_date.description,
-                series_date.place,
-                series_date.link,
-                series_date.other_partners,
-            ) = None, None, None, []
+            series_date.title = REMOVED
+            series_date.closed_reason = series_date.closed_reason and REMOVED
+            series_date.description = None
+            series_date.place = None
+            series_date.link = None
+            series_date.other_partners = []
             series_date.version += session.is_modified(series_date)
             if series_date.status == "planned" and series_date.starts_at > clock.now():
                 cancel_activity(session, series_date, "other")

@@ -58,7 +58,8 @@ def plan_activity(
     activity.reset_leader_answer()
     activity.board_only = activity.rules.board_only
     activity.held_on = clock.day_of(request.starts_at)
-    activity.series_id, activity.series_every = series_id, series_every
+    activity.series_id = series_id
+    activity.series_every = series_every
     activity.digest = digest(request, series_id, series_every)
     stored, is_new = create_one(
         session,
@@ -214,7 +215,8 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
     if activity.cancel_reason == reason:
         return
     activity.check_planned()
-    activity.status, activity.cancel_reason = "cancelled", reason
+    activity.status = "cancelled"
+    activity.cancel_reason = reason
     if activity.is_hosted:
         # The host controls the link, and may have been expelled before the activity is restored.
         activity.link = None
@@ -228,7 +230,8 @@ def restore_activity(session: Session, activity: Activity, link: str | None = No
         check_not_removed(activity.title)
         activity.link = link or activity.link
         _check_place_and_link(activity)
-        activity.status, activity.cancel_reason = "planned", None
+        activity.status = "planned"
+        activity.cancel_reason = None
         publish_activity(session, activity)
         announce(
             session, activity, ActivityMoved(activity_id=activity.id, version=activity.version)

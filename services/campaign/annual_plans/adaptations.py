@@ -140,7 +140,8 @@ def entry_for_unit(
     adaptations = {} if unit is None else adaptations_for_unit(session, tree, [entry], unit)
     (planned,) = _with_counts(session, tree, unit or plan.unit, [entry], adaptations)
     template = get_version(session, entry.template_id, entry.version)
-    material, links = template.material, template.links
+    material = template.material
+    links = template.links
     for nearest in adaptations.get(entry.id, [])[:1]:
         material = material if nearest.material is None else nearest.material
         links = links if nearest.links is None else nearest.links

@@ -83,7 +83,8 @@ def _check_phases(plan: AnnualPlan) -> None:
     names: set[str] = set()
     first_free_day = plan.starts_on
     for index, phase in enumerate(plan.phases):
-        from_on, to_on = date.fromisoformat(phase["from_on"]), date.fromisoformat(phase["to_on"])
+        from_on = date.fromisoformat(phase["from_on"])
+        to_on = date.fromisoformat(phase["to_on"])
         plan.check_days(from_on, to_on, f"phases.{index}.")
         if from_on < first_free_day:
             raise invalid(

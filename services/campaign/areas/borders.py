@@ -111,13 +111,15 @@ def _to_degrees(shape: Any) -> Any:
 
 def _is_within(shape: Any, across: tuple[float, float], up: tuple[float, float]) -> bool:
     points = shapely.get_coordinates(shape)
-    (west, south), (east, north) = points.min(axis=0), points.max(axis=0)
+    (west, south) = points.min(axis=0)
+    (east, north) = points.max(axis=0)
     return bool(across[0] <= west and east <= across[1] and up[0] <= south and north <= up[1])
 
 
 def _simplify(part: Polygon) -> Any:
     """Simplify a polygon to fewer than MAX_POINTS points. The result may cross itself."""
-    rings, tolerance = list(shapely.get_rings(part)), FIRST_TOLERANCE_DEGREES
+    rings = list(shapely.get_rings(part))
+    tolerance = FIRST_TOLERANCE_DEGREES
     # Repairs can add points, so leave room for some.
     while sum(shapely.get_num_coordinates(rings)) > MAX_POINTS * 0.9:
         if tolerance > MAX_TOLERANCE_DEGREES:

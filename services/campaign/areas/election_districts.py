@@ -116,7 +116,8 @@ class DistrictsResponse:
 
 def read_districts(request: DistrictsRequest) -> list[ElectionDistrict]:
     """Return the districts with simplified borders. Raises Invalid if no border is usable."""
-    districts, refusals = [], []
+    districts = []
+    refusals = []
     for feature in request.districts:
         try:
             borders = [asdict(border) for border in read_borders(feature.geometry)]
@@ -175,7 +176,8 @@ def replace_results(session: Session, request: ElectionResultsRequest) -> None:
         error.more["districts"] = differing
         raise error
     for code, district in stored.items():
-        district.election, district.votes = request.election, asdict(results[code].votes)
+        district.election = request.election
+        district.votes = asdict(results[code].votes)
 
 
 def describe_districts(session: Session, unit: str) -> DistrictsResponse:

@@ -36,7 +36,8 @@ def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResp
 def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse]:
     """Build the response for each area, with its status, progress and active assignment."""
     now = clock.now()
-    status, doors_left = area_status(now).label("status"), DOORS_LEFT.label("doors_left")
+    status = area_status(now).label("status")
+    doors_left = DOORS_LEFT.label("doors_left")
     conversations = func.coalesce(AreaRound.conversations, 0).label("conversations")
     query = (
         select(Area.id, status, doors_left, conversations, AreaAssignment)

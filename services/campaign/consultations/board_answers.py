@@ -38,7 +38,8 @@ def publish_board_answer(session: Session, consultation: Consultation, text: str
         )
     check_not_reserved("text", text)
     today = clock.today()
-    consultation.answer_text, consultation.answered_on = text, today
+    consultation.answer_text = text
+    consultation.answered_on = today
     event = BoardAnswerPublished(
         consultation_id=consultation.id,
         unit=consultation.unit,

@@ -23,7 +23,8 @@ MIN_SIDE_PERCENT = 25
 
 def summarise(statement_ids: Sequence[UUID], sums: Sums) -> StatementResult:
     """Return the result to publish. `statement_ids` are in the same order as in the sums."""
-    total, groups = sums.total(), sums.groups()
+    total = sums.total()
+    groups = sums.groups()
     if groups and (total.people < MIN_BALLOTS_FOR_GROUPS or groups[1].people < MIN_GROUP_SIZE):
         groups = None
     shares = [

@@ -142,7 +142,8 @@ class Consultation(Replayable):
             raise invalid("closes_at", "Use a time after the close, within a year of the opening.")
         if clock.day_of(closes_at) > clock.day_of(self.closes_at) + MAX_EXTENSION:
             raise invalid("closes_at", f"Extend by at most {MAX_EXTENSION.days} days.")
-        self.extended_from, self.closes_at = self.closes_at, closes_at.astimezone(UTC)
+        self.extended_from = self.closes_at
+        self.closes_at = closes_at.astimezone(UTC)
 
     def withdraw(self, reason: str) -> bool:
         """Withdraw the consultation. Return False if this repeats an earlier withdrawal.
@@ -158,7 +159,8 @@ class Consultation(Replayable):
                 "already_recorded",
                 "The consultation was withdrawn for another reason. The first reason stays.",
             )
-        is_new, self.withdrawal_reason = self.withdrawal_reason is None, reason
+        is_new = self.withdrawal_reason is None
+        self.withdrawal_reason = reason
         return is_new
 
     def asks(self, tree: Tree, unit: str | None) -> bool:

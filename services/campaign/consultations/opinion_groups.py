@@ -11,7 +11,9 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-AGREE, DISAGREE, PASS = 1, -1, 0
+AGREE = 1
+DISAGREE = -1
+PASS = 0
 
 BAND_LIMITS = np.linspace(-1.5, 1.5, 7)
 """Where one band ends and the next begins, in standard deviations along the line."""
@@ -100,7 +102,8 @@ class Sums:
         if between.max() < MIN_EXPLAINED * (self._line @ scatter @ self._line):
             return None
         cut = int(between.argmax()) + 1
-        first, second = self._tally(slice(cut)), self._tally(slice(cut, None))
+        first = self._tally(slice(cut))
+        second = self._tally(slice(cut, None))
         return (first, second) if first.people >= second.people else (second, first)
 
     def _band_positions(self) -> NDArray[np.float64]:
@@ -110,7 +113,8 @@ class Sums:
         is. The cut would then go through the middle of a majority that is not divided.
         """
         means, _ = self._means_and_scatter()
-        agreed, disagreed = self._answers[:, 0], self._answers[:, 1]
+        agreed = self._answers[:, 0]
+        disagreed = self._answers[:, 1]
         centred = agreed - disagreed - means * self._answers.sum(axis=1)
         return np.asarray(centred @ self._line, np.float64)
 

@@ -173,7 +173,8 @@ def show_question(
     answers = counts = statement_result = None
     if consultation.results is not None or consultation.kind == "statements":
         results = show_results(session, tree, consultation)
-        answers, counts = results.answers, results.counts
+        answers = results.answers
+        counts = results.counts
         statement_result = results.statement_result
     return from_attributes(
         QuestionResponse,

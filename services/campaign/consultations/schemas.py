@@ -22,7 +22,8 @@ from services.campaign.fields import ImpersonalText
 MAX_QUESTION_LENGTH = 500
 MAX_OPTION_LENGTH = 200
 MAX_STATEMENT_LENGTH = 300
-MIN_STATEMENTS, MAX_STATEMENTS = 3, 40
+MIN_STATEMENTS = 3
+MAX_STATEMENTS = 40
 MAX_BOARD_ANSWER_LENGTH = 2000
 STATUSES = ("draft", "planned", "open", "closed", "withdrawn")
 MAX_REASON_LENGTH = 200

@@ -175,7 +175,8 @@ def take_down_texts(consultation: Consultation, part: str) -> list[Statement]:
         statement for statement in consultation.statements if part in ("all", str(statement.id))
     ]
     if part == "all":
-        consultation.question, consultation.options = REMOVED, [REMOVED] * len(consultation.options)
+        consultation.question = REMOVED
+        consultation.options = [REMOVED] * len(consultation.options)
         consultation.answer_text = consultation.answer_text and REMOVED
         consultation.withdrawal_reason = consultation.withdrawal_reason and REMOVED
     elif part == "question":

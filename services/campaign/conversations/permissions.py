@@ -23,7 +23,8 @@ def check_day(caller: Caller, field: str, day: date) -> None:
     """
     if (link := phone_session(caller)) is None:
         return
-    first, last = clock.day_of(link.opened_at), clock.day_of(link.until)
+    first = clock.day_of(link.opened_at)
+    last = clock.day_of(link.until)
     if not first <= day <= last:
         message = f"Your link is for {first} to {last}. Ask an officer about other days."
         raise invalid(field, message)

@@ -77,7 +77,8 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
     Rows are sorted by topic. Reports logged or voided today do not affect the counts until
     tomorrow, so that watching the counts cannot reveal what one household said.
     """
-    first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
+    first_month = query.first_day.replace(day=1)
+    last_month = query.last_day.replace(day=1)
     total = func.sum(TopicCount.conversations).label("conversations")
     statement = (
         select(TopicCount.month, TopicCount.topic, total)

@@ -132,7 +132,8 @@ def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
 
 def instants_of_day(day: date) -> tuple[datetime, datetime]:
     """Return the first and last instant of a day in local time."""
-    start, end = clock.local_midnight(day), clock.local_midnight(day + timedelta(days=1))
+    start = clock.local_midnight(day)
+    end = clock.local_midnight(day + timedelta(days=1))
     return start, end - timedelta(microseconds=1)
 
 
@@ -155,7 +156,8 @@ def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) ->
 
     Call this before locking any rows.
     """
-    link, now = phone_session(caller), clock.now()
+    link = phone_session(caller)
+    now = clock.now()
     if link is None:
         return
     if link.until <= now:

@@ -153,7 +153,8 @@ def _describe(logged_by: str | None, reporter: _Reporter) -> ReporterResult:
 
 
 def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
-    start, end = clock.local_midnight(day), clock.local_midnight(day + ONE_DAY)
+    start = clock.local_midnight(day)
+    end = clock.local_midnight(day + ONE_DAY)
     group_key = (AreaAssignment.assignee, Area.id, Area.name)
     query = (
         select(*group_key, func.min(Visit.logged_at), func.max(Visit.logged_at))
@@ -216,7 +217,8 @@ def _nearest_day(
     session: Session, tree: Tree, unit: str, day: date, *, is_later: bool
 ) -> date | None:
     """Return the nearest earlier or later day with a door conversation or a new area assignment."""
-    held_on, assigned_at = Conversation.held_on, AreaAssignment.assigned_at
+    held_on = Conversation.held_on
+    assigned_at = AreaAssignment.assigned_at
     nearest = func.min if is_later else func.max
     talked = select(nearest(held_on)).where(
         _is_at_door(tree, unit),

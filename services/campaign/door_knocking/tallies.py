@@ -110,7 +110,8 @@ def _report_conversations(session: Session, tree: Tree, tally: Tally, topics: li
     assignment = session.get_one(AreaAssignment, tally.assignment_id)
     reports = []
     for part, start in enumerate(range(0, tally.conversation, MAX_COUNT)):
-        count, name = min(MAX_COUNT, tally.conversation - start), f"conversation {part}"
+        count = min(MAX_COUNT, tally.conversation - start)
+        name = f"conversation {part}"
         reports.append(door_report(assignment, tally.id, tally.on, count, topics, name))
     for outcome in log_conversations(session, tree, reports):
         outcome.result()

@@ -156,9 +156,11 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
     )
     activity = get_activity(session, plan_activity(session, tree, request)[0].id)
     activity.is_hosted = True
-    activity.leader_id, activity.leader_answer = offer.member_id, "accepted"
+    activity.leader_id = offer.member_id
+    activity.leader_answer = "accepted"
     if offer.leader_is_public:
-        activity.leader_is_public, activity.leader_notice_version = True, offer.notice_version
+        activity.leader_is_public = True
+        activity.leader_notice_version = offer.notice_version
     check_leader(session, tree, activity)
     outbox.append(session, HostAccepted(activity_id=activity.id, member_id=offer.member_id))
 

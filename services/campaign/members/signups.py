@@ -36,7 +36,8 @@ def release_signups(
             for signup in signups:
                 if not is_erased:
                     release_seat(session, activity, signup)
-                signup.status, signup.cancelled_by_departure = "cancelled", True
+                signup.status = "cancelled"
+                signup.cancelled_by_departure = True
             fill_free_seats(session, activity)
 
 
@@ -143,7 +144,8 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
             kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
             had_seat = any(signup.status == "signed_up" for signup in duplicates)
             for signup in (kept, *duplicates):
-                signup.member_id, signup.prospect_id = member_id, None
+                signup.member_id = member_id
+                signup.prospect_id = None
             for duplicate in duplicates:
                 duplicate.status = "cancelled"
             fill_free_seats(session, activity)

@@ -158,7 +158,8 @@ def release_proposals(session: Session, consultation: Consultation) -> None:
 
 def delete_abandoned_draft(session: Session) -> bool:
     """Delete a draft that nobody edits, and release its proposals. Return whether there was one."""
-    cutoff, edited_on = clock.now() - DRAFT_LIFETIME, Consultation.edited_on
+    cutoff = clock.now() - DRAFT_LIFETIME
+    edited_on = Consultation.edited_on
     old = select(Consultation).where(Consultation.is_draft, Consultation.opens_at <= cutoff)
     old = old.where(edited_on.is_(None) | (edited_on < clock.day_of(cutoff)))
     if draft := take_first(session, old.with_for_update(skip_locked=True), Consultation.id):
@@ -244,7 +245,8 @@ def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
                 ProposalAnswered, proposal, proposal_id=proposal.id, answered_on=today
             )
             outbox.append(session, event)
-        proposal.handled_on, proposal.is_counted = today, True
+        proposal.handled_on = today
+        proposal.is_counted = True
     _alert_authors(session, proposals)
 
 

@@ -126,7 +126,8 @@ class AutomaticMailEntrypoints(MailBase):
         self, session: Session, events: list[Event[schemas.DeclinedHostData]]
     ) -> None:
         for event in new_events(session, events):
-            ids, day = [event.data.member_id], event.data.day.isoformat()
+            ids = [event.data.member_id]
+            day = event.data.day.isoformat()
             queue_notice(session, event, "host_declined", ids, unit=event.data.unit, subject=day)
 
     @event_handler("campaign", "activity_moved")
@@ -203,7 +204,8 @@ class AutomaticMailEntrypoints(MailBase):
     @event_handler("membership", "reading_limit_passed")
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
         for event in new_events(session, events):
-            read, day = event.data, event.data.day.isoformat()
+            read = event.data
+            day = event.data.day.isoformat()
             queue_notice(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
 
     @event_handler("membership", "list_exported")

@@ -54,7 +54,8 @@ def new_events(
 
     They are at most `max_age` old, and happened after this database was created or restored.
     """
-    cutoff, oldest = event_cutoff(session), clock.now() - max_age
+    cutoff = event_cutoff(session)
+    oldest = clock.now() - max_age
     unsent = [event for event in events if datetime.fromisoformat(event.time) >= cutoff]
     recent = [event for event in unsent if datetime.fromisoformat(event.time) >= oldest]
     if count := len(unsent) - len(recent):
@@ -84,7 +85,8 @@ def notify_participant(
     session: Session, event: Event[OccasionData], kind: str, person_id: UUID | None
 ) -> None:
     """Queue a message to one participant of an activity or course session."""
-    message, data = _occasion_message(event, kind), event.data
+    message = _occasion_message(event, kind)
+    data = event.data
     if person_id is None or message is None:
         return
     if isinstance(data, ActivityReleaseData | SessionReleaseData):
@@ -107,12 +109,11 @@ def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
     """Build the message about an activity or course session. None for a series' later dates."""
     data = event.data
     if isinstance(data, SessionData):
-        about_id, about_ids = data.session_id, []
+        about_id = data.session_id
+        about_ids = []
     else:
-        about_id, about_ids = (
-            data.activity_id,
-            [str(activity_id) for activity_id in data.activity_ids or ()],
-        )
+        about_id = data.activity_id
+        about_ids = [str(activity_id) for activity_id in data.activity_ids or ()]
     if about_ids and about_ids[0] != str(about_id):
         return None
     return _message_for(
@@ -166,7 +167,8 @@ def queue_board_answer(session: Session, event: Event[BoardAnswerData]) -> None:
 
 def reminder_day(session: Session) -> date | None:
     """Return tomorrow's date if it is time to send tomorrow's reminders, and otherwise None."""
-    morning, restored = morning_of(clock.today()), restored_at(session)
+    morning = morning_of(clock.today())
+    restored = restored_at(session)
     if clock.now() < morning or (restored is not None and restored >= morning):
         return None
     return clock.today() + timedelta(days=1)

@@ -155,7 +155,8 @@ def _change(session: Session, row: Choice, wanted: bool) -> None:
     now = clock.now()
     # Membership orders the changes by their times, and replicas' clocks can differ.
     row.changed_at = max(now, row.changed_at + timedelta(milliseconds=1)) if row.version else now
-    row.wanted, row.version = wanted, row.version + 1
+    row.wanted = wanted
+    row.version = row.version + 1
     session.add(row)
     if row.name == "mailings":
         outbox.append(session, from_attributes(MailingChoiceChanged, row))

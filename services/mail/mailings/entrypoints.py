@@ -87,7 +87,8 @@ class MailingEntrypoints(MailBase):
         own = self.lookups().recipients(request).recipients
         if not own:
             raise Conflict("email_address_unreachable", use_cases.UNREACHABLE)
-        language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)
+        language = own[0].language
+        party = self.lookups().party_name(self.settings.mail.party)
         unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
         return schemas.SentTestResponse(local_mailbox=self._is_local())

@@ -89,7 +89,8 @@ def suggest_reminder(
 
 
 def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
-    last, reachable = last_reminded(session, page.ids), set(page.reachable)
+    last = last_reminded(session, page.ids)
+    reachable = set(page.reachable)
     opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, reachable)
     preview.stale += page.stale
     for member_id in page.ids:
@@ -110,6 +111,7 @@ def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage)
 def new_reminder(request: FeeReminderRequest, preview: FeeReminderPreview) -> Message:
     """Build the message. Its text is for letters, since each e-mail is rendered when it is sent."""
     message = new_message(kind="fee_reminder", digest=digest(request), **vars(request))
-    message.subject, message.text = preview.subject[:MAX_LINE_LENGTH], preview.text
+    message.subject = preview.subject[:MAX_LINE_LENGTH]
+    message.text = preview.text
     message.audience = {"units": [request.unit], "member_list": "unpaid", "is_to_debtors": True}
     return message

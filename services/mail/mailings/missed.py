@@ -133,9 +133,11 @@ def _reopen(session: Session, message: Message) -> None:
         settle_waiting(session, Delivery.message_id == message.id, outcome.state, outcome.reason)
     if message.stopped_at:
         # The stop may have come before everybody had a delivery.
-        message.stopped_at, message.is_prepared = None, False
+        message.stopped_at = None
+        message.is_prepared = False
     message.due_at = clock.now()
-    message.ordered_by, message.paused_at = context.current().caller, None
+    message.ordered_by = context.current().caller
+    message.paused_at = None
 
 
 def _has_letters(message: Message) -> bool:
@@ -156,13 +158,15 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
             return None
         has_fault = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
         ids = _person_ids(session, has_fault)
-    details, is_formal = "", False
+    details = ""
+    is_formal = False
     if message.source and message.about_id:
         occasion = lookups.occasion(message.source, message.about_id)
         occasion = skip_cancelled_date(message.kind, occasion)
         if occasion.is_over or occasion.is_cancelled:
             return None
-        phrases, is_formal = PHRASES[DEFAULT_LANGUAGE], occasion.is_formal
+        phrases = PHRASES[DEFAULT_LANGUAGE]
+        is_formal = occasion.is_formal
         leader = lookups.byline(occasion.leader_id) if occasion.leader_id else None
         details = phrases.format_details(replace(occasion, link=None), None, leader)
         if later := [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]:

@@ -90,9 +90,11 @@ def create_message(session: Session, tree: Tree, message: Message) -> tuple[Mess
 def take_down_message(session: Session, message: Message) -> None:
     """Stop a locked message and overwrite its contents. Its deliveries are still counted."""
     stop_message(session, message)
-    message.subject, message.text = REMOVED, None
+    message.subject = REMOVED
+    message.text = None
     if message.files:
-        message.files, message.encoded_files = None, None
+        message.files = None
+        message.encoded_files = None
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:
@@ -110,7 +112,8 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
         if message.kind in QUESTIONS or audience.get("member_list") == "board":
             stop_message(session, message)
         else:
-            message.unit, message.audience = merge.into, audience | {"units": [merge.into]}
+            message.unit = merge.into
+            message.audience = audience | {"units": [merge.into]}
 
 
 def send_test_mail(

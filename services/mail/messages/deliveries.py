@@ -249,7 +249,8 @@ def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
 
 def settle(session: Session, delivery: Delivery, state: str, reason: str | None) -> None:
     """Set a locked delivery's state and reason, and schedule a retry if it was deferred."""
-    delivery.state, delivery.reason = state, reason
+    delivery.state = state
+    delivery.reason = reason
     if delivery.priority != CODE:
         SETTLED.labels(state).inc()
     if state != "waiting":

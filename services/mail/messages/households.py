@@ -54,7 +54,9 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
         own.due_at = clock.now() + CHECK_INTERVAL
     else:
         settle(session, own, first.state, first.reason)
-        own.sent_at, own.address_id, own.token_digest = first.sent_at, recipient.address_id, None
+        own.sent_at = first.sent_at
+        own.address_id = recipient.address_id
+        own.token_digest = None
     return first is None
 
 

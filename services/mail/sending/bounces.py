@@ -33,7 +33,8 @@ def find_delivery_id(raw: bytes, notice: BounceNotice, bounce_address: Address) 
 
     The id is part of the return address, to which bounces are sent and which complaints quote.
     """
-    local, domain = re.escape(bounce_address.username), re.escape(bounce_address.domain)
+    local = re.escape(bounce_address.username)
+    domain = re.escape(bounce_address.domain)
     pattern = rf"(?<![\w.+-]){local}\+([0-9a-f]{{32}})@{domain}(?![\w.-])"
     message = parse_headers(raw)
     places = [str(value) for name in RECIPIENT_HEADERS for value in message.get_all(name, [])]
@@ -47,7 +48,8 @@ def record_notifications(
     database: Database, bounce_address: Address, messages: Mapping[int, bytes]
 ) -> list[int]:
     """Record bounces and complaints. Returns the IMAP UIDs of the messages that name a delivery."""
-    handled, kinds = [], Counter[str]()
+    handled = []
+    kinds = Counter[str]()
     for uid in take_unless_failed(messages, "uid"):
         time.sleep(0)  # Lets requests run between two messages.
         raw = messages[uid]

@@ -101,7 +101,8 @@ class Composer:
 
         Raises UnicodeError if the e-mail address cannot be encoded safely.
         """
-        sender, address = self.settings.mail.sender, _with_ascii_domain(address)
+        sender = self.settings.mail.sender
+        address = _with_ascii_domain(address)
         words = format_text(content.values.get("text", ""))
         subject, text = render(
             self.template, {**content.values, "text": words.plain and OFFICER_TEXT_PLACEHOLDER}

@@ -133,7 +133,8 @@ class SendingEntrypoints(MailBase):
 
     @timer(interval=60, eager=True)
     def read_bounces(self) -> bool:
-        server, address = self.settings.mail.bounce_mailbox, self.settings.mail.bounce_address
+        server = self.settings.mail.bounce_mailbox
+        address = self.settings.mail.bounce_address
         if server is None or address is None:
             return False
         record = partial(record_notifications, self.database, address)
@@ -165,6 +166,7 @@ class SendingEntrypoints(MailBase):
             if not is_due or self.limiter.is_paused(min(priorities)):
                 return False
             tree = self.units.tree(session)
-        lookups, party = self._lookups(), self.settings.mail.party
+        lookups = self._lookups()
+        party = self.settings.mail.party
         reader = ContentReader(self.database, lookups, tree, self.settings.site, party)
         return Sender(self.settings, self.database, reader, self.limiter).send_batch(priorities)

@@ -47,7 +47,8 @@ class Mailbox:
 
     @contextmanager
     def _connect(self) -> Iterator[imaplib.IMAP4]:
-        server, context = self._server, ssl.create_default_context()
+        server = self._server
+        context = ssl.create_default_context()
         with _step("the greeting"):
             imap = imaplib.IMAP4_SSL(
                 server.host, server.port, ssl_context=context, timeout=TIMEOUT_SECONDS
@@ -79,7 +80,9 @@ class Mailbox:
             count = int(_checked(imap.select(f'"{self._server.folder or "INBOX"}"'))[-1] or 0)
         validity = imap.response("UIDVALIDITY")[1]
         if validity != self._validity:
-            self._validity, self._last_uid, self._skipped = validity, 0, 0
+            self._validity = validity
+            self._last_uid = 0
+            self._skipped = 0
         return count
 
     def _next_uids(self, imap: imaplib.IMAP4, count: int) -> list[int]:

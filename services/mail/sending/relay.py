@@ -188,10 +188,13 @@ def _extend_run(
     run = {*session.scalars(select(Delivery.id).where(relay.is_in_run()))} if relay else set()
     relay = relay or SmtpRelay(id=1)
     if not run:
-        relay.refusals, relay.started_at = 0, now
+        relay.refusals = 0
+        relay.started_at = now
     relay.run = [str(delivery_id) for delivery_id in run | {delivery.id}]
     relay.refusals += 1
-    relay.reply, relay.tried_at, relay.paused_until = refusal.reply, now, None
+    relay.reply = refusal.reply
+    relay.tried_at = now
+    relay.paused_until = None
     session.add(relay)
     needed = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
     if refusal.is_of_sender or _count_recipients(session, relay) >= needed:

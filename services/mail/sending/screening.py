@@ -229,9 +229,11 @@ def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UU
 
 def _screen_notices(reader: ContentReader, notice_ids: Sequence[UUID]) -> Screening:
     """Address the mail about changed memberships. The kind of change is a template variable."""
-    screening, request = Screening(), NoticesRequest(notice_ids=[*notice_ids])
+    screening = Screening()
+    request = NoticesRequest(notice_ids=[*notice_ids])
     for letter in reader.lookups.ask(GET_NOTICE_LETTERS, request).letters:
-        recipient, phrases = letter.recipient, PHRASES[letter.recipient.language]
+        recipient = letter.recipient
+        phrases = PHRASES[letter.recipient.language]
         values = {
             letter.change: "yes",
             "first_name": recipient.first_name or "",
@@ -301,7 +303,8 @@ def _find_in_audience(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> Collection[UUID]:
     """Return the recipients who still belong to the units, role or list that the mail is for."""
-    audience, ids = message.audience, {recipient.person_id for recipient in recipients}
+    audience = message.audience
+    ids = {recipient.person_id for recipient in recipients}
     includes_those_who_left = audience and audience.get("in_units_since")
     if audience is None or includes_those_who_left:
         return ids

@@ -179,7 +179,8 @@ class Sender:
         self.reader = replace(self.reader, party=party)
         if len(claimed) > 1:
             self._combine_welcomes(claimed)
-        deadline, has_progressed = time.monotonic() + BATCH_SECONDS, False
+        deadline = time.monotonic() + BATCH_SECONDS
+        has_progressed = False
         while claimed and self._batch.may_continue(deadline):
             message_id = next(iter(claimed))
             # Tell the job which message to blame if sending raises.
@@ -201,7 +202,8 @@ class Sender:
     def _combine_welcomes(self, claimed: dict[UUID, list[Delivery]]) -> None:
         """Move the current welcomes into one entry, since they differ only in their recipient."""
         with self.database.read_only() as session:
-            messages, restored = rows_by_id(session, Message, claimed), restored_at(session)
+            messages = rows_by_id(session, Message, claimed)
+            restored = restored_at(session)
         welcomes = [message for message in messages.values() if message.kind == "welcome"]
         ids = [welcome.id for welcome in welcomes if outcome_for_all(welcome, restored) is None]
         for other in ids[1:]:
@@ -244,7 +246,8 @@ class Sender:
         self._drop([e.id for e in due if not e.person_id], Outcome("suppressed", "not_member"))
         # A message with a secret has only one delivery.
         if (person_id := due[0].person_id) and due[0].is_for_secret:
-            cipher, secret = Cipher(self.settings.secrets.data_keys), due[0].secret or b""
+            cipher = Cipher(self.settings.secrets.data_keys)
+            secret = due[0].secret or b""
             screening = screen_secret(self.reader, cipher, message, person_id, secret)
         else:
             screening = screen(self.reader, message, [*ids], opted_out)
@@ -276,7 +279,8 @@ class Sender:
         recipient: Recipient,
         content: Content,
     ) -> None:
-        token, has_begun = new_token(), False
+        token = new_token()
+        has_begun = False
         address_id = recipient.address_id if KINDS[composer.kind].flags_address else None
 
         def begin() -> bool:

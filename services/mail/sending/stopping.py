@@ -26,7 +26,8 @@ def stop_message(session: Session, message: Message) -> None:
     message.paused_at = None
     is_waiting = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
     if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
-        message.stopped_at, message.is_prepared = clock.now(), True
+        message.stopped_at = clock.now()
+        message.is_prepared = True
         settle_waiting(session, Delivery.message_id == message.id, "suppressed", "stopped")
 
 

@@ -136,7 +136,8 @@ class ContentReader:
         return Content(values)
 
     def _security_content(self, message: Message, recipient: Recipient) -> Content:
-        unit, subject = message.unit or recipient.unit, message.subject or ""
+        unit = message.unit or recipient.unit
+        subject = message.subject or ""
         values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
         values["meet_link"] = self.site + ADDRESSES["meet"]
         values["role"] = self.phrases.roles.get(subject, subject.replace("_", " "))
@@ -172,7 +173,8 @@ class ContentReader:
             return {}
         with self.database.read_only() as session:
             skipped = list_skipped(session, unit)
-        kind, link = self.tree.check_known(unit).kind, f"{self.site}/?unit={quote(unit)}"
+        kind = self.tree.check_known(unit).kind
+        link = f"{self.site}/?unit={quote(unit)}"
         officers = [officer for officer in self.lookups.officers(unit) if officer.unit == unit]
         contents: Contents = {}
         for member_id in {officer.member_id for officer in officers}:
@@ -213,10 +215,12 @@ class ContentReader:
     def _occasion_contents(
         self, message: Message, source: str, recipients: Sequence[Recipient]
     ) -> Contents:
-        occasions, kind = self._current_occasions(message, source), message.kind
+        occasions = self._current_occasions(message, source)
+        kind = message.kind
         if not occasions:
             return {}
-        occasion, ids = occasions[0], [recipient.person_id for recipient in recipients]
+        occasion = occasions[0]
+        ids = [recipient.person_id for recipient in recipients]
         if kind == "activity":
             invitation = self._activity_invitation(message, occasion)
             return {
@@ -384,7 +388,8 @@ def calendar_entry(
     """Return an activity's or course's calendar entry, or None for a self-paced course."""
     if occasion.starts_on is None:
         return None
-    starts, ends = occasion.starts_on, occasion.starts_on + timedelta(days=1)
+    starts = occasion.starts_on
+    ends = occasion.starts_on + timedelta(days=1)
     if occasion.starts_at and occasion.ends_at:
         starts, ends = ical.period(occasion.starts_at, occasion.ends_at)
     return ical.Occasion(

@@ -41,7 +41,8 @@ PAGES = {
 
 def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
     """Format the first three suggested actions, each with its reason and a link."""
-    texts, paragraphs = TEXTS[phrases.language], []
+    texts = TEXTS[phrases.language]
+    paragraphs = []
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])

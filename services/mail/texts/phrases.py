@@ -54,7 +54,8 @@ class Phrases:
         return f"{party} {self.within} {unit.name}" if is_place else unit.name
 
     def format_day(self, day: date) -> str:
-        weekday, month = self.weekdays.split()[day.weekday()], self.months.split()[day.month - 1]
+        weekday = self.weekdays.split()[day.weekday()]
+        month = self.months.split()[day.month - 1]
         return f"{weekday} {day.day} {month} {day.year}"
 
     def format_instant(self, instant: datetime) -> str:

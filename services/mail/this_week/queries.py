@@ -113,12 +113,11 @@ def _missing(responses: Responses) -> list[Source]:
 
 
 def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
-    people, calendars, goals = (
-        responses["membership"],
-        responses["campaign"],
-        responses.get("metrics"),
-    )
-    calendar, branches = None, []
+    people = responses["membership"]
+    calendars = responses["campaign"]
+    goals = responses.get("metrics")
+    calendar = None
+    branches = []
     training = responses.get("training")
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
     if calendars and not is_local:

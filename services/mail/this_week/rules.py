@@ -212,7 +212,8 @@ def chore(facts: Facts, kind: Kind) -> Thing | None:
     """Suggest seeing to the people who wait for an officer, for example for a call."""
     if not facts.people or not (waiting := facts.people.chores.get(kind)):
         return None
-    day, branches = waiting.first_on, facts.passed_up.get(kind, [])
+    day = waiting.first_on
+    branches = facts.passed_up.get(kind, [])
     is_undone = day + WEEK < facts.today
     return Thing(kind=kind, count=waiting.count, day=day, branches=branches, is_undone=is_undone)
 
@@ -235,7 +236,8 @@ def fill_role(facts: Facts) -> Thing | None:
     if not people or not people.vacancies or not people.willing:
         return None
     since = max(people.willing.first_on, people.vacated_on or date.min)
-    role, is_undone = people.vacancies[-1], since + WEEK < facts.today
+    role = people.vacancies[-1]
+    is_undone = since + WEEK < facts.today
     return Thing(kind="fill_role", count=people.willing.count, role=role, is_undone=is_undone)
 
 

@@ -75,7 +75,8 @@ def _expects_election(today: date, term_ends_on: date | None, goals: GoalPaces) 
 
 def _election(today: date, term_ends_on: date | None, calendars: Calendars) -> tuple[Thing, Thing]:
     """Return the steps of the annual meeting and of the new board."""
-    hold, enter = Thing(kind="hold_meeting", state="open"), Thing(kind="enter_board", state="open")
+    hold = Thing(kind="hold_meeting", state="open")
+    enter = Thing(kind="enter_board", state="open")
     if not (meeting := calendars.annual_meeting):
         return hold, enter
     hold = replace(hold, day=meeting.day, activity_id=meeting.id)

@@ -48,7 +48,9 @@ def create_units(chunk: Chunk) -> None:
 
 def apply_rows(chunk: Chunk) -> None:
     """Apply the next rows, checking each against the register as it is now."""
-    session, vault, upload = chunk.session, chunk.vault, chunk.upload
+    session = chunk.session
+    vault = chunk.vault
+    upload = chunk.upload
     if not (previews := next_rows(session, upload)):
         upload.rows_done = upload.rows
         if not compare_next(chunk):
@@ -61,9 +63,12 @@ def apply_rows(chunk: Chunk) -> None:
     rows = _import_as_previewed(
         chunk, {preview.number: preview.status for preview in previews}, contents
     )
-    totals, changes, relinked = chunk.details["findings"], [], []
+    totals = chunk.details["findings"]
+    changes = []
+    relinked = []
     for preview in previews:
-        row, before = rows[preview.number], contents[preview.number]
+        row = rows[preview.number]
+        before = contents[preview.number]
         row.member_id = row.member_id or preview.member_id
         content = with_result(before, row)
         if (row.status, content) != (preview.status, before):
@@ -95,7 +100,8 @@ def _import_as_previewed(
             if outdated:
                 savepoint.rollback()
         for row in outdated:
-            fields, row.member_id = row.fields, None if row.status == "created" else row.member_id
+            fields = row.fields
+            row.member_id = None if row.status == "created" else row.member_id
             row.reject(Rejected("outdated", "", OUTDATED))
             row.fields = fields
         revealed_ids.update(*(row.revealed_ids for row in rows))

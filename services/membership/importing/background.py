@@ -85,7 +85,9 @@ class ImportRunner:
             return take_first(session, query, Import.id)
 
     def _read(self, upload: Import) -> Iterator[bool]:
-        vault, done, size = self._open_vault(upload), 0, MIN_PREVIEW_ROWS
+        vault = self._open_vault(upload)
+        done = 0
+        size = MIN_PREVIEW_ROWS
         with closing(
             self.run_reader(self._build_task(vault, upload), self._read_pieces(vault, upload))
         ) as messages:
@@ -99,7 +101,9 @@ class ImportRunner:
                             _store_message(chunk, message)
                     yield True
                 while rows:
-                    part, rows, started = rows[:size], rows[size:], time.monotonic()
+                    part = rows[:size]
+                    rows = rows[size:]
+                    started = time.monotonic()
                     # After a restart, the reader repeats the rows that are already stored.
                     if done + len(part) > upload.rows_done:
                         if not self._preview(upload, part, done):
@@ -218,6 +222,7 @@ def _store_message(chunk: Chunk, message: dict[str, Any]) -> None:
             replace_file(chunk.session, chunk.vault, upload, copy)
         table = message.get("table", NO_TABLE)
         upload.update_details(chunk.vault, table=table)
-        upload.status, upload.rows = "read", table.get("rows", 0)
+        upload.status = "read"
+        upload.rows = table.get("rows", 0)
     if problem := message.get("problem"):
         fail_import(chunk.session, chunk.vault, upload, **problem)

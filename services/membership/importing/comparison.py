@@ -89,14 +89,16 @@ def compare_next(chunk: Chunk) -> bool:
 
     Each call does one batch. Returns False when nothing is left.
     """
-    answers, columns = chunk.answers, chosen_columns(chunk.details)
+    answers = chunk.answers
+    columns = chosen_columns(chunk.details)
     # Amounts that are no payments do not show who has never paid.
     fields = {columns[header] for header in columns if answers.get(f"paid_amount:{header}") != SKIP}
     return _settle_rows(chunk, fields) or _mark_members(chunk, fields)
 
 
 def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
-    upload, today = chunk.upload, clock.today()
+    upload = chunk.upload
+    today = clock.today()
     is_in_unit = is_within(Member.unit, chunk.tree, upload.unit)
     was_missing = Member.missing_since.is_not(None)
     marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []

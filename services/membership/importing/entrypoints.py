@@ -49,7 +49,8 @@ class ReaderProvider(DependencyProvider):
         return self
 
     def step(self, runner: ImportRunner) -> bool:
-        steps, self.steps = self.steps or runner.read_steps(), None
+        steps = self.steps or runner.read_steps()
+        self.steps = None
         if next(steps, False):
             self.steps = steps
         return self.steps is not None

@@ -72,7 +72,8 @@ def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
 
 def erase_files(session: Session, member: Member) -> None:
     """Mark uploads that may contain the member for deletion. Call before `erase_import_rows`."""
-    tree, token_unit = load_tree(session), caller_unit()
+    tree = load_tree(session)
+    token_unit = caller_unit()
     with_row = select(ImportRow.import_id).filter_by(member_id=member.id)
     may_have = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
     for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
@@ -88,7 +89,8 @@ def erase_import_rows(session: Session, member: Member) -> None:
     because a blanked row would tell another unit that the person was a member. The caller must hold
     `lock_identities`.
     """
-    tree, token_unit = load_tree(session), caller_unit()
+    tree = load_tree(session)
+    token_unit = caller_unit()
     units = list(tree.path(member.unit))
     is_found = ImportRow.member_id == member.id
     is_rejected = ImportRow.status == "rejected"

@@ -46,7 +46,8 @@ def restore_zeros(chunk: Chunk, rows: Sequence[dict[str, Any]]) -> None:
 def _find_holders(chunk: Chunk, numbers: list[str]) -> dict[str, list[bytes]]:
     """Map the numbers that are in use to their holders' encrypted details, or to ERASED."""
     by_index = {chunk.vault.index("member_number", number): number for number in numbers}
-    holders, uploader = defaultdict(list), chunk.upload.uploader
+    holders = defaultdict(list)
+    uploader = chunk.upload.uploader
     members = select(Member.member_number_index, Member.personal, Member.unit).where(
         is_among(chunk.session, Member.member_number_index, by_index),
         Member.is_current() | (Member.departure_reason == "unpaid")

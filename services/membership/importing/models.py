@@ -29,7 +29,8 @@ MANY_ENDED_RATIO = 10
 MANY_MISSING_RATIO = 5
 """A file is flagged as incomplete if it omits over one in this many of the expected members."""
 
-WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
+WRONG_YEAR_RATIO = 10
+MIN_WRONG_FEES = 3
 """Warn of a wrong year if one row in 10, and at least 3, have an implausible paid-until date."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
@@ -194,8 +195,12 @@ class Import(ActorMixin, Replayable):
                 "import_file_unusable",
                 "The file was unreadable, or a member was erased. Upload a new file.",
             )
-        self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
-        self.rows_done, self.rows_listed, self.counts = 0, 0, {}
+        self.status = status
+        self.attempt = self.attempt + 1
+        self.has_leftovers = True
+        self.rows_done = 0
+        self.rows_listed = 0
+        self.counts = {}
         self.missing = self.absent = self.wrong_fees = self.open_questions = 0
 
     def erase_file(self, *, may_stop: bool) -> None:

@@ -30,8 +30,10 @@ def report_other_numbering(chunk: Chunk) -> None:
 
     If the rows would become new members, that is an open question.
     """
-    upload, details = chunk.upload, chunk.details
-    totals, columns = details["findings"], chosen_columns(details)
+    upload = chunk.upload
+    details = chunk.details
+    totals = details["findings"]
+    columns = chosen_columns(details)
     rejected = sum(totals[cause]["rows"] for cause in UNMATCHED if cause in totals)
     created = upload.counts.get("created", 0)
     is_most = (rejected + created) * 2 > upload.rows
@@ -39,7 +41,8 @@ def report_other_numbering(chunk: Chunk) -> None:
         return
     query = select(ImportRow).where(upload.has_row(), ImportRow.member_id.is_(None))
     sample = chunk.session.scalars(query.order_by(ImportRow.position).limit(SAMPLE_ROWS)).all()
-    examples, shown = {}, set()
+    examples = {}
+    shown = set()
     for row in sample:
         content = row.read_content(chunk.vault)
         cells = dict(zip(details["table"]["headers"], content["texts"], strict=False))

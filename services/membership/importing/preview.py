@@ -28,7 +28,9 @@ WRONG_FEES = ("older_fee", "distant_fee")
 
 def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
     """Work out what the next rows from the file's reader would change, and store their results."""
-    session, vault, upload = chunk.session, chunk.vault, chunk.upload
+    session = chunk.session
+    vault = chunk.vault
+    upload = chunk.upload
     restore_zeros(chunk, [read_row["content"]["values"] for read_row in read_rows])
     planned = {code: unit for read_row in read_rows for code, unit in read_row["new_units"].items()}
     contents = {read_row["number"]: read_row["content"] for read_row in read_rows}
@@ -37,7 +39,8 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
         savepoint.rollback()
     chunk.log({member_id for row in rows for member_id in row.revealed_ids}, "duplicate")
     stored: list[dict[str, Any]] = []
-    totals, new_units = chunk.details["findings"], chunk.details["new_units"]
+    totals = chunk.details["findings"]
+    new_units = chunk.details["new_units"]
     for read, row in zip(read_rows, rows, strict=True):
         content = with_result(read["content"], row)
         add_row(totals, findings_of(content), person=read["person"])

@@ -72,7 +72,8 @@ def list_imports(
 
 def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
     details = upload.read_details(vault)
-    table, choices = details.get("table", NO_TABLE), details.get("choices") or {}
+    table = details.get("table", NO_TABLE)
+    choices = details.get("choices") or {}
     fields = choices.get("fields") or [column["field"] for column in table["columns"]]
     has_examples = upload.needs_file and not upload.is_file_erased
     deleted: dict[str, object] = {} if has_examples else {"examples": []}
@@ -142,7 +143,8 @@ def list_rows(
     purpose: str,
 ) -> Page[schemas.ImportRowResponse]:
     details = upload.read_details(vault)
-    headers, columns = _headers(details), chosen_columns(details)
+    headers = _headers(details)
+    columns = chosen_columns(details)
     rows = _page_of_rows(session, upload, query.status, query, query.finding)
     items = []
     for row, content in _read_rows(session, vault, caller, rows.items, purpose):
@@ -193,7 +195,8 @@ def rejected_lines(
     rows = _page_of_rows(session, upload, "rejected", paging)
     lines = [header_line(headers, ";")] if paging.cursor is None else []
     for row, content in _read_rows(session, vault, caller, rows.items, purpose):
-        texts, advice = content["texts"], _advice(content, language) or ""
+        texts = content["texts"]
+        advice = _advice(content, language) or ""
         problem = advice if texts else f"#{row.number}: {advice}"
         lines.append(rejected_line(headers, texts, problem, ";"))
     return b"".join(lines), rows.next

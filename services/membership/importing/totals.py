@@ -64,7 +64,8 @@ def add_row(
     """
     counted = set()
     for finding in findings:
-        key, detail = finding.key, finding.detail[:MAX_DETAIL_CHARACTERS]
+        key = finding.key
+        detail = finding.detail[:MAX_DETAIL_CHARACTERS]
         if key not in totals:
             unknown = sum(counted_key.startswith("unknown_unit") for counted_key in totals)
             if finding.cause == "unknown_unit" and unknown >= MAX_UNKNOWN_UNITS:
@@ -117,7 +118,8 @@ def describe_finding(
     `columns` maps member fields to the file's headers. `planned` maps the codes of the units that
     the import will create to their names.
     """
-    finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
+    finding = Finding(**total["first"])
+    catalogue = CATALOGUES[language]["import"]
     texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]
     texts = catalogue.get(texts.get("choices_of", ""), {}) | texts
     details = +Counter(total["details"] if finding.field or finding.choices else ())

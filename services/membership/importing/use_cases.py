@@ -205,7 +205,9 @@ def start_applying(
     seems_complete = not (upload.lacks_many or upload.is_wrong_year)
     upload.is_complete = seems_complete if request.is_complete is None else request.is_complete
     _remember_choices(session, vault, upload)
-    upload.status, upload.rows_done, upload.has_leftovers = "applying", 0, True
+    upload.status = "applying"
+    upload.rows_done = 0
+    upload.has_leftovers = True
     upload.applied_at = clock.now()
     upload.expires_at = upload.applied_at + RETENTION.uploads
 
@@ -256,7 +258,9 @@ def stop_import(session: Session, upload: Import, status: Status) -> None:
     if upload.applied_at is None:
         upload.restart(status)
         return
-    upload.status, upload.rows_listed, upload.has_leftovers = status, upload.rows_done, True
+    upload.status = status
+    upload.rows_listed = upload.rows_done
+    upload.has_leftovers = True
     counts = select(ImportRow.status, func.count()).where(upload.lists_row())
     upload.counts = dict(session.execute(counts.group_by(ImportRow.status)).all())
 
@@ -265,7 +269,9 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
     """Delete a batch of an import's unneeded data. An expired import is itself deleted last."""
     is_expired = upload.expires_at <= clock.now()
     if is_expired:
-        upload.status, upload.rows_listed, upload.counts = "cancelled", 0, {}
+        upload.status = "cancelled"
+        upload.rows_listed = 0
+        upload.counts = {}
     if not upload.needs_file:
         _delete_examples(vault, upload)
         pieces = select(ImportPiece.id).filter_by(import_id=upload.id).limit(100)

@@ -344,7 +344,8 @@ class JoiningEntrypoints(EntrypointsBase):
         Applications that are already waiting still need a decision. The party's chairs are mailed
         if the payment link changes, or the text about the fee, which may name an account.
         """
-        tree, before = self.authorise_unit(session, ROOT), settings.get_rule(session)
+        tree = self.authorise_unit(session, ROOT)
+        before = settings.get_rule(session)
         if (before.payment_url, before.fee_text) != (body.payment_url, body.fee_text):
             _, ids = nearest_chairs(session, tree, ROOT)
             outbox.append(session, PaymentDetailsChanged(unit=ROOT, chair_ids=ids))

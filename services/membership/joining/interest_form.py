@@ -325,7 +325,8 @@ def _sign_up(session: Session, stored: InterestToken, earlier: list[InterestToke
         if earlier_request.signup_id
     }
     stored.signup_id = ids.get((stored.activity_id, stored.series)) or new_id()
-    activity_id, series = not_none(stored.activity_id), stored.series or None
+    activity_id = not_none(stored.activity_id)
+    series = stored.series or None
     event = from_attributes(ProspectSignedUp, stored, activity_id=activity_id, series=series)
     outbox.append(session, event)
 
@@ -344,7 +345,8 @@ def _subscribe(
     if not (stored.wants_mail and request.email):
         return
     if _has_proof_for(vault, request, prospect):
-        stored.confirmed_at, stored.confirmed_notice_version = clock.now(), stored.notice_version
+        stored.confirmed_at = clock.now()
+        stored.confirmed_notice_version = stored.notice_version
     else:
         outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
 
@@ -379,10 +381,8 @@ def confirm_subscription(
     )
     for mail_request in asking:
         if mail_request.confirmed_at is None:
-            mail_request.confirmed_at, mail_request.confirmed_notice_version = (
-                clock.now(),
-                notice_version,
-            )
+            mail_request.confirmed_at = clock.now()
+            mail_request.confirmed_notice_version = notice_version
     person = vault.decrypt(prospect.personal or b"")
     return create_proof(vault, person["name"] or "", person["email"] or "") if is_fresh else None
 

@@ -29,7 +29,8 @@ class FormAttempt(Base):
 
 def count_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
     """Count an attempt by `key`. Returns False if `key` already made `limit` attempts in 24 h."""
-    blind_index, now = vault.index(f"attempt.{name}", key), clock.now()
+    blind_index = vault.index(f"attempt.{name}", key)
+    now = clock.now()
     used = select(func.count()).where(
         FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now
     )

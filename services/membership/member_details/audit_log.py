@@ -162,7 +162,8 @@ def record_roles(
 
 
 def record_invitation(session: Session, event: Event[InvitationData]) -> None:
-    data, kind = event.data, KIND_OF_CAUSE.get(event.data.cause, "invitation_issued")
+    data = event.data
+    kind = KIND_OF_CAUSE.get(event.data.cause, "invitation_issued")
     about = {"id": data.invitation_id, "unit": data.unit, "member_id": data.member_id}
     _record_event(session, event.time, kind, data.sender_id, about)
 

@@ -31,7 +31,8 @@ from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import check_not_erased_or_merged
 
-TURNED_OFF, TURNED_ON = "turned_off", "turned_on"
+TURNED_OFF = "turned_off"
+TURNED_ON = "turned_on"
 
 
 class BouncedAddress(Base):

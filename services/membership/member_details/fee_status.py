@@ -47,7 +47,8 @@ def record_payment(
         check_paid_until(paid_until)
         if not member.previous_left_on:
             check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
-        member.paid_until, member.fee_recorded_on = paid_until, paid_until and clock.today()
+        member.paid_until = paid_until
+        member.fee_recorded_on = paid_until and clock.today()
     if paid_until:
         member.own_paid_until = member.own_paid_until and max(member.own_paid_until, paid_until)
         confirm_member(session, member)
@@ -77,7 +78,8 @@ def has_payment() -> ColumnElement[bool]:
 
 def units_with_fees(since: date = date.min) -> Select[str]:
     """Select the units in which a payment has been recorded, on the day `since` or later."""
-    payer, unit = aliased(Member), aliased(Unit)
+    payer = aliased(Member)
+    unit = aliased(Unit)
     # A payment that a member brings from another unit does not show that this unit records fees.
     has_paid_here = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
     # The latest payment is one index lookup for each unit, whereas EXISTS may read every payer.

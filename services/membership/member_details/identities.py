@@ -72,7 +72,8 @@ Match = tuple[str, Member]
 """A duplicate match, as (name of the matching index column, matching member)."""
 
 
-SHORT_PREFIX, LONG_PREFIX = 2, 4
+SHORT_PREFIX = 2
+LONG_PREFIX = 4
 """The lengths, in letters, of the name prefixes that are indexed for searching.
 
 Indexing every prefix would leak too much about each name.
@@ -201,7 +202,8 @@ def lock_identities(session: Session) -> None:
 
 def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes | None]:
     """Compute a person's blind indexes, keyed by column name."""
-    name, phone = fold_name(person.get("name", "")), person.get("phone")
+    name = fold_name(person.get("name", ""))
+    phone = person.get("phone")
     born = birth_date_of(person.get("birth_date"), person.get("personal_number"))
     email = (person.get("email") or "").casefold()
     values = {

@@ -42,7 +42,8 @@ HOME_KINDS = ("branch", "association", "club")
 """The kinds of unit that members belong to."""
 
 
-WELCOME, WRITE = "membership:welcome", "membership:write"
+WELCOME = "membership:welcome"
+WRITE = "membership:write"
 
 
 def check_departure_not_future(left_on: date | None) -> None:
@@ -73,7 +74,8 @@ class Joining:
 
     @joined.setter
     def joined(self, value: PartialDate | None) -> None:
-        self.joined_on, self.joined_precision = first_day(value), precision_of(value)
+        self.joined_on = first_day(value)
+        self.joined_precision = precision_of(value)
 
     @classmethod
     def joined_text(cls) -> ColumnElement[str | None]:
@@ -247,7 +249,9 @@ class Member(Joining, Base):
         if self.is_fee_exempt and reason == "unpaid":
             raise invalid("reason", "The member owes no fee. Use another reason.")
         self.check_departure_day(left_on)
-        self.status, self.left_on, self.departure_reason = "left", left_on, reason
+        self.status = "left"
+        self.left_on = left_on
+        self.departure_reason = reason
         self.unlisted_on = clock.today()
         return True
 
@@ -259,7 +263,8 @@ class Member(Joining, Base):
         check_not_future("on", on)
         self._check_not_too_early("on", on)
         check_open_unit(tree, unit, HOME_KINDS)
-        self.unit, self.moved_on = unit, on
+        self.unit = unit
+        self.moved_on = on
 
     def rejoin(self, tree: Tree, unit: str, joined: PartialDate, source: str) -> None:
         """Start a new membership for a former member.
@@ -271,9 +276,11 @@ class Member(Joining, Base):
         check_not_future("joined_on", first_day(joined))
         check_not_before("joined_on", first_day(joined), self.left_on, "the member left")
         check_open_unit(tree, unit, HOME_KINDS)
-        self.status, self.previous_left_on = "member", self.left_on
+        self.status = "member"
+        self.previous_left_on = self.left_on
         self.unit = self.joined_unit = unit
-        self.joined, self.source = joined, source
+        self.joined = joined
+        self.source = source
         self.confirmed_at = clock.now()
         self.moved_on = self.left_on = self.departure_reason = None
         self.is_fee_exempt = False

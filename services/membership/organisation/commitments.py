@@ -250,7 +250,8 @@ def fulfilled_by_facts(
     For example, a unit has held an open activity, or has filled a role. The result describes the
     state at the end of `year`, and `day` is the first day of fulfilment.
     """
-    first, last = date(year, 1, 1), date(year, 12, 31)
+    first = date(year, 1, 1)
+    last = date(year, 12, 31)
     days = []
     for kind in CATALOGUE.values():
         if kind.fact in ROLES_OF_FACT:
@@ -347,7 +348,8 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
     events: list[CommitmentReopened | CommitmentFulfilled] = []
     fulfilled = []
     for unit, key in sorted(published.keys() | current.keys()):
-        before, day = published.get((unit, key)), current.get((unit, key))
+        before = published.get((unit, key))
+        day = current.get((unit, key))
         if before is not None and before.fulfilled_on == day:
             continue
         if before is not None:

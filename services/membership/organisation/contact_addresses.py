@@ -101,10 +101,8 @@ def set_contact_address(
     stored = session.get(ContactAddress, unit)
     if stored and vault.decrypt_as(EmailData, stored.content)["email"] == email:
         return
-    content, blind_index = (
-        vault.encrypt(EmailData(email=email)),
-        vault.index("email", email.casefold()),
-    )
+    content = vault.encrypt(EmailData(email=email))
+    blind_index = vault.index("email", email.casefold())
     row = {"id": unit, "content": content, "email_index": blind_index}
     upsert_all(session, ContactAddress, [row], "content", "email_index")
 

@@ -79,7 +79,8 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
 
     Roles, tasks and mentorships end, so nobody gains permissions in `into`. Lock the tree first.
     """
-    today, tree = clock.today(), load_tree(session)
+    today = clock.today()
+    tree = load_tree(session)
     members = _lock_members(session, unit.code)
     # Check permissions before any role ends, since its holder would then need no such check.
     holders = _lock_members(session, unit.code, only_holders=True)

@@ -93,7 +93,8 @@ def apply_programme(session: Session, programme: Programme, *, adds_branches: bo
 
 def find_faults(session: Session, programme: Programme) -> list[Fault]:
     """Return the reasons why the programme cannot replace the one that was last applied."""
-    tree, applied = load_tree(session), _read_applied(session)
+    tree = load_tree(session)
+    applied = _read_applied(session)
     root = next((node.code for node in tree if node.kind == "party"), programme.root.code)
     if root != programme.root.code:
         message = (
@@ -117,7 +118,8 @@ def _read_applied(session: Session) -> AppliedProgramme:
 def _compare(tree: Tree, applied: AppliedProgramme, units: Sequence[ListedUnit]) -> UnitChanges:
     changes = UnitChanges()
     for unit in sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code)):
-        node, last_row = tree.get(unit.code), applied.units.get(unit.code)
+        node = tree.get(unit.code)
+        last_row = applied.units.get(unit.code)
         if unit.merged_into is not None:
             if node is not None and node.open:
                 changes.merges[unit.code] = unit.merged_into

@@ -222,7 +222,8 @@ def create_support_agreement(
 def void_support_agreement(session: Session, agreement: SupportAgreement) -> None:
     """Void a locked support agreement, delete its text and undo the parent unit's credit for it."""
     if not agreement.voided:
-        agreement.voided, agreement.text = True, None
+        agreement.voided = True
+        agreement.text = None
         _count_support_agreement(session, agreement, -1)
 
 

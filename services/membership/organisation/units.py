@@ -176,7 +176,8 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     Raises Conflict if the unit is already closed. Also raises Conflict on closing a unit that has
     members or open sub-units.
     """
-    unit, on = get_unit(session, code), request.on
+    unit = get_unit(session, code)
+    on = request.on
     name = unit.name if request.name is None else request.name
     closing = request.open is False and unit.open
     history = parent_history(session, code)

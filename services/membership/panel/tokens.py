@@ -28,7 +28,8 @@ def claimed_wave(token: str) -> UUID | None:
 def signed_unit(vault: Vault, token: str, units: Iterable[str]) -> str | None:
     """Return which of `units` the token was signed for, or None if the signature is invalid."""
     decoded = urlsafe_b64decode(token)
-    content, signature = decoded[:32], decoded[32:]
+    content = decoded[:32]
+    signature = decoded[32:]
     matches = (
         unit for unit in units if hmac.compare_digest(_sign(vault, content, unit), signature)
     )

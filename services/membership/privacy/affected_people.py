@@ -68,13 +68,16 @@ def find_readers(session: Session, vault: Vault, typed: str) -> dict[str, Reader
     if any(row.who == typed and row.who_roles is None for row in rows):
         return {typed: Reader({typed})}
     rows = [row for row in rows if row.who_roles]
-    names, tree = Names(session, vault, (UUID(row.who) for row in rows)), load_tree(session)
-    words, email_index = typed_words(typed), vault.index("email", typed.casefold())
+    names = Names(session, vault, (UUID(row.who) for row in rows))
+    tree = load_tree(session)
+    words = typed_words(typed)
+    email_index = vault.index("email", typed.casefold())
     with_email = set(session.scalars(select(Member.id).filter_by(email_index=email_index)))
     readers: dict[str, Reader] = defaultdict(Reader)
     matching = set()
     for who, roles, code in rows:
-        member_id, unit = names.remaining_id(UUID(who)), tree.get(code or "")
+        member_id = names.remaining_id(UUID(who))
+        unit = tree.get(code or "")
         reader = readers[str(member_id)]
         reader.subjects.add(who)
         place = unit.name if unit else code
@@ -140,7 +143,8 @@ def describe_people(
     for ids in in_chunks(sorted(readings), CHUNK_SIZE):
         for person_id, kind, encrypted in _find_people(session, ids):
             if encrypted and person_id not in rows:
-                details, read = dict(vault.decrypt(encrypted)), readings[person_id]
+                details = dict(vault.decrypt(encrypted))
+                read = readings[person_id]
                 rows[person_id] = [
                     kind,
                     *(details.get(name) for name in DETAILS),

@@ -110,7 +110,8 @@ def list_audit(
     statement = select(AuditEntry).where(is_within(AuditEntry.unit, tree, query.unit))
     entries = page(session, statement, (AuditEntry.at, AuditEntry.id), query)
     ids = [one for entry in entries.items for one in (entry.actor_id, entry.member_id)]
-    is_named, can_access = CONTACTS_SCOPE in caller.scopes, partial(caller.can_access, tree)
+    is_named = CONTACTS_SCOPE in caller.scopes
+    can_access = partial(caller.can_access, tree)
     names = Names(session, vault, ids if is_named else ())
     own = Page([_describe(entry, names, tree, caller) for entry in entries.items], entries.next)
     pages = [
@@ -141,7 +142,8 @@ def describe_changes(
     }
     items = []
     for entry in entries:
-        name, unit = members.of(ids.get(entry.id)), tree.get(entry.unit)
+        name = members.of(ids.get(entry.id))
+        unit = tree.get(entry.unit)
         is_shown = name and ids[entry.id] in reached
         response = from_attributes(
             AuditResponse,
@@ -175,7 +177,8 @@ def name_changed_members(view: MemberView, entries: Sequence[AuditResponse]) -> 
 
 def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> AuditResponse:
     """Build the response for an audit entry, omitting a name that the caller may not see."""
-    name, unit = names.of(entry.member_id), tree.get(entry.unit)
+    name = names.of(entry.member_id)
+    unit = tree.get(entry.unit)
     if name and entry.member_id and entry.kind in ABOUT_RECORDS:
         name = name if caller.can_access(tree, names.unit_of(entry.member_id)) else None
     return from_attributes(

@@ -138,7 +138,8 @@ def erase_member(
 
 def _store_request(session: Session, member: Member, can_access: UnitAccessCheck) -> None:
     """Store the caller's request to erase, unless one from the same or a higher unit is waiting."""
-    earlier, unit = member.erasure_unit, context.current().unit
+    earlier = member.erasure_unit
+    unit = context.current().unit
     if earlier is None or (earlier != unit and can_access(earlier)):
         member.erasure_unit = unit
         record(session, "erasure_requested", member.unit, [member.id])

@@ -115,7 +115,8 @@ def _rotate(
     column: InstrumentedAttribute[Any],
     rows: list[tuple[Any, bytes | None]],
 ) -> RotatedBatch:
-    changes, unreadable = [], 0
+    changes = []
+    unreadable = 0
     for row_id, encrypted in rows:
         if not encrypted:  # The value was erased, or never set.
             continue

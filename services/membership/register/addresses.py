@@ -197,7 +197,8 @@ def record_change(
     The notice goes to the e-mail address in `notified`. A person who changes somebody else's record
     must have confirmed their identity recently. `keeps_address` is for the target of a merge.
     """
-    about, change = context.current(), _new_change(member.id, cause)
+    about = context.current()
+    change = _new_change(member.id, cause)
     if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
         if about.person is not None:
             about.person.require_recent_auth()
@@ -258,11 +259,13 @@ def record_merge(
 
     `keeps_address` says whether the target has the same e-mail address before and afterwards.
     """
-    own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
+    own = vault.decrypt(member.personal)
+    other = vault.decrypt(target.personal)
     record_change(session, vault, member, own, cause)
     notified: PersonalData = {} if address_of(own) == address_of(other) else other
     record_change(session, vault, target, notified, cause, keeps_address=keeps_address)
-    who, ids = context.current().caller or "service:membership", [member.id, target.id]
+    who = context.current().caller or "service:membership"
+    ids = [member.id, target.id]
     log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][cause], what="patch")
 
 
@@ -366,7 +369,8 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     since = changes[changes.index(change) :] if change else changes
     subject = (change.who if change else member.registered_by) or ""
     author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
-    read, name = {member.id}, None
+    read = {member.id}
+    name = None
     if author is not None and author.personal:
         read.add(author.id)
         name = vault.decrypt(author.personal)["name"]

@@ -187,7 +187,8 @@ def _personal_fields(application: Application, details: Details) -> dict[str, An
     fields = {name: value for name, value in details.items() if name in PERSONAL_FIELDS}
     fields["birth_date"] = date.fromisoformat(details["birth_date"])
     if union := details["union"]:
-        sent_at, version = application.sent_at, application.notice_version
+        sent_at = application.sent_at
+        version = application.notice_version
         fields["union"] = OwnUnion(organisation=union, consent_at=sent_at, notice_version=version)
     return fields
 
@@ -204,7 +205,8 @@ def _readmit(
     rejoin_member(session, tree, member, request)
     member.notice_version = application.notice_version
     if recruiter:
-        member.recruited_by, member.invited_by = None, recruiter
+        member.recruited_by = None
+        member.invited_by = recruiter
     fields = _personal_fields(application, details)
     changes = filled_in_fields(fields, "phone", "language", "gender", "union")
     known = vault.decrypt(member.personal)

@@ -158,9 +158,12 @@ def void_rejoin(session: Session, member: Member) -> None:
     with republishing_history(session, member):
         _delete_transfers_after(session, earlier)
         _restore_start(session, member, past)
-        member.status, member.unit = "left", earlier.left_unit
-        member.left_on, member.departure_reason = earlier.left_on, earlier.reason
-        member.unlisted_on, member.is_fee_exempt = earlier.unlisted_on, earlier.is_fee_exempt
+        member.status = "left"
+        member.unit = earlier.left_unit
+        member.left_on = earlier.left_on
+        member.departure_reason = earlier.reason
+        member.unlisted_on = earlier.unlisted_on
+        member.is_fee_exempt = earlier.is_fee_exempt
         moves = _transfers_since_joining(session, member)
         member.moved_on = moves[-1].on if moves else None
 
@@ -168,7 +171,9 @@ def void_rejoin(session: Session, member: Member) -> None:
 def _restore_start(session: Session, member: Member, past: Sequence[PastMembership]) -> None:
     """Delete the last of the `past` memberships, and give its start to the member's latest one."""
     *before, earlier = past
-    member.joined_unit, member.joined, member.source = earlier.unit, earlier.joined, earlier.source
+    member.joined_unit = earlier.unit
+    member.joined = earlier.joined
+    member.source = earlier.source
     member.previous_left_on = before[-1].left_on if before else None
     session.delete(earlier)
 
@@ -249,7 +254,8 @@ def _correct_departure(
             "left_on" if changes.left_on else "reason",
             "The member has not left. Leave this field out.",
         )
-    before, left_on = member.left_on, changes.left_on or member.left_on
+    before = member.left_on
+    left_on = changes.left_on or member.left_on
     member.check_departure_day(left_on)
     with republishing_history(session, member):
         if left_on != before:
@@ -258,7 +264,8 @@ def _correct_departure(
             session.flush()
             _resume_roles_and_mentorships(session, tree, member, before)
             end_roles_and_mentorships(session, member.id, left_on)
-        member.status, member.left_on = "left", left_on
+        member.status = "left"
+        member.left_on = left_on
         member.departure_reason = changes.reason or member.departure_reason
         if member.unpublished_until == before:
             member.unpublished_until = left_on
@@ -267,14 +274,16 @@ def _correct_departure(
 def _correct_membership_start(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest
 ) -> None:
-    before, joined_on = member.joined_on, first_day(changes.joined_on)
+    before = member.joined_on
+    joined_on = first_day(changes.joined_on)
     transfers = _transfers_since_joining(session, member)
     if joined_on != before:
         _check_joined_on(session, member, joined_on, transfers)
     with republishing_history(session, member):
         if changes.unit and changes.unit != member.joined_unit:
             _correct_unit(session, tree, member, changes.unit, transfers)
-        member.joined, member.source = changes.joined_on, changes.source or member.source
+        member.joined = changes.joined_on
+        member.source = changes.source or member.source
         if joined_on != before:
             of_member = update(Prospect).where(
                 Prospect.member_id == member.id, Prospect.joined_on == before

@@ -153,7 +153,9 @@ def describe_pairs(
     pairs = []
     for row in rows:
         both = members[row.first], members[row.second]
-        names, records, expelled = UNSET, UNSET, UNSET
+        names = UNSET
+        records = UNSET
+        expelled = UNSET
         if vault:
             names = [vault.decrypt(member.personal).get("name", "") for member in both]
         if vault and query.first and query.second:
@@ -210,7 +212,8 @@ def log_comparison(
 
 
 def _open_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
-    first, second = aliased(Member), aliased(Member)
+    first = aliased(Member)
+    second = aliased(Member)
     ids = select(first.id.label("first"), second.id.label("second"))
     sources: list[Select[Any]] = [
         ids.add_columns(LikelyMatch.reason.label("reason"))
@@ -236,7 +239,8 @@ def _open_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
 
 def _shared_values(tree: Tree, query: PairsQuery, name: str) -> Select[Any]:
     """Select the values of the blind index column `name` that a few members of the unit share."""
-    index, other = getattr(Member, name), aliased(Member)
+    index = getattr(Member, name)
+    other = aliased(Member)
     values = select(index).where(index.is_not(None), is_within(Member.unit, tree, query.unit))
     # These two filters only save time, because they spare the grouping of the whole unit.
     wanted = select(getattr(other, name))
@@ -251,7 +255,8 @@ def _conditions(
     tree: Tree, query: PairsQuery, first: type[Member], second: type[Member]
 ) -> list[ColumnElement[bool]]:
     """Return the SQL conditions under which two members who share a detail are listed."""
-    one, other = first.personal_number_index, second.personal_number_index
+    one = first.personal_number_index
+    other = second.personal_number_index
     conditions = [or_(one.is_(None), other.is_(None), one == other)]
     for member, wanted in ((first, query.first), (second, query.second)):
         conditions += [is_within(member.unit, tree, query.unit), member.status != "merged"]

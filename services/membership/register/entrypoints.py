@@ -388,7 +388,8 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> UnionContactsResponse:
         """List the members who agreed to be contacted about union work, latest first."""
         page = union_contacts.list_union_contacts(session, vault, tree, query)
-        ids, who = [contact.member_id for contact in page.items], self.caller.subject
+        ids = [contact.member_id for contact in page.items]
+        who = self.caller.subject
         log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
         return page
 
@@ -418,7 +419,8 @@ class RegisterEntrypoints(EntrypointsBase):
     @http("PUT", "/me/union-contact", "me")
     def set_my_union_contact(self, session: Session, body: UnionChoice) -> UnionChoice:
         """Agree to be contacted about union work, or withdraw that consent."""
-        member, version = get_own_member(session, lock=True), current_version(session)
+        member = get_own_member(session, lock=True)
+        version = current_version(session)
         union_contacts.set_union_consent(
             session, member, agreed=body.agreed, notice_version=version
         )

@@ -67,7 +67,8 @@ def end_membership(
     Returns (member, changed), where `changed` is False for a replayed request. The member must be
     locked. In the audit log, `who_unit` replaces the unit of the caller's token.
     """
-    left_on, reason = request.left_on, request.reason
+    left_on = request.left_on
+    reason = request.reason
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
         # A delayed retry of the request that ended an earlier membership must not end the current
         # one.
@@ -124,7 +125,8 @@ def transfer_member(
 
     The member must be locked.
     """
-    unit, on = request.unit, request.on
+    unit = request.unit
+    on = request.on
     is_replay = exists().where(
         Transfer.member_id == member.id, Transfer.to_unit == unit, Transfer.on == on
     )

@@ -83,7 +83,8 @@ def void_merge(
     with note_update(session, vault, target):
         _restore_personal(session, vault, member, target, snapshot)
         _restore_columns(session, vault, member, target, snapshot)
-    member.status, member.merged_into = "member" if member.left_on is None else "left", None
+    member.status = "member" if member.left_on is None else "left"
+    member.merged_into = None
     member.revision = (member.revision or 0) + 1
     target.erasure_unit = None
     session.delete(merge)
@@ -111,7 +112,8 @@ def _return_consents(
 ) -> None:
     """Give both members their own consents to tasks and offices, unless the target has a newer."""
     current = snapshot_consent(session, merge.into_id)
-    moved, before = snapshot["member_consent"], snapshot["target_consent"]
+    moved = snapshot["member_consent"]
+    before = snapshot["target_consent"]
     restore_consent(session, merge.id, moved)
     if not moved:
         return
@@ -155,7 +157,8 @@ def _restore_personal(
     session: Session, vault: Vault, member: Member, target: Member, snapshot: MergeSnapshot
 ) -> None:
     """Restore both members' personal data, except values that changed after the merge."""
-    own, current = snapshot["member"]["personal"], vault.decrypt(target.personal)
+    own = snapshot["member"]["personal"]
+    current = vault.decrypt(target.personal)
     personal = _unmerged_personal(current, snapshot["target"]["personal"], own)
     check_holder_keeps_number(session, vault, target, personal)
     record_number_change(session, vault, target, current, personal)
@@ -164,7 +167,8 @@ def _restore_personal(
     erase_identity_indexes(session, member.id)
     update_identity_indexes(session, vault, member.id, own, caller_unit(), apart_from=target.id)
     index_names(session, vault, {member.id: own["name"]})
-    target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own)
+    target.personal = vault.encrypt(personal)
+    member.personal = vault.encrypt(own)
     keeps_address = address_of(current) == address_of(personal)
     record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
 
@@ -173,8 +177,10 @@ def _restore_columns(
     session: Session, vault: Vault, member: Member, target: Member, snapshot: MergeSnapshot
 ) -> None:
     """Restore both members' unencrypted values, except those that changed after the merge."""
-    member.once_paid_until, paid_until = target.once_paid_until, target.paid_until
-    before, own = _columns_of(snapshot["target"]), _columns_of(snapshot["member"])
+    member.once_paid_until = target.once_paid_until
+    paid_until = target.paid_until
+    before = _columns_of(snapshot["target"])
+    own = _columns_of(snapshot["member"])
     for name, merged in merged_values(before, own).items():
         if getattr(target, name) == merged:
             setattr(target, name, before[name])

@@ -210,7 +210,8 @@ def merge_members(
             reassign(session, member_id, into_id)
     if target.left_on is not None:
         end_roles_and_mentorships(session, into_id, target.left_on)
-    member.status, member.merged_into = "merged", into_id
+    member.status = "merged"
+    member.merged_into = into_id
     if member.confirmed_at is not None:
         # Confirm as of now: with the earlier time, both records could answer an open consultation.
         confirm_member(session, target)
@@ -301,7 +302,8 @@ def _store_snapshot(
         member_consent=snapshot_consent(session, member.id),
         target_consent=snapshot_consent(session, target.id),
     )
-    today, details = clock.today(), vault.encrypt(snapshot)
+    today = clock.today()
+    details = vault.encrypt(snapshot)
     session.add(MergeDetails(id=member.id, into_id=target.id, merged_on=today, details=details))
 
 
@@ -311,7 +313,8 @@ def _snapshot_of(vault: Vault, member: Member) -> MemberSnapshot:
 
 def _move_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
     """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
-    before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
+    before = vault.decrypt(target.personal)
+    own = vault.decrypt(member.personal)
     personal = _merged_personal(before, own)
     # The fee system knows the details of whichever record has the member number.
     takes_number = own.get("member_number") and not before.get("member_number")

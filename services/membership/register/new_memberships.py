@@ -170,8 +170,11 @@ class NewMembershipRules:
 
         Only records in `visible_unit` can cause a refusal. None stands for the whole party.
         """
-        self._session, self._tree, self._memberships = session, tree, memberships
-        self._visible_unit, self._can_access = visible_unit, can_access
+        self._session = session
+        self._tree = tree
+        self._memberships = memberships
+        self._visible_unit = visible_unit
+        self._can_access = can_access
         members = [member for _, member in memberships]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
@@ -296,7 +299,8 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
 
 
 def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Member:
-    personal, digest = personal_part(request), _digest(vault, request)
+    personal = personal_part(request)
+    digest = _digest(vault, request)
     columns = {name: getattr(request, name) for name in UPDATABLE_COLUMNS}
     columns["paid_until"] = request.paid_until and last_day(request.paid_until)
     return Member(

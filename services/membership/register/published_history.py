@@ -122,7 +122,8 @@ def _membership_events(
     member: Member, membership: MembershipVoided, *, has_rejoined: bool
 ) -> Iterator[DomainEvent]:
     """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
-    member_id, revision = membership.member_id, membership.revision
+    member_id = membership.member_id
+    revision = membership.revision
     yield from_attributes(
         MemberJoined,
         membership,

@@ -122,7 +122,8 @@ def _update(
 
 def _changed_details(stored: PersonalData, changes: MemberPatch) -> PersonalData:
     personal = stored | personal_part(changes)
-    union, stored_union = personal.get("union"), stored.get("union")
+    union = personal.get("union")
+    stored_union = stored.get("union")
     if union and stored_union and union.items() <= stored_union.items():
         # Another system that sends back the same consent does not know its `notice_version`.
         personal["union"] = stored_union

@@ -103,7 +103,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     ) -> HeldRole:
         """Record how a member's role or volunteer task went: a grade from 1 to 5, and a comment."""
         self._check_role(held_role.role)
-        held_role.grade, held_role.experience = body.grade, body.experience
+        held_role.grade = body.grade
+        held_role.experience = body.experience
         return held_role
 
     @http(
@@ -249,7 +250,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         for willing_member in page.items:
             contact = contacts[willing_member.member_id]
             is_shown = willing_member.offices and NOMINATIONS_SCOPE in self.caller.scopes
-            name, shown = contact.name if contact else UNSET, contact if is_shown else UNSET
+            name = contact.name if contact else UNSET
+            shown = contact if is_shown else UNSET
             items.append(
                 from_attributes(willingness.WillingMember, willing_member, name=name, contact=shown)
             )

@@ -161,7 +161,8 @@ def check_role(request: RoleRequest) -> None:
     """Raise Invalid if a field is missing or not allowed for the role."""
     errors = {}
     for name, roles in FIELDS_OF_ROLES.items():
-        is_sent, is_allowed = getattr(request, name) is not None, request.role in roles
+        is_sent = getattr(request, name) is not None
+        is_allowed = request.role in roles
         is_required = is_allowed and name in REQUIRED_FIELDS and request.task_id is None
         if is_sent and not is_allowed:
             errors[name] = ["This role does not have the field. Leave it out."]
@@ -417,7 +418,9 @@ def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
     with correcting_role(session, held_role):
         # Clear `single_role` and give the role zero length, so that lists and conflict checks
         # ignore it.
-        held_role.voided, held_role.first, held_role.single_role = True, False, None
+        held_role.voided = True
+        held_role.first = False
+        held_role.single_role = None
         held_role.ended_on = held_role.started_on
     record_roles(session, "role_voided", held_role)
     flag_first_role(session, held_role.member_id)

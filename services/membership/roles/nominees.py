@@ -137,7 +137,8 @@ def nominate(
         )
     if request.unit not in tree.path(member.unit):
         raise invalid("unit", "You do not belong to this unit. Use your own, or one above it.")
-    first, last = request.name.split()[0], request.name.split()[-1]
+    first = request.name.split()[0]
+    last = request.name.split()[-1]
     nomination = Nomination(
         id=request.id,
         unit=request.unit,

@@ -169,7 +169,8 @@ def erase_consents(session: Session, member_id: UUID) -> None:
 
 def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:
     """When two members are merged, keep the more recent of their consents to tasks and offices."""
-    merged, target = session.get(TaskConsent, from_id), session.get(TaskConsent, into_id)
+    merged = session.get(TaskConsent, from_id)
+    target = session.get(TaskConsent, into_id)
     if merged is not None and (target is None or target.consent_at < merged.consent_at):
         _upsert(
             session, into_id, from_attributes(WillingnessRequest, merged), merged.notice_version

@@ -404,7 +404,8 @@ def describe_people(
 def _describe_prospects(
     view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
 ) -> Iterator[PersonToCall]:
-    wishes, asks = wishes_of(view.session, ids), latest_asks(view.session, ids)
+    wishes = wishes_of(view.session, ids)
+    asks = latest_asks(view.session, ids)
     callers = _callers(view, asks)
     query = select(Prospect, *_flags(Prospect)).where(Prospect.id.in_(ids))
     for prospect, email_bounced, do_not_call in view.session.execute(query).all():
@@ -441,8 +442,10 @@ def _describe_members(
     view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
 ) -> Iterator[PersonToCall]:
     session = view.session
-    steps, calls = journey_steps(session, ids), latest_calls(session, ids)
-    tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
+    steps = journey_steps(session, ids)
+    calls = latest_calls(session, ids)
+    tasks = _first_tasks(session, ids)
+    mentorships = _mentorships(session, ids)
     callers = _callers(view, calls)
     due_on = case((is_overdue(), last_paid_day()))
     query = select(Member, awaits_welcome(), due_on, *_flags(Member)).where(Member.id.in_(ids))

@@ -419,7 +419,8 @@ def return_courses(
     remaining = {(kind, day): count for kind, day, count in courses_of(session, into_id)}
     counts: dict[tuple[UUID, str, date], int] = {}
     for kind, day, count in courses:
-        moved, completed_on = min(count, remaining.get((kind, day), 0)), date.fromisoformat(day)
+        moved = min(count, remaining.get((kind, day), 0))
+        completed_on = date.fromisoformat(day)
         counts |= {(member_id, kind, completed_on): moved, (into_id, kind, completed_on): -moved}
     _count_completions(session, counts, 1)
 

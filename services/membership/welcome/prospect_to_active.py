@@ -127,7 +127,8 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
 
     As in the recruitment goal, somebody who left and rejoined in the same year is not new.
     """
-    first, last = date(year, 1, 1), date(year, 12, 31)
+    first = date(year, 1, 1)
+    last = date(year, 12, 31)
     is_counted = (Member.status != "merged") & ~Member.has_code_name
     latest = select(
         Member.id, Member.joined_unit.label("unit"), Member.joined_on, _is_imported(Member)
@@ -137,7 +138,8 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
         Member.joined_on.between(first, last),
         or_(Member.previous_left_on.is_(None), Member.previous_left_on < first),
     )
-    past, earlier = PastMembership, aliased(PastMembership)
+    past = PastMembership
+    earlier = aliased(PastMembership)
     has_left = exists().where(
         earlier.member_id == past.member_id, earlier.number < past.number, earlier.left_on >= first
     )
@@ -164,7 +166,9 @@ def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
             member_id == memberships.c.id, day >= memberships.c.joined_on, is_in_time, *rules
         )
 
-    call, done, task = MemberCall, CompletedTraining, HeldRole
+    call = MemberCall
+    done = CompletedTraining
+    task = HeldRole
     completion = (done.member_id, done.completed_on, done.count > 0)
     return {
         "welcomed": in_first_year(
@@ -178,7 +182,8 @@ def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
 
 def _count_other_prospects(session: Session, tree: Tree, unit: str, year: int) -> int:
     """Count the year's prospects who did not join in that year."""
-    first, last = date(year, 1, 1), date(year, 12, 31)
+    first = date(year, 1, 1)
+    last = date(year, 12, 31)
     query = select(func.count()).where(
         is_within(Prospect.unit, tree, unit),
         Prospect.status != WITHDRAWN,

@@ -127,10 +127,12 @@ def _intervals(key: str, counts: Mapping[date, int]) -> Iterator[Interval]:
     while the running total is positive. For a yearly commitment, the total resets every year.
     """
     days = sorted(counts)
-    total, year = 0, 0
+    total = 0
+    year = 0
     for day, following in zip(days, [*days[1:], None], strict=True):
         if CATALOGUE[key].yearly and day.year != year:
-            total, year = 0, day.year
+            total = 0
+            year = day.year
         total += counts[day]
         if total > 0:
             ends = [end for end in (_expiry(key, day), following) if end is not None]

@@ -153,10 +153,12 @@ class CountingEntrypoints(Service):
         """Store unit changes, and correct the counters of the affected units."""
         units.bump_tree_version(session)
         codes = {event.data.code for event in events}
-        old_history, old_counts = load_history(session), _counted_by_unit(session, codes)
+        old_history = load_history(session)
+        old_counts = _counted_by_unit(session, codes)
         units.apply_unit_events(session, events)
         moved = store_unit_versions(session, events)
-        history, counts = load_history(session), _counted_by_unit(session, codes)
+        history = load_history(session)
+        counts = _counted_by_unit(session, codes)
         move_units(session, old_history, history, moved)
         add_increments(session, history, [*reversed_increments(old_counts), *counts])
 

@@ -51,7 +51,8 @@ def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
 
 def lapses_counted(event: Event[LapsesData]) -> Iterator[Increment]:
     """Count lapsed and unrenewed members from the month in which they would leave."""
-    data, day = event.data, event.data.month
+    data = event.data
+    day = event.data.month
     yield Increment(data.unit, LAPSED, day, data.lapsed)
     yield Increment(data.unit, LAPSED_IN_YEAR, day, data.lapsed)
     yield Increment(data.unit, UNRENEWED, day, data.unrenewed)

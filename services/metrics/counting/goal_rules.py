@@ -32,7 +32,8 @@ MEMBERS = claim_measure("members")
 RECRUITED = MeasureFamily("recruited.")
 LEFT = MeasureFamily("left.")
 PROSPECTS_JOINED = claim_measure("prospects_joined")
-CALLS_DUE, CALLS_ON_TIME = DUE.of(WELCOME_CALL), ON_TIME.of(WELCOME_CALL)
+CALLS_DUE = DUE.of(WELCOME_CALL)
+CALLS_ON_TIME = ON_TIME.of(WELCOME_CALL)
 CONVERSATIONS = MeasureFamily("conversations.")
 COURSES = MeasureFamily("courses.")
 CONFERENCE = claim_measure("conference")
@@ -127,7 +128,9 @@ def _membership_began(data: MembershipData) -> Iterator[Increment]:
     The member also counts as recruited, unless the year is unknown or they left earlier that year.
     A welcome call counts as due if the exact day is known and the member was not imported.
     """
-    unit, day, left_on = data.unit, first_day(data.joined_on), data.previous_left_on
+    unit = data.unit
+    day = first_day(data.joined_on)
+    left_on = data.previous_left_on
     yield Increment(unit, MEMBERS, day, 1)
     if data.joined_on and (left_on is None or left_on.year != day.year):
         yield Increment(unit, RECRUITED.of(data.source), day, 1)

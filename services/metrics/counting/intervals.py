@@ -27,7 +27,8 @@ def interval_steps(intervals: Iterable[Interval]) -> Iterator[tuple[date, int]]:
                 changes[end] -= 1
     active = 0
     for day in sorted(changes):
-        before, active = active, active + changes[day]
+        before = active
+        active = active + changes[day]
         if (before > 0) != (active > 0):
             yield day, 1 if active else -1
 

@@ -27,10 +27,12 @@ class MeasureFamily:
 
     def __init__(self, name: str) -> None:
         if name.endswith("."):
-            prefix, suffix = name, ""
+            prefix = name
+            suffix = ""
             _claim(name, {measure for measure in DECLARED if measure.startswith(name)})
         else:
-            prefix, suffix = "", name
+            prefix = ""
+            suffix = name
             _claim(name, {name} & DECLARED if name.startswith(".") else set())
         # Rules call this for every event, and the cache is faster than building the name.
         self.of = lru_cache(maxsize=1024)(lambda part: Measure(f"{prefix}{part}{suffix}"))

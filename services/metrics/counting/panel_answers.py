@@ -17,7 +17,8 @@ from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import PanelData
 
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
-ANSWERS, GOOD = MeasureFamily(".answers"), MeasureFamily(".good")
+ANSWERS = MeasureFamily(".answers")
+GOOD = MeasureFamily(".good")
 
 
 class PanelCount(Base):

@@ -43,7 +43,8 @@ def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Incre
     """Store when prospects were asked to join, in any order. Returns the counter changes."""
     changes: dict[UUID, Counter[str]] = defaultdict(Counter)
     for event in events:
-        data, change = event.data, -1 if event.type == VOIDED else 1
+        data = event.data
+        change = -1 if event.type == VOIDED else 1
         changes[data.prospect_id][f"{data.asked_on} {data.unit}"] += change
     rows = [{"prospect_id": prospect_id, "asks": {}} for prospect_id in sorted(changes)]
     insert_ignore(session, CountedAsk, rows, "prospect_id")

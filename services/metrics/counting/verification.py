@@ -69,7 +69,9 @@ def find_differences(
     for day, rows in groupby(heapq.merge(stored, records, key=by_day), by_day):
         counted: Sums = Counter()
         recorded: Sums = Counter()
-        year, subtree_label, own_label = str(day.year), str(day), f"{day}, without the units below"
+        year = str(day.year)
+        subtree_label = str(day)
+        own_label = f"{day}, without the units below"
         for row in rows:
             if isinstance(row, Increment):
                 recorded[row.unit, row.measure, own_label] += row.amount
@@ -94,7 +96,8 @@ def find_member_differences(
 
     The counters are summed over all days, so the result depends on no date and no clock.
     """
-    measure, own = goal_rules.MEMBERS, "now, without the units below"
+    measure = goal_rules.MEMBERS
+    own = "now, without the units below"
     totals = {"now, by the days": DayCounter.value, "now, by the years": YearCounter.value}
     counted: Sums = Counter()
     for label, column in (totals | {own: DayCounter.own}).items():

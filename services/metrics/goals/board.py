@@ -45,7 +45,8 @@ class GoalReader:
     def goals(
         self, units: Sequence[str], goal: Goal | None = None
     ) -> dict[str, list[schemas.GoalResponse]]:
-        measures, targets = self.measures(units, goal), self.targets(units, goal)
+        measures = self.measures(units, goal)
+        targets = self.targets(units, goal)
         responses = {}
         for unit in units:
             cooperative_yield()
@@ -58,7 +59,8 @@ class GoalReader:
 
     def board(self, unit: str) -> schemas.Board:
         node = self.tree.check_known(unit)
-        measures, targets = self.measures([unit])[unit], self.targets([unit])
+        measures = self.measures([unit])[unit]
+        targets = self.targets([unit])
         reported = reported_figures(self.session, node, self.period)
         above = [self.tree.get(code) for code in reversed(self.tree.path(unit)[1:])]
         goals = goals_of(node.kind, self.period.year)
@@ -172,7 +174,8 @@ class GoalReader:
         if cut_off_at_day and year == day.year:
             for unit, measure, count in changes_after(self.session, units, cut_off_at_day, day):
                 measures[unit][measure] -= count
-        first, last = date(year, 1, 1), day if past else date(year, 12, 31)
+        first = date(year, 1, 1)
+        last = day if past else date(year, 12, 31)
         for kind in WITH_DEADLINE:
             if goal is None or goal.counts == f"obligations.{kind}":
                 for unit, count in count_waiting(self.session, kind, units, first, last).items():
@@ -182,7 +185,8 @@ class GoalReader:
     def _describe(
         self, goal: Goal, unit: str, measures: Mapping[str, int], targets: EffectiveTargets
     ) -> schemas.GoalResponse:
-        value, target = goal.value(measures), targets.target(goal, unit)
+        value = goal.value(measures)
+        target = targets.target(goal, unit)
         kind = self.tree.check_known(unit).kind
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
         has_result = bool(value) or goal.kind in SHARES
@@ -296,7 +300,9 @@ def reported_figures(session: Session, node: Node, period: Period) -> dict[str, 
 
     Suppressed or unknown values are None.
     """
-    unit, year, day = node.code, period.year, period.day
+    unit = node.code
+    year = period.year
+    day = period.day
     figures = {"days_to_first_task": days_to_first_task(session, unit, period)}
     if node.kind in UNITS_WITH_YEAR_TOTALS:
         figures |= year_totals(session, unit, year, day)

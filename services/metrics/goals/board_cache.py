@@ -76,16 +76,20 @@ class BoardCache:
         return self._database.commits + self._invalidations
 
     def _check(self, unit: str, period: Period) -> Board:
-        key, now, changes = (unit, period), time.monotonic(), self._changes()
+        key = (unit, period)
+        now = time.monotonic()
+        changes = self._changes()
         with self._database.read_only() as session:
             # The version is read first, so that the next check notices a commit during the read.
             version = (clock.today(), *session.execute(VERSIONS, {"unit": unit}).one())
             known = self._entries.get(key)
             if known and known.version == version and now - known.read_at < MAX_AGE_SECONDS:
-                board, read_at = known.board, known.read_at
+                board = known.board
+                read_at = known.read_at
             else:
                 reader = GoalReader(session, self._tree.get(session), period)
-                board, read_at = reader.board(unit), now
+                board = reader.board(unit)
+                read_at = now
         # A slow read must not overwrite the result of a read that started later.
         if key not in self._entries or self._entries[key].checked_at < now:
             self._entries[key] = CacheEntry(board, version, read_at, now, changes)

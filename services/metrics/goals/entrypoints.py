@@ -92,7 +92,8 @@ class GoalEntrypoints(WithLag):
     @http("GET", "/goals/<key>", "metrics:read", manual_auth=ANY_UNIT, stable=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit."""
-        goal, period = get_goal(key), requested_period(query.year, query.as_of)
+        goal = get_goal(key)
+        period = requested_period(query.year, query.as_of)
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         goal.check_followed(tree.check_known(query.unit).kind, period.year)
         board = self._board(query.unit, period)
@@ -113,7 +114,8 @@ class GoalEntrypoints(WithLag):
         self, session: Session, tree: Tree, key: str, query: BreakdownQuery
     ) -> BreakdownResponse:
         """A goal's results per child unit, or per descendant unit at the given level."""
-        goal, period = get_goal(key), requested_period(query.year, query.as_of)
+        goal = get_goal(key)
+        period = requested_period(query.year, query.as_of)
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
@@ -186,7 +188,8 @@ class GoalEntrypoints(WithLag):
         The target carries over to later years, until another one is set. With `local`, set the
         separate target that the unit chooses for itself instead.
         """
-        goal, by = get_goal(key), self._author()
+        goal = get_goal(key)
+        by = self._author()
         reader = _year_reader(session, tree, year)
         if not body.local:
             self._check_above(tree, unit)
@@ -201,7 +204,9 @@ class GoalEntrypoints(WithLag):
         This also ends a target that carried over from an earlier year. With `local`, withdraw the
         target that the unit chose for itself instead.
         """
-        goal, local, by = get_goal(key), query.local, self._author()
+        goal = get_goal(key)
+        local = query.local
+        by = self._author()
         reader = _year_reader(session, tree, year)
         if not local:
             self._check_above(tree, unit)
@@ -220,7 +225,8 @@ class GoalEntrypoints(WithLag):
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
     ) -> BreakDownResponse:
         """Divide a unit's target among its child units, replacing their targets."""
-        goal, by = get_goal(key), self._author()
+        goal = get_goal(key)
+        by = self._author()
         reader = _year_reader(session, tree, year)
         return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
@@ -229,7 +235,8 @@ class GoalEntrypoints(WithLag):
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:
         """Replace the targets of all of a unit's child units with the given values."""
-        goal, by = get_goal(key), self._author()
+        goal = get_goal(key)
+        by = self._author()
         return breakdown.set_parts(_year_reader(session, tree, year), goal, unit, body, by=by)
 
     @http("GET", "/target-changes", "metrics:read")
@@ -310,7 +317,8 @@ class GoalEntrypoints(WithLag):
 
     def _board(self, unit: str, period: Period) -> BoardResponse:
         board = self.boards.get(unit, period)
-        lag, path = self.lag_watch.lag, [unit, *(above.unit for above in board.above)]
+        lag = self.lag_watch.lag
+        path = [unit, *(above.unit for above in board.above)]
         return from_attributes(
             BoardResponse,
             board,
@@ -320,7 +328,8 @@ class GoalEntrypoints(WithLag):
         )
 
     def _exported_goals(self, query: GoalsQuery) -> exports.Read:
-        period, caller = requested_period(query.year), self.caller
+        period = requested_period(query.year)
+        caller = self.caller
         with self.database.read_only() as session:
             tree = self.units.tree(session)
         tree.check_known(query.unit)

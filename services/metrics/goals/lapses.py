@@ -27,7 +27,8 @@ def status_without_lapsed(
 
     If the target's `origin` is last year's member count, earlier years' lapses lower it too.
     """
-    value, lapsed = goal.value(measures) or 0, count_lapsed(goal, measures)
+    value = goal.value(measures) or 0
+    lapsed = count_lapsed(goal, measures)
     if goal.kind is Kind.CEILING:
         value += lapsed
     else:

@@ -14,7 +14,8 @@ from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.models import ORIGINS
 
-FIRST_YEAR, LAST_YEAR = 2000, 2100
+FIRST_YEAR = 2000
+LAST_YEAR = 2100
 
 
 class Figure(fields.Float):

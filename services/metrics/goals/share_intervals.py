@@ -17,7 +17,8 @@ def share_interval(good: int, answers: int) -> ShareInterval:
 
     The Wilson interval stays accurate for small samples and for fractions near 0 or 1.
     """
-    part, square = good / answers, DEVIATIONS_95 * DEVIATIONS_95
+    part = good / answers
+    square = DEVIATIONS_95 * DEVIATIONS_95
     middle = (part + square / (2 * answers)) / (1 + square / answers)
     spread = sqrt(part * (1 - part) / answers + square / (4 * answers * answers))
     half = DEVIATIONS_95 * spread / (1 + square / answers)

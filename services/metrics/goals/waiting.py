@@ -33,7 +33,8 @@ def count_waiting(
 ) -> Counter[str]:
     """Count by unit the period's members for whom the obligation is pending but not overdue."""
     waiting = Counter[str]()
-    due, on_time = f"{kind}.due", f"{kind}.on_time"
+    due = f"{kind}.due"
+    on_time = f"{kind}.on_time"
     before = max(first - timedelta(days=1), last_settled_day(kind))
     if before < last:
         for unit, measure, count in changes_after(session, units, (due, on_time), before, last):

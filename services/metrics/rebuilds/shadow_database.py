@@ -75,7 +75,8 @@ class ShadowDatabase:
         if not self._live.is_sqlite:
             session.execute(text(f"SET LOCAL statement_timeout = '{TABLE_TIMEOUT_SECONDS}s'"))
             session.execute(text(f"ANALYZE {self._name}.{live.name}"))
-        rebuilt, current = live.to_metadata(MetaData(), schema=self._name), live.alias("there")
+        rebuilt = live.to_metadata(MetaData(), schema=self._name)
+        current = live.alias("there")
         keys = [column.name for column in live.primary_key]
         same_key = and_(*(current.c[name] == rebuilt.c[name] for name in keys))
         differs = or_(*(_differ(current.c[c.name], rebuilt.c[c.name]) for c in live.c))

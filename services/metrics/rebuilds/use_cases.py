@@ -86,7 +86,8 @@ class Rebuilds:
             # Read again: the rebuild has either just finished, or its process was killed.
             latest = self._latest() or rebuild
             if latest.id == rebuild.id and latest.state == "running":
-                latest.state, latest.error = "failed", models.PROCESS_GONE
+                latest.state = "failed"
+                latest.error = models.PROCESS_GONE
             return latest
         return rebuild
 

@@ -44,7 +44,8 @@ def write_annual_report(
         raise invalid("first_year", "The year is after `year`. Use that year or an earlier one.")
     history = load_history(session)
     reader = GoalReader(session, subtree.tree_on(tree, history, period.as_of), period)
-    board, has_data = reader.board(unit), _has_data(reader, unit)
+    board = reader.board(unit)
+    has_data = _has_data(reader, unit)
     key_figures = _key_figures(tree.check_known(unit).kind, period.year)
     return schemas.AnnualReport(
         unit=unit,
@@ -105,7 +106,8 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
     A year before the installation counts only if it has conversations, activities or courses.
     Members and roles do not show that, because an import adds them to earlier years too.
     """
-    year, this_year = reader.period.year, reader.period.day.year
+    year = reader.period.year
+    this_year = reader.period.day.year
     if year > this_year:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
@@ -128,7 +130,8 @@ def _figure(key: str, value: float | None) -> float | None:
 def _goal(
     reader: GoalReader, unit: str, response: GoalResponse, *, has_data: bool
 ) -> schemas.AnnualReportGoal:
-    goal, split = GOALS[response.key], response.split if has_data else {}
+    goal = GOALS[response.key]
+    split = response.split if has_data else {}
     result = from_attributes(
         schemas.AnnualReportGoal,
         response,

@@ -39,7 +39,8 @@ def moves(
     """Return the year's changes of parent for `unit`, its branches, and units moving in or out."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
-        old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)
+        old = history.path(code, day - timedelta(days=1))
+        new = history.path(code, day)
         node = tree.get(code)
         parents = [
             parent.name
@@ -81,7 +82,8 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommi
     """
     kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
     pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
-    members, active = reader.members(list(kinds)), {code for code, _ in pairs}
+    members = reader.members(list(kinds))
+    active = {code for code, _ in pairs}
     units = Counter(kind for code, kind in kinds.items() if members[code] or code in active)
     fulfilled = Counter((key, kinds[code]) for code, key in pairs)
     return [

@@ -72,7 +72,8 @@ class TrendEntrypoints(Service):
     def _series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> schemas.SeriesResponse:
-        goal, today = get_goal(key), clock.today()
+        goal = get_goal(key)
+        today = clock.today()
         last = query.last or max(today, query.first or today)
         span = (query.first or date(last.year, 1, 1), last, query.step)
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))

@@ -14,7 +14,8 @@ from services.metrics.goals import schemas
 
 STEPS = ("day", "week", "month")
 
-FIRST_DAY, LAST_DAY = date(schemas.FIRST_YEAR, 1, 1), date(schemas.LAST_YEAR, 12, 31)
+FIRST_DAY = date(schemas.FIRST_YEAR, 1, 1)
+LAST_DAY = date(schemas.LAST_YEAR, 12, 31)
 
 
 def _check_last_day(day: date) -> None:

@@ -64,7 +64,8 @@ def goal_series(
     values_of_steps = StepReader(session, unit, steps, today).values(goal)
     points = []
     for step, values in zip(steps, values_of_steps, strict=True):
-        year, target = step.last.year, targets[step.last.year]
+        year = step.last.year
+        target = targets[step.last.year]
         point = PointResponse(
             label=step.label,
             first=step.first,
@@ -171,7 +172,8 @@ class StepReader:
             YearCounter.measure.in_(_matching(self.session, self.unit, measures)),
             YearCounter.year < self.steps[0].first.year,
         )
-        before, totals = int(self.session.scalar(opening) or 0), self._running_totals(*measures)
+        before = int(self.session.scalar(opening) or 0)
+        totals = self._running_totals(*measures)
         ends = [None if s.first > self.today else min(s.last, self.today) for s in self.steps]
         return [None if end is None else before + totals[end] for end in ends]
 
@@ -181,9 +183,11 @@ class StepReader:
         The totals start on 1 January of the year in which the series begins. The result also maps
         the day before that to 0.
         """
-        first, last = date(self.steps[0].first.year, 1, 1), self.steps[-1].last
+        first = date(self.steps[0].first.year, 1, 1)
+        last = self.steps[-1].last
         amounts = values_by_day(self.session, self.unit, measures, first, last)
-        day, total = first - ONE_DAY, 0
+        day = first - ONE_DAY
+        total = 0
         totals = {day: total}
         while day < last:
             day += ONE_DAY

@@ -207,7 +207,8 @@ def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> 
     # course that requires itself.
     if set(required) - known - {course_id}:
         raise invalid("required", "There is no such course.")
-    total, latest = set(required), set(required)
+    total = set(required)
+    latest = set(required)
     while latest:
         if course_id in total:
             problem = "The course would require itself, directly or through another course."

@@ -188,6 +188,7 @@ class CourseSession(Replayable):
         if self.cancel_reason == reason:
             return False
         self.check_planned()
-        self.status, self.cancel_reason = "cancelled", reason
+        self.status = "cancelled"
+        self.cancel_reason = reason
         self.version += 1
         return True

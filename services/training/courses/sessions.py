@@ -216,10 +216,12 @@ def calendar_entry(tree: Tree, course_session: CourseSession, course: Course) ->
     starts: date
     ends: date
     if course_session.starts_at is not None and course_session.ends_at is not None:
-        starts, ends = local(course_session.starts_at), local(course_session.ends_at)
+        starts = local(course_session.starts_at)
+        ends = local(course_session.ends_at)
     else:
         # In iCalendar, the end of an all-day entry is the next day.
-        starts, ends = course_session.starts_on, course_session.starts_on + timedelta(days=1)
+        starts = course_session.starts_on
+        ends = course_session.starts_on + timedelta(days=1)
     about = [MODE_TEXTS.get(course_session.mode), course_session.link, course.description]
     return Occasion(
         uid=course_session.calendar_uid,
@@ -346,7 +348,8 @@ def _check(tree: Tree, planned: CourseSession) -> None:
 
 
 def _check_times(planned: CourseSession) -> None:
-    starts_at, ends_at = planned.starts_at, planned.ends_at
+    starts_at = planned.starts_at
+    ends_at = planned.ends_at
     if starts_at is None and ends_at is None:
         return
     if starts_at is None or ends_at is None:

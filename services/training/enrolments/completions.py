@@ -240,8 +240,10 @@ class _CompletionRules:
         course_session = self.course_sessions.get(request.session_id)
         if course_session is None:
             raise invalid("session_id", "There is no such session.")
-        member_id, course_id = self.current_ids[request.member_id], course_session.course_id
-        member, kind = self.states[member_id], self.courses[course_id].kind
+        member_id = self.current_ids[request.member_id]
+        course_id = course_session.course_id
+        member = self.states[member_id]
+        kind = self.courses[course_id].kind
         is_own = member.unit is not None and self.can_access(member.unit)
         if course_session.always_open and not (is_own or self.can_access(course_session.unit)):
             raise unknown_member("member_id")

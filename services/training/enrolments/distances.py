@@ -35,7 +35,8 @@ def _centres() -> dict[str, Point]:
 
 def _distance_km(start: Point, end: Point) -> float:
     """The great-circle distance, by the haversine formula."""
-    (latitude, longitude), (end_latitude, end_longitude) = start, end
+    (latitude, longitude) = start
+    (end_latitude, end_longitude) = end
     haversine = sin((end_latitude - latitude) / 2) ** 2
     haversine += cos(latitude) * cos(end_latitude) * sin((end_longitude - longitude) / 2) ** 2
     return 2 * EARTH_RADIUS_KM * asin(sqrt(haversine))

@@ -84,11 +84,9 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
     ]
     insert_ignore(session, MembershipEnd, rows, "member_id")
     for departure in departures:
-        member_id, left_on, revision = (
-            departure.data.member_id,
-            departure.data.left_on,
-            departure.data.revision,
-        )
+        member_id = departure.data.member_id
+        left_on = departure.data.left_on
+        revision = departure.data.revision
         same = (MembershipEnd.member_id == member_id) & (MembershipEnd.left_on == left_on)
         if revision:
             renewed = update(MembershipEnd).where(same, MembershipEnd.revision < revision)
@@ -154,7 +152,8 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     lock_members(session, causes)
     store_revisions(session, voids)
     for void in voids:
-        member_id, into_id = void.data.member_id, void.data.into_id
+        member_id = void.data.member_id
+        into_id = void.data.into_id
         # If this event is late, later merges may have moved the records on from `into_id`.
         holder_id = resolve_merged_ids(session, [into_id])[into_id]
         lock_members(session, [holder_id])

@@ -49,7 +49,8 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
         enrolments.sort(key=lambda enrolment: (STATES.index(enrolment.state), enrolment.number))
         for duplicate in enrolments[1:]:
             duplicate.state_at_cancellation = duplicate.state
-            duplicate.member_id, duplicate.state = None, "withdrawn"
+            duplicate.member_id = None
+            duplicate.state = "withdrawn"
             freed.add(session_id)
     # Flush the cleared duplicates first, because a member can have only one enrolment per session.
     session.flush()

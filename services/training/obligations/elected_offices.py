@@ -64,7 +64,8 @@ def store_offices(
     lock_members(session, set(current_ids.values()) - members)
     offices = rows_by_id(session, ElectedOffice, {event.data.role_id for event in elected})
     for event in elected:
-        office_id, member_id = event.data.role_id, event.data.member_id
+        office_id = event.data.role_id
+        member_id = event.data.member_id
         if office_id not in offices:
             offices[office_id] = ElectedOffice(
                 role_id=office_id,

@@ -76,7 +76,8 @@ class ObligationEntrypoints(Service):
         The deadline for the offer counts from today. Members are processed in batches that are
         committed separately, so repeating an interrupted request resumes the work.
         """
-        opened, limit = 0, body.most or sys.maxsize
+        opened = 0
+        limit = body.most or sys.maxsize
         while True:
             size = min(OPENING_BATCH_SIZE, limit - opened)
             with self.database.transaction() as session:

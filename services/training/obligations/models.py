@@ -225,9 +225,11 @@ class Obligation(Base):
     def _update_place(self, member: MemberState) -> None:
         if self.kind == LEADERS:
             if member.office is not None:
-                self.unit, self.opened_on = member.office.unit, member.office.since
+                self.unit = member.office.unit
+                self.opened_on = member.office.since
             return
-        self.unit, self.counted_in = self.opened_in, None
+        self.unit = self.opened_in
+        self.counted_in = None
         end = self._membership_end(member)
         for transfer in member.transfers:
             if self.opened_on <= transfer.moved_on <= end:

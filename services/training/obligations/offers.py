@@ -109,11 +109,13 @@ def record_offers(
     current_ids = lock_known_members(session, {request.member_id for request in requests})
     members = set(current_ids.values())
     offered = lock_offered_sessions(session, {request.session_id for request in requests})
-    obligations, states = _lock_unless_erased(session, members), member_states(session, members)
+    obligations = _lock_unless_erased(session, members)
+    states = member_states(session, members)
     chosen: dict[UUID, Obligation] = {}
 
     def check(request: OfferRequest) -> None:
-        owed, state = obligations[request.member_id], states[request.member_id]
+        owed = obligations[request.member_id]
+        state = states[request.member_id]
         kind = _check_session(request, offered, can_access)
         chosen.setdefault(request.id, _choose_obligation(request, kind, owed, state, can_access))
 

@@ -69,7 +69,8 @@ def recompute_obligations(
     causes: Causes = MappingProxyType({}),
 ) -> None:
     """Recompute these obligations and publish the changes. They must already be locked."""
-    events, changed = [], []
+    events = []
+    changed = []
     for obligation in obligations:
         event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
@@ -155,7 +156,8 @@ def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData
                 and obligation.kind != LEADERS
                 and obligation.revision < data.revision
             ):
-                obligation.revision, obligation.opened_in = data.revision, data.unit
+                obligation.revision = data.revision
+                obligation.opened_in = data.unit
     session.flush()
     recompute_members(session, causes)
 
@@ -281,7 +283,9 @@ def _insert(
 def _obligations_of_new_membership(start: Event[JoinedSourceData]) -> Iterator[Obligation]:
     if start.data.has_code_name or start.data.joined_on == LONG_AGO:
         return
-    member_id, unit, joined_on = start.data.member_id, start.data.unit, start.data.joined_on
+    member_id = start.data.member_id
+    unit = start.data.unit
+    joined_on = start.data.joined_on
     deadlines = deadlines_of_new_membership(
         joined_on,
         imported=bool(
@@ -289,7 +293,8 @@ def _obligations_of_new_membership(start: Event[JoinedSourceData]) -> Iterator[O
         ),
         known_on=start.data.imported_on or clock.day_of(datetime.fromisoformat(start.time)),
     )
-    previous_left_on, revision = start.data.previous_left_on, start.data.revision
+    previous_left_on = start.data.previous_left_on
+    revision = start.data.revision
     for kind, due_on in deadlines.items():
         yield _new_obligation(member_id, unit, kind, joined_on, previous_left_on, due_on, revision)
 

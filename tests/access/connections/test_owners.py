@@ -46,7 +46,9 @@ class Chair:
         self.elect()
         now = clock.now()
         own = PersonSession(id=uuid4(), digest=self.id.bytes, member_id=self.id, method="passkey")
-        own.reach, own.is_own_device, own.opened_at = "SE", True, now
+        own.reach = "SE"
+        own.is_own_device = True
+        own.opened_at = now
         own.use(now)
         self.session.add(own)
         person = Person(self.id, own.id, ("chair",), "SE", now)
@@ -54,7 +56,8 @@ class Chair:
 
     def elect(self, unit: str = "SE") -> None:
         self.role = KnownRole(role_id=uuid4(), member_id=self.id, unit=unit, role="chair")
-        self.role.started_on, self.role.changed_at = clock.today(), clock.now()
+        self.role.started_on = clock.today()
+        self.role.changed_at = clock.now()
         self.session.add(self.role)
         sync_suspensions(self.session)
 
@@ -67,7 +70,8 @@ class Chair:
 
     def add_webhook(self) -> Webhook:
         webhook, _ = use_cases.create(self.session, self.caller, CIPHER, "fees")
-        webhook.url, webhook.events = "https://atlas.example/", ["training"]
+        webhook.url = "https://atlas.example/"
+        webhook.events = ["training"]
         self.session.add(webhook)
         return webhook
 
@@ -87,8 +91,10 @@ def notices(session: Session) -> list[tuple[str, set[UUID]]]:
 
 
 def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
-    owner, other = Chair(session), Chair(session)
-    secret, _ = owner.connect(), owner.add_webhook()
+    owner = Chair(session)
+    other = Chair(session)
+    secret = owner.connect()
+    _ = owner.add_webhook()
     assert ask(session, client_secret=secret)["status"] == 200
 
     owner.step_down()
@@ -117,8 +123,10 @@ def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
 def test_reelection_leaves_no_suspension_in_either_order(
     session: Session, starts_first: bool
 ) -> None:
-    owner, _ = Chair(session), Chair(session)
-    secret, ended = owner.connect(), owner.role
+    owner = Chair(session)
+    _ = Chair(session)
+    secret = owner.connect()
+    ended = owner.role
     if starts_first:
         owner.elect()
     ended.ended_on = clock.today()
@@ -140,7 +148,8 @@ def test_operator_has_no_role_to_lose(session: Session) -> None:
 
 
 def test_erased_owner_is_forgotten_and_the_connection_stays_suspended(session: Session) -> None:
-    owner, other = Chair(session), Chair(session)
+    owner = Chair(session)
+    other = Chair(session)
     secret = owner.connect()
     events: list[Any] = [erased(owner.id)._replace(time=clock.rfc3339(clock.now()))]
     erase_members(session, events)
@@ -160,9 +169,11 @@ def test_chair_cannot_choose_the_secret(session: Session) -> None:
 
 
 def test_chair_cannot_redirect_the_active_webhook_of_another(session: Session) -> None:
-    owner, other = Chair(session), Chair(session)
+    owner = Chair(session)
+    other = Chair(session)
     owner.connect()
-    webhook, url = owner.add_webhook(), "https://home.example/"
+    webhook = owner.add_webhook()
+    url = "https://home.example/"
     for caller, wanted in ((owner.caller, url), (OPERATOR, url), (other.caller, webhook.url)):
         use_cases.check_may_redirect(caller, webhook, WebhookChange(url=wanted, events=[]))
     with pytest.raises(Conflict):
@@ -176,7 +187,8 @@ def test_chair_cannot_redirect_the_active_webhook_of_another(session: Session) -
 
 
 def test_former_owners_secret_stops_signing_at_the_takeover(session: Session) -> None:
-    owner, other = Chair(session), Chair(session)
+    owner = Chair(session)
+    other = Chair(session)
     owner.connect()
     webhook = owner.add_webhook()
     owner.step_down()

@@ -42,7 +42,8 @@ def test_stock_client_calls_stable_operations_until_revoked(system: System, meth
 
 
 def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
-    chair, connection = signed_in(embedded, "chair", "SE", name="Olga Ord"), new_connection()
+    chair = signed_in(embedded, "chair", "SE", name="Olga Ord")
+    connection = new_connection()
     path = f"/connections/{connection['name']}"
     requests = [
         ("POST", "/connections", connection | {"secret": None}),

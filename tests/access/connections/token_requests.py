@@ -15,7 +15,8 @@ from tests.support.process import TOKEN_KEY
 TOKENS = Tokens(Secrets(token_key=TOKEN_KEY))
 MANAGER = Caller("manager", frozenset({"access:settings"}), "SE", 0)
 OPERATOR = replace(MANAGER, scopes=MANAGER.scopes | {"ops"})
-SECRET, OTHER_SECRET = "a" * 32, "b" * 32
+SECRET = "a" * 32
+OTHER_SECRET = "b" * 32
 FEES = ConnectionRequest(
     name="fees", scopes=["membership:read", "membership:write"], unit="1280", secret=SECRET
 )

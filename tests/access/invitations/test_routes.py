@@ -75,7 +75,8 @@ def test_chair_sees_that_holder_has_no_address(embedded: System) -> None:
 
 
 def test_holder_who_shares_address_is_not_invited(embedded: System) -> None:
-    chair, member = signed_in(embedded), Member(embedded)
+    chair = signed_in(embedded)
+    member = Member(embedded)
     Member(embedded, name="Ulf Make", email=member.email)
     member.appoint("registrar", "1280")
     body = {"member_id": member.member_id}
@@ -85,7 +86,8 @@ def test_holder_who_shares_address_is_not_invited(embedded: System) -> None:
 
 
 def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> None:
-    chair, officer = signed_in(embedded), signed_in(embedded, "programme_officer")
+    chair = signed_in(embedded)
+    officer = signed_in(embedded, "programme_officer")
     canvass = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=5))}
     link = ok(officer.call("POST", "access", "/canvass-links", canvass))
     response = chair.call("POST", "access", "/invitations", {"member_id": officer.member_id})
@@ -97,7 +99,8 @@ def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> No
 
 
 def test_chair_cannot_reset_holder_of_higher_role(embedded: System) -> None:
-    chair, officer = signed_in(embedded), signed_in(embedded, "registrar", "skane")
+    chair = signed_in(embedded)
+    officer = signed_in(embedded, "registrar", "skane")
     body = {"member_id": officer.member_id}
     assert chair.call("POST", "access", "/invitations", body).status_code == 422
     officer.appoint("registrar", "1280")

@@ -63,7 +63,8 @@ def test_invitation_expires(session: Session, travel: Travel, cause: str, hours:
 
 def test_passkey_outlives_last_role_by_an_hour(session: Session, travel: Travel) -> None:
     appoint(session)
-    held_role, now = session.scalars(select(KnownRole)).one(), clock.now()
+    held_role = session.scalars(select(KnownRole)).one()
+    now = clock.now()
     key = {"credential_id": b"1", "public_key": b"", "sign_count": 0, "reach": "1280"}
     session.add(
         Passkey(id=uuid4(), member_id=held_role.member_id, created_at=now, used_at=now, **key)
@@ -75,5 +76,6 @@ def test_passkey_outlives_last_role_by_an_hour(session: Session, travel: Travel)
         return session.scalar(select(Passkey.id)) is not None
 
     assert is_kept(days=400)
-    held_role.ended_on, held_role.changed_at = clock.today(), clock.now()
+    held_role.ended_on = clock.today()
+    held_role.changed_at = clock.now()
     assert (is_kept(minutes=59), is_kept(minutes=1)) == (True, False)

@@ -75,7 +75,8 @@ def test_revoking_link_signs_out_its_devices(
     assert Device(embedded).open(link["token"]).status_code == 409
 
 
-BRANCH, NEIGHBOUR = "1256", "1257"
+BRANCH = "1256"
+NEIGHBOUR = "1257"
 
 
 def test_member_joins_only_shared_canvasses_of_own_branch(

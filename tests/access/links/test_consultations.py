@@ -71,11 +71,9 @@ def test_answering_requires_token_from_consultation_link(
 
 
 def test_link_is_refused_while_member_is_recorded_as_dead(respondent: Respondent) -> None:
-    system, path, day = (
-        respondent.system,
-        f"/members/{respondent.member_id}",
-        {"left_on": str(today())},
-    )
+    system = respondent.system
+    path = f"/members/{respondent.member_id}"
+    day = {"left_on": str(today())}
     assert system.call("POST", "membership", f"{path}/leave", {**day, "reason": "death"}).ok
     system.settle()
     for link_token in (respondent.new_link(), respondent.link_token):
@@ -91,7 +89,8 @@ def test_link_is_refused_while_member_is_recorded_as_dead(respondent: Respondent
 def test_link_stops_working_when_member_is_erased_or_merged(
     respondent: Respondent, then: str
 ) -> None:
-    system, path = respondent.system, f"/members/{respondent.member_id}"
+    system = respondent.system
+    path = f"/members/{respondent.member_id}"
     if then == "merge":
         steps = {"merge": {"into": Respondent(system).member_id}}
     else:
@@ -107,7 +106,8 @@ def test_link_remains_valid_when_rejoined_member_is_corrected(respondent: Respon
 
     That event must not revoke the member's current consultation link.
     """
-    system, path = respondent.system, f"/members/{respondent.member_id}"
+    system = respondent.system
+    path = f"/members/{respondent.member_id}"
     again = {"unit": UNIT, "joined_on": str(today()), "source": "digital"}
     for step, body in {
         "leave": {"left_on": str(today()), "reason": "unpaid"},

@@ -35,7 +35,8 @@ def test_pairing_code_signs_in_only_one_other_device(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     subject = device.open(new_link()["token"]).json()["subject"]
-    code, other = device.post("/access/codes").json()["code"], Device(embedded)
+    code = device.post("/access/codes").json()["code"]
+    other = Device(embedded)
     for _ in range(2):
         # The second iteration simulates a retry after a lost response.
         assert other.open(code).json()["subject"] == subject
@@ -133,7 +134,8 @@ def test_token_request_with_malformed_cookie_returns_401(device: Device) -> None
 def test_revoking_one_device_does_not_affect_others(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
-    link, other = new_link(devices=2), Device(embedded)
+    link = new_link(devices=2)
+    other = Device(embedded)
     device.open(link["token"])
     other.open(link["token"])
     subject = device.token()["subject"]

@@ -39,7 +39,8 @@ def restore(embedded: System) -> Iterator[None]:
     ids=["png", "jpeg", "webp"],
 )
 def test_settings_are_read_without_token(embedded: System, kind: str, content: bytes) -> None:
-    tag, logo = get_branding(embedded).headers["ETag"], data_url(kind, content)
+    tag = get_branding(embedded).headers["ETag"]
+    logo = data_url(kind, content)
     assert get_branding(embedded, **{"If-None-Match": tag}).status_code == 304
     assert put_branding(embedded, logo=logo).status_code == 200
     changed = get_branding(embedded, **{"If-None-Match": tag}).json()

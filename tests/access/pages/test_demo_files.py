@@ -6,7 +6,8 @@ pytestmark = pytest.mark.slow
 
 
 def test_only_the_demo_serves_its_files() -> None:
-    real, demo = load_web_files().by_name, load_web_files(is_demo=True).by_name
+    real = load_web_files().by_name
+    demo = load_web_files(is_demo=True).by_name
     assert not [name for name in real if name.startswith("demo/")]
     for page in ("frame/page.html", "screens/sign_in/page.html", "screens/volunteer/page.html"):
         assert ['name="demo"' in text_of(files[page]) for files in (real, demo)] == [False, True]

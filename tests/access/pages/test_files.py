@@ -28,7 +28,8 @@ def text(name: str) -> str:
 
 def files_of(page: str, imports: re.Pattern[str] = IMPORT) -> set[str]:
     """The files that a page loads, each through the one that names it."""
-    names, new = set(), {page}
+    names = set()
+    new = {page}
     while new:
         names |= new
         found: set[str] = set()

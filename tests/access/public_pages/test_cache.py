@@ -14,7 +14,8 @@ def set_time(monkeypatch: pytest.MonkeyPatch, seconds: float) -> None:
 
 
 def test_page_is_rendered_again_when_it_has_expired(monkeypatch: pytest.MonkeyPatch) -> None:
-    pages, shown = PageCache[str](), []
+    pages = PageCache[str]()
+    shown = []
     for seconds, text in ((0, "first"), (FRESH_SECONDS - 1, "second"), (FRESH_SECONDS, "third")):
         set_time(monkeypatch, seconds)
         shown.append(pages.get("page", text.format))
@@ -25,7 +26,9 @@ def test_page_is_rendered_again_when_it_has_expired(monkeypatch: pytest.MonkeyPa
 def test_only_one_request_renders_a_page(
     monkeypatch: pytest.MonkeyPatch, age: float, expected: str
 ) -> None:
-    pages, has_begun, may_finish = PageCache[str](), Event(), Event()
+    pages = PageCache[str]()
+    has_begun = Event()
+    may_finish = Event()
     set_time(monkeypatch, 0)
     pages.get("page", lambda: "old")
     set_time(monkeypatch, FRESH_SECONDS + age)

@@ -97,7 +97,8 @@ def test_unknown_and_non_public_things_get_the_same_page(embedded: System) -> No
 
 
 def test_closed_petition_and_cancelled_meeting_say_so(embedded: System) -> None:
-    petition, activity = start_petition(embedded, "Stängt krav"), plan(embedded, "Inställd träff")
+    petition = start_petition(embedded, "Stängt krav")
+    activity = plan(embedded, "Inställd träff")
     ok(embedded.call("POST", "membership", f"/petitions/{petition}/close", {}))
     ok(embedded.call("POST", "campaign", f"/activities/{activity}/cancel", {"reason": "other"}))
     for path, words in (
@@ -224,7 +225,8 @@ def test_demo_translates_the_title_of_a_leader() -> None:
 
 
 def test_spellings_of_a_url_share_one_cache_key() -> None:
-    tree, key = make_renderer().tree, uuid4()
+    tree = make_renderer().tree
+    key = uuid4()
     for address, *spellings in (
         ("join", (BRANCH, ""), ("330", "anything")),
         ("join", ("", ""), ("anything", "else")),
@@ -240,7 +242,8 @@ def test_path_cannot_hide_a_page_from_the_gateway(embedded: System) -> None:
 
 
 def test_pages_that_were_taken_down_cannot_be_put_back(embedded: System) -> None:
-    unit, text = unused_branch(), "Förtal"
+    unit = unused_branch()
+    text = "Förtal"
     petition = start_petition(embedded, text, text)
     texts = {"place": text, "description": text, "other_partners": [text]}
     first = plan(embedded, text, "/activities/series", unit=unit, every="week", count=2, **texts)

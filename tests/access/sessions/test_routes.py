@@ -32,7 +32,8 @@ def test_only_user_activity_extends_idle_timeout(embedded: System) -> None:
 
 
 def test_person_sees_and_ends_only_own_sessions(embedded: System, device: Device) -> None:
-    chair, other = signed_in(embedded), signed_in(embedded)
+    chair = signed_in(embedded)
+    other = signed_in(embedded)
     options = ok(device.post("/access/sign-in/passkey/options"))["options"]
     body = {"credential": chair.authenticator.get(options)}
     ok(device.post("/access/sign-in/passkey", body, **{"User-Agent": "Android Firefox/140"}))

@@ -50,13 +50,15 @@ SignIn = Callable[[Proof], Callable[[], bool]]
 
 
 def test_shared_device_is_signed_out_after_idle_half_hour(sign_in: SignIn, travel: Travel) -> None:
-    shared, own = sign_in(PASSKEY), sign_in(replace(PASSKEY, is_own_device=True))
+    shared = sign_in(PASSKEY)
+    own = sign_in(replace(PASSKEY, is_own_device=True))
     travel(minutes=30)
     assert (shared(), own()) == (False, True)
 
 
 def test_active_session_with_role_ends_after_twelve_hours(sign_in: SignIn, travel: Travel) -> None:
-    use, uses = sign_in(PASSKEY), []
+    use = sign_in(PASSKEY)
+    uses = []
     for _ in range(25):
         travel(minutes=29)
         uses.append(use())

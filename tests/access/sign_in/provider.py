@@ -64,7 +64,9 @@ class Provider:
         response.raise_for_status()
 
     def reset(self) -> None:
-        self.claims, self.answers, self.key = {}, {}, self._keys.as_pem(private=True)
+        self.claims = {}
+        self.answers = {}
+        self.key = self._keys.as_pem(private=True)
 
     @contextmanager
     def running(self) -> Iterator["Provider"]:

@@ -23,8 +23,10 @@ def test_code_opens_own_pages_but_no_role(embedded: System) -> None:
 
 
 def test_code_works_once_in_any_browser_for_its_address(embedded: System, device: Device) -> None:
-    member, other = Member(embedded), Member(embedded)
-    code, _ = member.new_code(), other.new_code()
+    member = Member(embedded)
+    other = Member(embedded)
+    code = member.new_code()
+    _ = other.new_code()
     tries = ((device, other.email), (device, member.email), (member, member.email))
     statuses = [browser.verify_code(code, email=email).status_code for browser, email in tries]
     assert statuses == [422, 200, 422]
@@ -52,7 +54,8 @@ def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
 
 
 def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
-    member, unknown = Member(embedded), f"{uuid4().hex}@example.se"
+    member = Member(embedded)
+    unknown = f"{uuid4().hex}@example.se"
 
     def responses(email: str) -> list[object]:
         device = Device(embedded)
@@ -113,7 +116,8 @@ def test_one_client_cannot_try_many_addresses(device: Device) -> None:
 
 
 def test_shared_address_requires_choice_of_member(embedded: System) -> None:
-    anna, stranger = Member(embedded, name="Anna Ek"), Member(embedded)
+    anna = Member(embedded, name="Anna Ek")
+    stranger = Member(embedded)
     bo = Member(embedded, name="Bo Ek", email=anna.email)
     code = anna.new_code()
     choice = ok(anna.verify_code(code))
@@ -137,7 +141,8 @@ def test_address_change_ends_codes_and_sessions(embedded: System, device: Device
 
 def test_member_who_leaves_is_signed_out(embedded: System) -> None:
     member = signed_in(embedded, "member")
-    code, leaving = member.new_code(), {"left_on": str(today()), "reason": "own_request"}
+    code = member.new_code()
+    leaving = {"left_on": str(today()), "reason": "own_request"}
     ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leaving))
     assert member.verify_code(code).status_code == 422
     eventually(lambda: member.post("/access/me/token").status_code == 401, "the session ends")

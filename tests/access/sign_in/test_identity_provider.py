@@ -117,7 +117,8 @@ def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:
 def test_authorisation_code_works_only_in_original_browser(
     system: ProviderSystem, browser: Device
 ) -> None:
-    address, other = authorize(browser, begin(browser), "anna"), Device(system)
+    address = authorize(browser, begin(browser), "anna")
+    other = Device(system)
     # Guard against login CSRF: the other browser must not be signed in as anna.
     assert come_back(other, address) == "/start#problem=expired"
     begin(other)
@@ -211,7 +212,8 @@ def test_broken_provider_is_reported_as_unavailable(
 
 
 def test_unresponsive_provider_does_not_block_other_requests(system: ProviderSystem) -> None:
-    silence, asked = threading.Event(), []
+    silence = threading.Event()
+    asked = []
 
     def answer() -> Response:
         asked.append(1)

@@ -55,7 +55,8 @@ def test_malformed_credential_names_the_field(chair: Member) -> None:
 
 
 def test_second_passkey_works_until_it_is_removed(chair: Member, embedded: System) -> None:
-    first, second = chair.authenticator, Authenticator(chair.authenticator.origin)
+    first = chair.authenticator
+    second = Authenticator(chair.authenticator.origin)
     added = ok(chair.add_passkey(second))
     assert added["reach"] == "1280"
     eventually(lambda: len(texts_sent_to(embedded, chair.email)) == 2, "both passkeys are reported")

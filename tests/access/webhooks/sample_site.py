@@ -40,7 +40,9 @@ class Site(ThreadingHTTPServer):
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.events: list[dict[str, Any]] = []
-        self.status, self.host, self.secret = 204, "", SECRET
+        self.status = 204
+        self.host = ""
+        self.secret = SECRET
         self.key: str | None = None
         self.retry_after = "0"
         self.on_request: Callable[[], object] = lambda: None

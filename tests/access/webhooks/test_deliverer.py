@@ -71,7 +71,8 @@ def test_restored_feed_sends_nothing_from_before_the_webhook_unless_replayed(
 ) -> None:
     with database.transaction() as session:
         stored = session.get_one(FeedPosition, FEED)
-        stored.start_position, stored.started_at = 9, datetime(2026, 3, 3, 12, tzinfo=UTC)
+        stored.start_position = 9
+        stored.started_at = datetime(2026, 3, 3, 12, tzinfo=UTC)
     entries = []
     for position, time in enumerate(["02T00", "03T00", "03T13", "03T11"], 1):
         entry = event(position)
@@ -119,7 +120,8 @@ def test_suspended_webhook_gets_nothing_and_loses_nothing(site: Site, database: 
 def test_failed_delivery_is_retried_with_backoff_then_stopped(
     site: Site, database: Database
 ) -> None:
-    deliverer, site.status = deliverer_of(database, event(1)), 500
+    deliverer = deliverer_of(database, event(1))
+    site.status = 500
     with time_machine.travel(clock.now(), tick=False) as traveller:
         for attempt, seconds in enumerate(RETRY_DELAYS_SECONDS, 1):
             assert not deliverer.deliver(FEED)
@@ -151,7 +153,8 @@ def test_failed_delivery_is_retried_with_backoff_then_stopped(
 def test_retry_after_prolongs_the_delay(
     site: Site, database: Database, retry_after: str, seconds: int
 ) -> None:
-    site.status, site.retry_after = 429, retry_after
+    site.status = 429
+    site.retry_after = retry_after
     with time_machine.travel(datetime(2030, 1, 1, tzinfo=UTC), tick=False):
         deliverer_of(database, event(1)).deliver(FEED)
         assert place(database).retry_at == clock.now() + timedelta(seconds=seconds)
@@ -398,7 +401,9 @@ def test_alternative_spellings_of_localhost_are_refused(host: str) -> None:
 def test_dns_rebinding_cannot_redirect_delivery(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    lookups, find, here = [], socket.getaddrinfo, get_ident()
+    lookups = []
+    find = socket.getaddrinfo
+    here = get_ident()
 
     def rebinding(host: str, port: int, *more: Any, **named: Any) -> Any:
         if get_ident() != here:
@@ -420,7 +425,8 @@ def test_dns_rebinding_cannot_redirect_delivery(
 def test_certificate_is_verified_against_host_name(
     site: Site, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, accepted: int
 ) -> None:
-    path, find = certificate(tmp_path, name), socket.getaddrinfo
+    path = certificate(tmp_path, name)
+    find = socket.getaddrinfo
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(path)
     site.socket = context.wrap_socket(site.socket, server_side=True)

@@ -80,7 +80,8 @@ def test_changes_need_passkey_and_party_wide_token(
     embedded: System, chair: Member, path: str
 ) -> None:
     ok(embedded.call("POST", "access", path, HOOK))
-    person, long_ago = person_of(chair), clock.now() - timedelta(hours=1)
+    person = person_of(chair)
+    long_ago = clock.now() - timedelta(hours=1)
     stale = Person(person.member_id, person.session_id, person.roles, person.reach, long_ago)
     unconfirmed = embedded.token("access:settings", subject=chair.member_id, person=stale)
     of_district = embedded.token(unit="skane")

@@ -63,7 +63,8 @@ def test_both_secrets_verify_until_overlap_is_ended(site: Site, database: Databa
 def test_overlap_survives_rotation_of_data_key(
     site: Site, database: Database, tmp_path: Path
 ) -> None:
-    second, key = rotate(database), Fernet.generate_key().decode()
+    second = rotate(database)
+    key = Fernet.generate_key().decode()
     copy_empty_file("membership", tmp_path / "membership.db")
     in_process.samtal(["rotate-keys"], tmp_path, {"SAMTAL_DATA_KEY": f"{key},{DATA_KEY}"})
     assert [accepts(site, database, secret, key) for secret in (SECRET, second)] == [True, True]

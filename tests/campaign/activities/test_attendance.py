@@ -145,7 +145,8 @@ def test_one_request_can_record_a_thousand_attendees(session: Session) -> None:
 
 
 def test_regulars_are_ranked_by_series_then_by_frequency(session: Session) -> None:
-    earlier_date, coming = make_activity(session, **past_times()), make_activity(session)
+    earlier_date = make_activity(session, **past_times())
+    coming = make_activity(session)
     attend(session, earlier_date, CILLA)
     for members in ((ANNA, BO, CILLA), (ANNA, BO), (BO,), (BO,), (ANNA,)):
         attend(session, make_activity(session, **past_times()), *members)

@@ -65,7 +65,8 @@ def test_outsider_cannot_be_signed_up(session: Session) -> None:
 
 @frozen
 def test_ended_role_hides_meeting_despite_signup(session: Session) -> None:
-    end, meeting = appoint(session, ANNA, "secretary"), make_activity(session, kind="board_meeting")
+    end = appoint(session, ANNA, "secretary")
+    meeting = make_activity(session, kind="board_meeting")
     sign_up(session, ANNA, meeting)
 
     def traces() -> list[int]:
@@ -97,7 +98,8 @@ def test_seat_follows_merge_void_and_erasure(session: Session) -> None:
 def test_removed_kind_stays_changeable_and_hidden(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    meeting, tree = make_activity(session, kind="board_meeting"), load_tree(session)
+    meeting = make_activity(session, kind="board_meeting")
+    tree = load_tree(session)
     monkeypatch.delitem(PROGRAMME.activity_kinds, "board_meeting")
 
     change_activity(session, tree, meeting, ActivityChange(title="Budget"))

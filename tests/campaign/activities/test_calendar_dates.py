@@ -28,7 +28,8 @@ def test_last_and_next_activity_are_found_without_reading_ten_years(postgresql: 
     with postgresql.transaction() as session:
         session.execute(WEEKLY_ACTIVITIES, {"today": today})
         session.execute(text("ANALYZE"))
-        tree, codes = load_tree(session), session.scalars(select(Unit.code)).all()
+        tree = load_tree(session)
+        codes = session.scalars(select(Unit.code)).all()
     expected = [
         Calendar(unit=code, last_on=today - timedelta(days=3), next_on=today + timedelta(days=4))
         for code in sorted(codes)

@@ -35,7 +35,9 @@ def recorded(session: Session) -> list[tuple[str, bool]]:
 
 
 def test_new_signups_are_published_but_replays_are_not(session: Session) -> None:
-    activity, prospect_id, public_id = make_activity(session, capacity=1), uuid4(), uuid4()
+    activity = make_activity(session, capacity=1)
+    prospect_id = uuid4()
+    public_id = uuid4()
     first = sign_up(session, activity, member_id=ANNA)
     sign_up(session, activity, member_id=ANNA, id=first.id)
     sign_up(session, activity, member_id=BO)
@@ -102,7 +104,8 @@ def test_voided_merge_releases_the_merged_members_seat_once(session: Session) ->
 
 
 def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None:
-    activity, prospect_id = make_activity(session, capacity=1), uuid4()
+    activity = make_activity(session, capacity=1)
+    prospect_id = uuid4()
     for member_id in (BO, ANNA):
         sign_up(session, activity, member_id=member_id)
     signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())

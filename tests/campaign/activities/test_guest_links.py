@@ -39,7 +39,8 @@ def test_withdrawal_passes_the_seat_on(session: Session) -> None:
 
 
 def test_guest_can_sign_up_again_on_the_public_page(session: Session) -> None:
-    activity, signup_id = make_activity(session), uuid4()
+    activity = make_activity(session)
+    signup_id = uuid4()
     sign_up_prospect(session, activity.id, GUEST, signup_id)
     withdraw_guest_signup(session, CIPHER, guest_token(session, activity))
     assert count_signups(session, [activity.id])[activity.id].prospects == 0
@@ -49,7 +50,8 @@ def test_guest_can_sign_up_again_on_the_public_page(session: Session) -> None:
 
 
 def test_cut_or_forged_token_is_refused(session: Session) -> None:
-    activity, signup_id = make_activity(session), uuid4()
+    activity = make_activity(session)
+    signup_id = uuid4()
     sign_up_prospect(session, activity.id, GUEST, signup_id)
     other = CIPHER.encrypt({"email": "a@example.se"}).decode()
     for token in (guest_token(session, activity)[:-1], signup_id.hex, other, "å"):

@@ -65,7 +65,8 @@ def is_named(session: Session, activity: Activity, **reader: Any) -> bool:
 
 def test_invitation_names_only_a_public_leader_of_all_dates(session: Session) -> None:
     public, again = (led_by_anna(session, is_public=True) for _ in range(2))
-    private, closed = led_by_anna(session), led_by_anna(session, is_public=True)
+    private = led_by_anna(session)
+    closed = led_by_anna(session, is_public=True)
     apply_change(session, closed, **CLOSED)
     assert mail_lookups.details_of(public, [again]).leader_id == ANNA
     assert mail_lookups.details_of(public, [private]).leader_id is None
@@ -156,7 +157,8 @@ def test_former_leader_has_no_sheet(session: Session, way: str) -> None:
 
 
 def test_leader_ticks_only_those_on_the_sheet(session: Session) -> None:
-    activity, guest = led_by_anna(session), uuid4()
+    activity = led_by_anna(session)
+    guest = uuid4()
     sign_up(session, activity, member_id=BO)
     sign_up(session, activity, prospect_id=guest)
     report = SheetReport(present=[ANNA, guest], guests=2)
@@ -189,7 +191,8 @@ def test_old_sheet_does_not_overwrite_the_officers_report(session: Session) -> N
 
 
 def test_leader_gets_the_participants_mail(session: Session) -> None:
-    asked, accepted = make_activity(session, leader_id=ANNA), led_by_anna(session)
+    asked = make_activity(session, leader_id=ANNA)
+    accepted = led_by_anna(session)
     seated = [
         mail_lookups.participants_of(session, activity).seated for activity in (asked, accepted)
     ]

@@ -28,7 +28,8 @@ def test_details_agree_with_the_subscribed_calendar(session: Session, tree: Tree
 
 
 def test_cancelled_activity_keeps_its_participants(session: Session) -> None:
-    activity, prospect_id = make_activity(session, capacity=2), uuid4()
+    activity = make_activity(session, capacity=2)
+    prospect_id = uuid4()
     cancel_signup(session, activity, sign_up(session, activity, member_id=CILLA).id)
     for person in ({"member_id": ANNA}, {"prospect_id": prospect_id}, {"member_id": BO}):
         sign_up(session, activity, **person)

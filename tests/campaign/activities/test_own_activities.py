@@ -41,7 +41,8 @@ def test_member_is_leader_only_after_accepting(session: Session) -> None:
         ("another's", BO, "accepted"),
     ):
         activity = make_activity(session, title=title)
-        activity.leader_id, activity.leader_answer = leader_id, answer
+        activity.leader_id = leader_id
+        activity.leader_answer = answer
     assert [
         listed_activity.title
         for listed_activity in activities(session, ANNA)

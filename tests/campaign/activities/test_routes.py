@@ -169,10 +169,8 @@ def test_branch_token_cannot_access_private_activity_of_district(campaign: Clien
 
 
 def test_only_petitions_accept_signatures(campaign: Client) -> None:
-    petition, activity = (
-        create_planned_activity(campaign, kind="petition"),
-        create_planned_activity(campaign),
-    )
+    petition = create_planned_activity(campaign, kind="petition")
+    activity = create_planned_activity(campaign)
     signed = campaign.post(f"{petition}/attendance", {"signatures": 412})
     refused = campaign.post(f"{activity}/attendance", {"signatures": 412})
     assert (signed[0], signed[1]["signatures"]) == (200, 412)

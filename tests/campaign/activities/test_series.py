@@ -101,7 +101,8 @@ def test_series_ends_before_2100(session: Session) -> None:
 
 
 def test_moved_date_keeps_its_time_when_series_changes(session: Session) -> None:
-    dates, tree = plan(session, tuesdays()), load_tree(session)
+    dates = plan(session, tuesdays())
+    tree = load_tree(session)
     moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
     change_activity(session, tree, dates[1], moved)
     change_activity(session, tree, dates[2], ActivityChange(place="Parken"))
@@ -121,7 +122,8 @@ def test_moved_date_keeps_its_time_when_series_changes(session: Session) -> None
 
 
 def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> None:
-    dates, tree = plan(session, tuesdays()), load_tree(session)
+    dates = plan(session, tuesdays())
+    tree = load_tree(session)
     moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
     change_activity(session, tree, dates[1], moved)
 
@@ -135,7 +137,8 @@ def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> No
 def test_later_dates_get_the_new_weekday_of_a_moved_date(
     session: Session, day: str, later: list[str]
 ) -> None:
-    dates, tree = plan(session, tuesdays()), load_tree(session)
+    dates = plan(session, tuesdays())
+    tree = load_tree(session)
     moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
     change_activity(session, tree, dates[1], moved)
 
@@ -185,7 +188,8 @@ def sign_up(session: Session, member_id: UUID, first: Activity, *, series: bool 
 
 def announced(session: Session, name: str, dates: list[Activity]) -> list[list[int]]:
     """Return the numbers of the dates in each message that the events of this name give."""
-    ids, events = [str(activity.id) for activity in dates], published_data(session, name)
+    ids = [str(activity.id) for activity in dates]
+    events = published_data(session, name)
     groups = [
         (event["activity_id"], event.get("activity_ids", [event["activity_id"]]))
         for event in events
@@ -230,7 +234,8 @@ def test_outsiders_get_only_the_open_dates_of_a_series(session: Session) -> None
 
 @pytest.mark.parametrize("is_late", [False, True])
 def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_late: bool) -> None:
-    dates, signup_id = plan(session, tuesdays()), new_id()
+    dates = plan(session, tuesdays())
+    signup_id = new_id()
     steps = [
         lambda: signups.sign_up_prospect(session, dates[0].id, uuid4(), signup_id, series=True),
         lambda: signups.withdraw_public_signup(session, dates[0].id, signup_id),
@@ -244,7 +249,8 @@ def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_l
 
 
 def test_guest_withdraws_from_later_dates_and_signs_up_again(session: Session) -> None:
-    dates, signup_id = plan(session, tuesdays()), new_id()
+    dates = plan(session, tuesdays())
+    signup_id = new_id()
     signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
     token = guest_token(session, dates[1])
     assert withdraw_guest_signup(session, CIPHER, token, series=True).later_dates == 0

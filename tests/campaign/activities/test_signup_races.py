@@ -113,7 +113,8 @@ def test_concurrent_signup_cannot_jump_the_waiting_list(postgresql: Database) ->
 
 def test_concurrent_attendance_lists_are_both_counted(postgresql: Database) -> None:
     activity_id = create_planned_activity(postgresql, **past_times())
-    first, second = attend_action(activity_id, ANNA, BO), attend_action(activity_id, BO, uuid4())
+    first = attend_action(activity_id, ANNA, BO)
+    second = attend_action(activity_id, BO, uuid4())
 
     run_overlapping(postgresql, first, second).result()
 

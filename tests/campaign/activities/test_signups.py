@@ -42,7 +42,8 @@ def statuses(session: Session, activity: Activity, **query: Any) -> list[str]:
 
 
 def test_replay_returns_stored_signup(session: Session) -> None:
-    activity, signup_id = make_activity(session), uuid4()
+    activity = make_activity(session)
+    signup_id = uuid4()
     request = SignupRequest(id=signup_id, member_id=ANNA, prospect_id=None, remote=None)
 
     first, new = activities_signups.sign_up(session, activity, request)
@@ -116,7 +117,8 @@ def test_remote_signup_takes_no_seat_at_hybrid_activity(session: Session) -> Non
 
 
 def test_public_signup_is_remote_at_a_remote_activity(session: Session) -> None:
-    activity, signup_id = make_activity(session, mode="remote", link=LINK), uuid4()
+    activity = make_activity(session, mode="remote", link=LINK)
+    signup_id = uuid4()
     sign_up_prospect(session, activity.id, uuid4(), signup_id)
     assert session.get_one(activities_signups.Signup, signup_id).remote
 
@@ -133,7 +135,8 @@ def test_remote_field_is_rejected_unless_activity_is_hybrid(session: Session) ->
 
 
 def test_prospect_can_sign_up_only_for_open_activities(session: Session) -> None:
-    prospect_id, closed = uuid4(), make_activity(session, kind="decision_meeting")
+    prospect_id = uuid4()
+    closed = make_activity(session, kind="decision_meeting")
 
     assert (
         sign_up(session, make_activity(session), prospect_id=prospect_id).prospect_id == prospect_id
@@ -147,11 +150,9 @@ def test_prospect_can_sign_up_only_for_open_activities(session: Session) -> None
 def test_signup_is_rejected_for_ended_or_cancelled_activity(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity, cancelled, held = (
-        make_activity(session),
-        make_activity(session),
-        make_activity(session, **past_times()),
-    )
+    activity = make_activity(session)
+    cancelled = make_activity(session)
+    held = make_activity(session, **past_times())
     cancel_activity(session, cancelled, "weather")
     attend(session, held)
     monkeypatch.setattr(clock, "now", lambda: NOW + timedelta(days=2))
@@ -174,7 +175,8 @@ def test_nobody_gets_a_seat_once_the_activity_has_begun(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activity = make_activity(session, capacity=1)
-    seated, waiting = sign_up(session, activity), sign_up(session, activity)
+    seated = sign_up(session, activity)
+    waiting = sign_up(session, activity)
     monkeypatch.setattr(clock, "now", lambda: activity.starts_at)
 
     cancel_signup(session, activity, seated.id)
@@ -203,11 +205,10 @@ def test_public_signup_does_not_count_towards_limit(session: Session) -> None:
 
 
 def test_invalid_public_signup_is_ignored(session: Session) -> None:
-    prospect_id, activity = uuid4(), make_activity(session)
-    over, closed = (
-        make_activity(session, **past_times()),
-        make_activity(session, kind="decision_meeting"),
-    )
+    prospect_id = uuid4()
+    activity = make_activity(session)
+    over = make_activity(session, **past_times())
+    closed = make_activity(session, kind="decision_meeting")
     cancelled = make_activity(session)
     cancel_activity(session, cancelled, "weather")
 
@@ -224,7 +225,9 @@ def test_public_signup_count_is_independent_of_event_order(
     session: Session, events: int, coming: int
 ) -> None:
     for order in permutations(range(events)):
-        activity, prospect_id, steps = make_activity(session), uuid4(), []
+        activity = make_activity(session)
+        prospect_id = uuid4()
+        steps = []
         for signup_id in sorted((uuid4(), uuid4())):
             steps.append(partial(sign_up_prospect, session, activity.id, prospect_id, signup_id))
             steps.append(partial(withdraw_public_signup, session, activity.id, signup_id))
@@ -235,7 +238,9 @@ def test_public_signup_count_is_independent_of_event_order(
 
 
 def test_erasing_prospect_before_or_after_signup_leaves_no_signup(session: Session) -> None:
-    activity, first, second = make_activity(session), uuid4(), uuid4()
+    activity = make_activity(session)
+    first = uuid4()
+    second = uuid4()
 
     sign_up_prospect(session, activity.id, first, uuid4())
     erase_members(session, {first, second})

@@ -53,7 +53,8 @@ def test_voided_attendance_is_published_once_with_its_day(session: Session) -> N
 
 @frozen
 def test_absent_people_are_removed_and_voided_once(session: Session) -> None:
-    activity, guest = make_activity(session, **past_times()), uuid4()
+    activity = make_activity(session, **past_times())
+    guest = uuid4()
     attend(session, activity, ANNA, BO, guests=3, prospect_ids=[guest])
     earlier = len(published_events(session))
 
@@ -118,8 +119,14 @@ def test_stages_list_and_count_the_same_activities(session: Session) -> None:
         query = ActivitiesQuery(unit="skane", stage=stage, own=own)
         return list(list_activities(session, load_tree(session), query).items)
 
-    later, ongoing, below, old, recent = plan(5), plan(0), plan(1, "1280"), plan(-300), plan(-1)
-    held, cancelled, taken_back = plan(-2), plan(2), plan(3)
+    later = plan(5)
+    ongoing = plan(0)
+    below = plan(1, "1280")
+    old = plan(-300)
+    recent = plan(-1)
+    held = plan(-2)
+    cancelled = plan(2)
+    taken_back = plan(3)
     attend(session, held)
     cancel_activity(session, cancelled, "weather")
     cancel_activity(session, taken_back, "mistake")
@@ -135,7 +142,8 @@ def test_stages_list_and_count_the_same_activities(session: Session) -> None:
 
 
 def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> None:
-    unit, now = unused_branch(), clock.now()
+    unit = unused_branch()
+    now = clock.now()
 
     def call(service: str, path: str, body: object = None) -> Any:
         response = embedded.call("GET" if body is None else "POST", service, path, body)

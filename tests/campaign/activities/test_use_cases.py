@@ -74,10 +74,8 @@ def test_event_is_published_when_activity_is_planned(session: Session) -> None:
 def test_replayed_request_returns_stored_activity_even_after_rescheduling(
     session: Session,
 ) -> None:
-    tree, request = (
-        units.load_tree(session),
-        activity_request(partners=["abf"]),
-    )
+    tree = units.load_tree(session)
+    request = activity_request(partners=["abf"])
     activity = make_activity(session, request)
     later = ActivityChange(ends_at=at("2026-06-02T19:00:00+00:00"))
     change_activity(session, tree, activity, later)

@@ -19,7 +19,9 @@ from tests.campaign.factories.annual_plan import unit_tree_of
 
 
 def test_creator_of_token_follows_merge_and_erasure(session: Session) -> None:
-    duplicate, member, other = uuid4(), uuid4(), uuid4()
+    duplicate = uuid4()
+    member = uuid4()
+    other = uuid4()
     tree = unit_tree_of(session)
     for creator in (duplicate, other):
         create_token(session, tree, "1280", uuid4(), creator)

@@ -96,7 +96,9 @@ def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) 
 
 def test_entry_says_how_to_take_part_without_the_link(session: Session) -> None:
     activity = make_annual_plan_activity(session, unit="skane")
-    activity.mode, activity.link, activity.description = "hybrid", "https://meet.example/x", "Fika"
+    activity.mode = "hybrid"
+    activity.link = "https://meet.example/x"
+    activity.description = "Fika"
 
     (found,) = calendar_entries(session, unit_tree_of(session), "1280", "https://samtal.example")
 
@@ -157,7 +159,8 @@ def test_ambiguous_local_times_are_given_in_utc(session: Session) -> None:
 
     found = entries_by_title(session, "1280")
 
-    march, october = found["Mars"], found["Oktober"]
+    march = found["Mars"]
+    october = found["Oktober"]
     assert (str(march.starts), str(march.ends)) == (
         "2027-03-28 01:30:00+01:00",
         "2027-03-28 03:30:00+02:00",

@@ -28,7 +28,8 @@ MAY = date(2027, 5, 1)
 
 
 def test_moved_entry_keeps_its_activities_and_adaptations(session: Session) -> None:
-    annual_plan, tree = make_annual_plan(session), unit_tree_of(session)
+    annual_plan = make_annual_plan(session)
+    tree = unit_tree_of(session)
     entry = make_entry(session, annual_plan.id)
     publish(session, annual_plan.id)
     make_annual_plan_activity(session, entry_id=entry.id)

@@ -82,7 +82,8 @@ def test_cancelled_conference_can_be_replaced_in_same_year(session: Session) -> 
 
 
 def test_moving_conference_to_another_year_frees_the_old_year(session: Session) -> None:
-    moving, other = conference(session), conference(session, NEXT_YEAR)
+    moving = conference(session)
+    other = conference(session, NEXT_YEAR)
     with pytest.raises(Conflict), session.begin_nested():
         move(session, moving, NEXT_YEAR + timedelta(days=1))
     move(session, other, NEXT_YEAR.replace(year=2028))
@@ -135,7 +136,8 @@ def test_recorded_attendance_does_not_prevent_cancelling_ongoing_conference(
 
 
 def test_attendance_at_future_cancelled_or_unknown_conference_is_refused(session: Session) -> None:
-    later, cancelled = conference(session, NEXT_YEAR), conference(session)
+    later = conference(session, NEXT_YEAR)
+    cancelled = conference(session)
     cancel_activity(session, cancelled, "no_venue")
     activity = make_activity(session, unit="norr")
 

@@ -24,7 +24,8 @@ pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def test_copied_entries_use_latest_template_versions(session: Session) -> None:
-    plan, source_template = make_annual_plan(session), make_template(session)
+    plan = make_annual_plan(session)
+    source_template = make_template(session)
     active = make_entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
     withdrawn = make_entry(session, plan.id)
     withdraw_entry(session, plan.id, withdrawn.id)

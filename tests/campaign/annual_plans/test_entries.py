@@ -29,7 +29,8 @@ pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def test_entry_keeps_its_original_template_version(session: Session) -> None:
-    plan, source_template = make_annual_plan(session), make_template(session)
+    plan = make_annual_plan(session)
+    source_template = make_template(session)
     request = entry_request(source_template.id)
     created, new = add_entry(session, unit_tree_of(session), plan, request)
     add_version(session, source_template, version_request())
@@ -49,7 +50,8 @@ def test_entry_keeps_its_original_template_version(session: Session) -> None:
 def test_different_entry_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    plan, source_template = make_annual_plan(session), make_template(session)
+    plan = make_annual_plan(session)
+    source_template = make_template(session)
     add_version(session, source_template, version_request())
     request = entry_request(source_template.id, version=1)
     add_entry(session, unit_tree_of(session), plan, request)
@@ -166,7 +168,8 @@ def test_entry_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPat
 
 
 def test_unknown_id_is_not_found(session: Session) -> None:
-    plan, other = make_annual_plan(session), make_annual_plan(session)
+    plan = make_annual_plan(session)
+    other = make_annual_plan(session)
     created = make_entry(session, other.id)
     with pytest.raises(NotFound):
         get_entry(session, plan.id, created.id)

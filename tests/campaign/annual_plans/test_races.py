@@ -65,12 +65,11 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
 
 def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> None:
     with postgresql.transaction() as session:
-        plan_id, template_id = make_annual_plan(session).id, make_template(session).id
-    request, token_id, later = (
-        entry_request(template_id),
-        uuid4(),
-        next_annual_plan_request(years=1),
-    )
+        plan_id = make_annual_plan(session).id
+        template_id = make_template(session).id
+    request = entry_request(template_id)
+    token_id = uuid4()
+    later = next_annual_plan_request(years=1)
     works: list[Work] = [
         lambda session: add_entry(
             session,
@@ -119,7 +118,8 @@ def test_concurrent_adaptations_get_consecutive_versions(postgresql: Database) -
 
     def adapt(title: str) -> Work:
         def work(session: Session) -> int:
-            plan, request = session.get_one(AnnualPlan, plan_id), adaptation_request(title=title)
+            plan = session.get_one(AnnualPlan, plan_id)
+            request = adaptation_request(title=title)
             unit_tree = unit_tree_of(session)
             return adapt_entry(session, unit_tree, plan, entry_id, "1280", request).version
 
@@ -130,7 +130,8 @@ def test_concurrent_adaptations_get_consecutive_versions(postgresql: Database) -
 
 def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
     with postgresql.transaction() as session:
-        plan, source_template = make_annual_plan(session), make_template(session)
+        plan = make_annual_plan(session)
+        source_template = make_template(session)
         make_template(session)  # A second template, so that the list has a next page.
         created = make_entry(session, plan.id, template_id=source_template.id)
         publish(session, plan.id)

@@ -19,7 +19,8 @@ pytestmark = pytest.mark.slow
 
 
 def test_usage_counts_held_activities_of_chosen_unit_and_days(session: Session) -> None:
-    template, unused = make_template(session), make_template(session)
+    template = make_template(session)
+    unused = make_template(session)
     changes: list[dict[str, Any]] = [
         {},
         {"unit": "1281", "members": 10, "guests": 0},

@@ -89,7 +89,8 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
 
 
 def test_version_id_cannot_be_reused(session: Session) -> None:
-    first, second = make_template(session), make_template(session)
+    first = make_template(session)
+    second = make_template(session)
     request = version_request(material=None)
     add_version(session, first, request)
 
@@ -197,7 +198,8 @@ def test_unknown_id_is_not_found(session: Session) -> None:
 
 @pytest.mark.parametrize("part", ["all", "reviews"])
 def test_takedown_overwrites_texts_and_keeps_grades(session: Session, part: str) -> None:
-    template, other = make_template(session), make_template(session)
+    template = make_template(session)
+    other = make_template(session)
     add_version(session, template, version_request())
     request = ReviewRequest(unit="SE", grade=2, text="Förtal", tried_on=clock.today())
     reviews = [

@@ -123,10 +123,8 @@ def test_conference_id_must_refer_to_a_conference(session: Session) -> None:
 def test_list_hides_draft_annual_plans_of_other_units(
     session: Session,
 ) -> None:
-    national, regional = (
-        make_annual_plan(session),
-        make_annual_plan(session, unit="skane", title="Skåne"),
-    )
+    national = make_annual_plan(session)
+    regional = make_annual_plan(session, unit="skane", title="Skåne")
     make_entry(session, regional.id, units=["skane"])
 
     def seen(unit: str, drafts_of: list[str] | None) -> set[str]:

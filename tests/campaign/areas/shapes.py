@@ -1,6 +1,7 @@
 """Outlines of election districts, in the national grid's coordinates."""
 
-EAST, NORTH = 500_000, 6_200_000
+EAST = 500_000
+NORTH = 6_200_000
 """A point on the central meridian of SWEREF 99 TM, which is 15 degrees east."""
 
 

@@ -28,7 +28,8 @@ def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
 
 
 def test_doors_are_listed_in_order_without_duplicates(database: Database) -> None:
-    area_id, other = make_assigned_area(database), make_assigned_area(database)
+    area_id = make_assigned_area(database)
+    other = make_assigned_area(database)
 
     assert add(database, area_id, ["c", "a", "c"]) == 2
     assert add(database, area_id, ["a", "b"]) == 3

@@ -148,7 +148,9 @@ def test_overlap_is_reported_as_a_point_within_both_polygons() -> None:
 
 def test_vertex_on_long_shared_border_does_not_cause_overlap() -> None:
     # At the midpoint of a 5 km border, a straight line on the map is 25 cm off the border.
-    start, end, corner = (13.0, 55.6), (13.05622, 55.63176), (13.02811, 55.6158832)
+    start = (13.0, 55.6)
+    end = (13.05622, 55.63176)
+    corner = (13.02811, 55.6158832)
     one = Polygon([start, end, (13.0, 55.65)])
     other = Polygon([start, corner, end, (13.05, 55.6)])
     assert square_metres(one.intersection(other)) > 100

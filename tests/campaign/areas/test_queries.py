@@ -40,7 +40,8 @@ def test_areas_are_filtered_by_unit_and_sorted_oldest_first(
 
 def test_area_list_is_paginated(database: Database) -> None:
     ids = sorted(make_area(database, column) for column in range(5))
-    result, cursor = [], None
+    result = []
+    cursor = None
     for _ in range(3):
         page_ids, cursor = list_ids(database, limit=2, cursor=cursor)
         result += page_ids
@@ -50,7 +51,8 @@ def test_area_list_is_paginated(database: Database) -> None:
 def test_areas_can_be_filtered_by_availability(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    free, held = make_area(database, 0), make_area(database, 1)
+    free = make_area(database, 0)
+    held = make_area(database, 1)
     assign(database, held)
 
     assert list_ids(database, status="free")[0] == [free]

@@ -102,7 +102,8 @@ def test_exactly_one_concurrent_request_gets_the_area(any_database: Database) ->
 
 
 def test_concurrent_replays_create_one_assignment(any_database: Database) -> None:
-    area_id, request = make_area(any_database), three_hour_assignment()
+    area_id = make_area(any_database)
+    request = three_hour_assignment()
 
     result = run_concurrently([lambda: assign(any_database, area_id, **request)] * 50)
 
@@ -205,7 +206,8 @@ def test_area_can_be_assigned_while_expiry_job_runs(
 def test_expiry_job_skips_assignment_locked_by_request(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    area_id, other = make_area(postgresql), make_area(postgresql, 1)
+    area_id = make_area(postgresql)
+    other = make_area(postgresql, 1)
     first, _ = assign(postgresql, area_id, **three_hour_assignment())
     assign(postgresql, other, **three_hour_assignment())
     monkeypatch.setattr(clock, "now", lambda: first.until + HOUR)

@@ -57,7 +57,8 @@ def assignment_body(**changes: Any) -> Row:
 
 
 def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -> None:
-    body, ask = area_body(unit="1261"), assignment_body(assignee="v-7")
+    body = area_body(unit="1261")
+    ask = assignment_body(assignee="v-7")
     path = f"/areas/{body['id']}"
     first, again = (campaign.post("/areas", body) for _ in range(2))
     assigned = [campaign.post(f"{path}/assignments", ask) for _ in range(2)]
@@ -210,8 +211,10 @@ def test_patch_updates_area_name_and_door_count(campaign: Client) -> None:
 
 
 def test_only_one_concurrent_assignment_request_returns_201(campaign: Client) -> None:
-    path, token = f"/areas/{post_area(campaign)}/assignments", campaign.token()
-    url, headers = campaign.url + path, {"Authorization": f"Bearer {token}"}
+    path = f"/areas/{post_area(campaign)}/assignments"
+    token = campaign.token()
+    url = campaign.url + path
+    headers = {"Authorization": f"Bearer {token}"}
 
     def ask(number: int) -> requests.Response:
         return requests.post(

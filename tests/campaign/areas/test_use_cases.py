@@ -79,7 +79,8 @@ def test_area_cannot_belong_to_ended_unknown_or_unrelated_campaign(
         with database.transaction() as session:
             return make_campaign(session, starts_on=starts_on, **changes)
 
-    autumn, over = campaign(), campaign(ends_on=clock.today() - DAY)
+    autumn = campaign()
+    over = campaign(ends_on=clock.today() - DAY)
     area = submit_area(database, campaign_id=autumn)[0]
 
     assert assign(database, area.id)[0].campaign_id == autumn
@@ -94,7 +95,8 @@ def test_area_cannot_belong_to_ended_unknown_or_unrelated_campaign(
 
 
 def test_changed_polygon_may_overlap_its_old_shape_but_not_neighbours(database: Database) -> None:
-    area_id, neighbour = submit_area(database)[0].id, submit_area(database, polygon=square(1))[0].id
+    area_id = submit_area(database)[0].id
+    neighbour = submit_area(database, polygon=square(1))[0].id
 
     def correct(column: float) -> None:
         changes = AreaChange(polygon=GeoPolygon(**square(column)))
@@ -164,7 +166,8 @@ def test_exclusive_area_may_overlap_non_exclusive_area(database: Database) -> No
 
 
 def test_area_may_lie_inside_hole_of_another_area(database: Database) -> None:
-    outer, inner = square(0)["coordinates"][0], square(0.4, 0.4, side=0.002)
+    outer = square(0)["coordinates"][0]
+    inner = square(0.4, 0.4, side=0.002)
     ring = {"type": "Polygon", "coordinates": [outer, inner["coordinates"][0]]}
     submit_area(database, polygon=ring)
 

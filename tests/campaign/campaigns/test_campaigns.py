@@ -85,7 +85,8 @@ def topics(session: Session, conversation_id: UUID) -> list[str]:
 
 
 def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> None:
-    tree, key = load_tree(session), uuid4()
+    tree = load_tree(session)
+    key = uuid4()
     stored, _ = submit_campaign(session, id=key, ends_on=TODAY - DAY)
     changes = CampaignChange(name="Vinterns samtal", ends_on=None, topics=["skola"])
 
@@ -116,7 +117,8 @@ def test_unknown_campaign_raises_not_found(session: Session) -> None:
 
 
 def test_conversation_is_refused_if_unit_is_outside_campaign(session: Session) -> None:
-    of_party, of_district = make_campaign(session), make_campaign(session, unit="skane")
+    of_party = make_campaign(session)
+    of_district = make_campaign(session, unit="skane")
 
     for unit in ("1280", "1280-rosengard", "skane"):
         log_todays_report(session, unit=unit, campaign_id=of_party)
@@ -147,7 +149,8 @@ def test_report_can_be_replayed_after_campaign_ends(session: Session) -> None:
 
 
 def test_reported_topics_are_dropped_unless_campaign_lists_them(session: Session) -> None:
-    own, free = make_campaign(session, topics=["skola", "vård"]), make_campaign(session)
+    own = make_campaign(session, topics=["skola", "vård"])
+    free = make_campaign(session)
 
     sent = todays_report(campaign_id=own, topics=["hyra", "vård", "skola"])
     tree = load_tree(session)

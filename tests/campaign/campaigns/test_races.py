@@ -60,7 +60,8 @@ def test_campaign_queries_work_on_postgresql(postgresql: Database) -> None:
         fields: dict[str, Any] = {"campaign_id": key, "workplace": "Hamnen", "topics": ["skola"]}
         for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("1281", None)):
             log_todays_report(session, unit=unit, logged_by=by, held_on=LAST, count=5, **fields)
-        tree, result = load_tree(session), get_row(session, Campaign, key)
+        tree = load_tree(session)
+        result = get_row(session, Campaign, key)
         set_campaign_goal(session, tree, result, "skane", 40)
         inactive = list_inactive_branches(session, tree, result, "SE", 7)
         reached = workplaces_reached(session, tree, "skane", 2026)

@@ -45,7 +45,8 @@ def test_campaign_can_be_created_shown_listed_and_ended(campaign: Client) -> Non
     body = campaign_body()
     first, again = (campaign.post("/campaigns", body) for _ in range(2))
     path = f"/campaigns/{body['id']}"
-    shown, listed = campaign.get(path), campaign.get("/campaigns?unit=1280&method=mobilise")
+    shown = campaign.get(path)
+    listed = campaign.get("/campaigns?unit=1280&method=mobilise")
     day = {"ended_on": str(TODAY)}
     ended = [campaign.post(f"{path}/end", day) for _ in range(2)]
 
@@ -146,7 +147,8 @@ def test_conversation_with_invalid_campaign_or_workplace_is_refused(campaign: Cl
 
 
 def test_only_a_campaign_without_conversations_is_deleted(campaign: Client) -> None:
-    unused, used = campaign_body(), campaign_body()
+    unused = campaign_body()
+    used = campaign_body()
     for body in (unused, used):
         campaign.post("/campaigns", body)
         campaign.call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": 5})
@@ -180,7 +182,8 @@ def test_workplace_name_must_be_valid_and_unique(campaign: Client) -> None:
 
 
 def test_branch_token_is_limited_to_its_branch(campaign: Client) -> None:
-    of_district, of_other = campaign_body(), campaign_body(unit="1281")
+    of_district = campaign_body()
+    of_other = campaign_body(unit="1281")
     for body in (of_district, of_other):
         assert campaign.post("/campaigns", body)[0] == 201
     above, beside = (f"/campaigns/{body['id']}" for body in (of_district, of_other))

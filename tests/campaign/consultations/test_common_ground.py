@@ -73,7 +73,8 @@ def test_ranking_finds_eight_of_the_ten_statements_of_polis(name: str, seed: int
 @REAL
 @pytest.mark.parametrize("seed", range(3))
 def test_separately_shuffled_columns_show_no_groups(name: str, seed: int) -> None:
-    rng, ballots = Random(seed), real_ballots(name)
+    rng = Random(seed)
+    ballots = real_ballots(name)
     columns = [rng.sample(column, len(column)) for column in zip(*ballots, strict=True)]
 
     result = result_of(list(zip(*columns, strict=True)))
@@ -125,7 +126,9 @@ def test_shares_within_a_standard_error_of_the_limit_get_no_verdict() -> None:
 
 
 def test_short_ballots_can_show_groups_but_not_by_chance() -> None:
-    rng, real, found = Random(0), real_ballots("klimarat"), 0
+    rng = Random(0)
+    real = real_ballots("klimarat")
+    found = 0
     for _ in range(30):
         ballots = []
         for ballot in rng.sample(real, 100):
@@ -183,7 +186,8 @@ def test_identical_ballots_show_no_groups(ballot: str) -> None:
 
 
 def test_stored_sums_continue_where_they_stopped_and_keep_their_length() -> None:
-    ballots, stored = real_ballots("brexit"), Sums(40).to_bytes()
+    ballots = real_ballots("brexit")
+    stored = Sums(40).to_bytes()
     length = len(stored)
     for ballot in ballots:
         sums = Sums(40, stored)

@@ -55,7 +55,8 @@ def advance_next(session: Session) -> bool:
 
 
 def test_second_concurrent_answer_from_same_member_conflicts(postgresql: Database) -> None:
-    consultation_id, member_id = commit_consultation(postgresql), next_member()
+    consultation_id = commit_consultation(postgresql)
+    member_id = next_member()
     one, other = (
         answer_action(consultation_id, member_id=member_id, option=option) for option in (0, 1)
     )
@@ -117,11 +118,9 @@ def test_second_concurrent_conference_in_same_year_conflicts(postgresql: Databas
 
 
 def test_answer_during_merge_counts_once(postgresql: Database) -> None:
-    consultation_id, member_id, into_id = (
-        commit_consultation(postgresql),
-        next_member(),
-        next_member(),
-    )
+    consultation_id = commit_consultation(postgresql)
+    member_id = next_member()
+    into_id = next_member()
     with postgresql.transaction() as session:
         answer_action(consultation_id, member_id=into_id)(session)
 

@@ -34,7 +34,8 @@ pytestmark = [
 
 def advance_all(session: Session) -> int:
     """Open or close all due consultations, and return the number of state changes."""
-    tree, count = units.load_tree(session), 0
+    tree = units.load_tree(session)
+    count = 0
     while open_or_close_one(session, tree, CIPHER):
         count += 1
     return count
@@ -96,7 +97,8 @@ def test_overdue_consultation_is_opened_and_then_closed(
 
 
 def test_early_close_publishes_once_and_ends_answering(session: Session) -> None:
-    consultation, tree = make_consultation(session), units.load_tree(session)
+    consultation = make_consultation(session)
+    tree = units.load_tree(session)
     make_answers(session, consultation.id, "0001", [4, 2])
     for _ in range(2):
         close_early(session, tree, CIPHER, consultation)
@@ -139,7 +141,8 @@ def test_undecryptable_consultation_stops_no_other_and_can_be_withdrawn(
             return open_or_close_one(session, units.load_tree(session), other_cipher)
 
     other_cipher = Cipher([Fernet.generate_key().decode()])
-    broken, later = make_consultation(session), make_consultation(session, closes_at=NOW + 2 * HOUR)
+    broken = make_consultation(session)
+    later = make_consultation(session, closes_at=NOW + 2 * HOUR)
     make_answers(session, broken.id, "0001", [1])
     monkeypatch.setattr(clock, "now", lambda: NOW + 3 * HOUR)
 
@@ -152,7 +155,8 @@ def test_undecryptable_consultation_stops_no_other_and_can_be_withdrawn(
 def test_extension_postpones_the_close_once(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    consultation, last = make_consultation(session), NOW + timedelta(days=30)
+    consultation = make_consultation(session)
+    last = NOW + timedelta(days=30)
     for refused in (NOW + HOUR, last + timedelta(days=1)):
         with pytest.raises(Invalid):
             consultation.extend(refused)

@@ -158,7 +158,8 @@ def test_consultation_needs_one_form_and_both_times(
 def test_bad_ballot_is_refused_whole_and_can_be_corrected(
     session: Session, spoil: Callable[[Ballot], Ballot], message: str
 ) -> None:
-    consultation, member_id = make_statements(session), next_member()
+    consultation = make_statements(session)
+    member_id = next_member()
     ballot = ballot_of(consultation, "adpaaaa.")
     with pytest.raises(Invalid, match=message):
         make_ballot(session, consultation, spoil(ballot), member_id)
@@ -205,12 +206,14 @@ def test_database_without_the_key_is_the_same_whatever_members_answered(session:
         assert Fernet(DATA_KEY).extract_timestamp(sums) == 0
         return {**rows, "consultation_ballot_box": [*box, len(sums)]}
 
-    consultation, members = make_statements(session), [next_member() for _ in range(3)]
+    consultation = make_statements(session)
+    members = [next_member() for _ in range(3)]
     assert stolen("aaaaaaaa") == stolen("dddddddd") == stolen("p.pppppp")
 
 
 def test_sums_survive_key_rotation(session: Session) -> None:
-    consultation, new_key = make_statements(session), Fernet.generate_key().decode()
+    consultation = make_statements(session)
+    new_key = Fernet.generate_key().decode()
     make_ballot(session, consultation, ballot_of(consultation, "adpadpad"))
     before = statement_sums(session, CIPHER, consultation).to_bytes()
 

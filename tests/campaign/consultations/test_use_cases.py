@@ -121,7 +121,8 @@ def test_rotation_keeps_sums_and_needs_old_key(session: Session) -> None:
 def test_second_answer_from_same_member_conflicts(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    consultation, member_id = make_consultation(session), next_member()
+    consultation = make_consultation(session)
+    member_id = next_member()
     make_answer(session, consultation.id, member_id=member_id)
 
     with pytest.raises(Conflict, match="already answered"):
@@ -164,7 +165,8 @@ def test_late_job_admits_nobody_confirmed_after_opening(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 4 * HOUR)
-    early, late = next_member(), next_member()
+    early = next_member()
+    late = next_member()
     store_confirmations(session, [(early, NOW + HOUR), (late, NOW + 2 * HOUR)])
     freeze_clock(monkeypatch, NOW + 3 * HOUR)
     assert open_or_close_one(session, units.load_tree(session), CIPHER)
@@ -191,7 +193,9 @@ def test_only_an_address_imposed_after_the_opening_prevents_an_answer(session: S
 
 
 def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Session) -> None:
-    consultation, member_id, into_id = make_consultation(session), next_member(), next_member()
+    consultation = make_consultation(session)
+    member_id = next_member()
+    into_id = next_member()
     make_answer(session, consultation.id, member_id=member_id)
     merge_members(session, member_id, into_id)
     for respondent_id in (member_id, into_id):
@@ -207,7 +211,9 @@ def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Sessio
 
 def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: Session) -> None:
     consultation = make_consultation(session)
-    member_id, between, into_id = next_member(), next_member(), next_member()
+    member_id = next_member()
+    between = next_member()
+    into_id = next_member()
     make_answer(session, consultation.id, member_id=member_id)
     merge_members(session, member_id, between)
     merge_members(session, between, into_id)
@@ -221,7 +227,8 @@ def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: S
 def test_withdrawn_consultation_has_no_answers_or_results(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    tree, consultation = units.load_tree(session), make_consultation(session)
+    tree = units.load_tree(session)
+    consultation = make_consultation(session)
     make_answer(session, consultation.id)
 
     for _ in range(2):
@@ -258,7 +265,9 @@ def test_closed_consultation_cannot_be_withdrawn(
 
 def test_unit_recorded_at_the_opening_decides_who_may_answer(session: Session) -> None:
     asked = make_consultation(session, unit="0001")
-    moved_out, moved_in, earlier = next_member("0001"), next_member("0002"), next_member("0002")
+    moved_out = next_member("0001")
+    moved_in = next_member("0002")
+    earlier = next_member("0002")
     moves = [(moved_out, "0002", HOUR), (moved_in, "0001", HOUR), (earlier, "0001", -HOUR)]
     for member_id, unit, delay in moves:
         data = TransferredData(member_id=member_id, to_unit=unit, on=date(2021, 1, 1), revision=2)
@@ -276,9 +285,11 @@ def test_unit_recorded_at_the_opening_decides_who_may_answer(session: Session) -
 
 def test_moving_a_unit_does_not_change_who_may_answer(session: Session) -> None:
     inside, outside = (session.get_one(units.Unit, code) for code in ("0001", "0002"))
-    district, outside.parent = inside.parent, "SE"
+    district = inside.parent
+    outside.parent = "SE"
     asked = make_consultation(session, unit=district)
-    inside.parent, outside.parent = "SE", district
+    inside.parent = "SE"
+    outside.parent = district
     members = [CurrentMember(next_member(unit), unit, NOW) for unit in ("0001", "0002")]
     tree = units.load_tree(session)
 

@@ -113,10 +113,8 @@ def test_stored_topics_cannot_be_traced_to_a_door(any_database: Database) -> Non
 
 def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: SetClock) -> None:
     sent = talk(any_database, make_assigned_area(any_database), "a", "skola")
-    counted, numbers = (
-        make_assigned_area(any_database, mode="tally"),
-        tally_request(topics=["skola"]),
-    )
+    counted = make_assigned_area(any_database, mode="tally")
+    numbers = tally_request(topics=["skola"])
     submit_tally(any_database, counted, numbers)
 
     for guess in (["skola"], ["vård"], []):
@@ -166,7 +164,8 @@ def test_topics_cannot_be_changed_by_correcting_a_report(
 ) -> None:
     talk(any_database, make_assigned_area(any_database), "a", "skola")
     with any_database.transaction() as session:
-        tree, mistake = units.load_tree(session), session.scalars(select(Conversation)).one()
+        tree = units.load_tree(session)
+        mistake = session.scalars(select(Conversation)).one()
         right = from_attributes(ConversationRequest, mistake, id=uuid4(), topics=["vård"])
         with pytest.raises(Invalid) as refused:
             correct_conversation(session, tree, mistake.id, right)

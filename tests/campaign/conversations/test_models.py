@@ -86,7 +86,8 @@ class Model:
         known = self.kept[wanted]
         if known.void:
             return "exists" if known.reason == reason else "refused"
-        known.void, known.reason = True, reason
+        known.void = True
+        known.reason = reason
         return "created"
 
     def correct(self, wanted: UUID, said: ConversationRequest) -> str:

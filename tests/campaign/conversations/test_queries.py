@@ -14,7 +14,8 @@ from services.campaign.conversations.queries import EXPORT_COLUMNS, export_rows,
 from services.campaign.conversations.schemas import ConversationsQuery
 from tests.campaign.factories.conversations import conversation_request
 
-OURS, THEIRS = uuid4(), uuid4()
+OURS = uuid4()
+THEIRS = uuid4()
 ALL: dict[str, Any] = {
     "unit": "SE",
     "arena": None,
@@ -59,7 +60,8 @@ def sample_reports(session: Session) -> None:
 def test_query_filters_are_applied_to_list_and_export(
     session: Session, asked: dict[str, Any], expected: list[int]
 ) -> None:
-    tree, query = units.load_tree(session), ConversationsQuery(**{**ALL, **asked})
+    tree = units.load_tree(session)
+    query = ConversationsQuery(**{**ALL, **asked})
 
     assert [row.count for row in list_conversations(session, tree, query).items] == expected
     rows = export_rows(session, tree, query).items

@@ -59,7 +59,8 @@ def void_action(conversation_id: Any, reason: str) -> Callable[[Session], Any]:
 def test_concurrent_voids_publish_one_event(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         wanted = make_conversation(session).id
-    first, again = void_action(wanted, "mistake"), void_action(wanted, "mistake")
+    first = void_action(wanted, "mistake")
+    again = void_action(wanted, "mistake")
 
     assert run_overlapping(postgresql, first, again).result() is False
     assert events_of(postgresql, wanted) == ["conversation_logged", "conversation_voided"]
@@ -135,7 +136,9 @@ def test_report_logged_during_erasure_is_stored_anonymously(
 
 
 def test_report_author_follows_member_merges_and_erasures(postgresql: Database, tree: Tree) -> None:
-    erased, merged, into = uuid4(), uuid4(), uuid4()
+    erased = uuid4()
+    merged = uuid4()
+    into = uuid4()
     with postgresql.transaction() as session:
         first = make_conversation(session, logged_by=str(erased)).id
         second = make_conversation(session, logged_by=str(merged)).id

@@ -181,7 +181,8 @@ def test_reversed_date_range_is_rejected(campaign: Client, path: str) -> None:
 
 
 def test_unknown_topic_is_reported_as_dropped(campaign: Client) -> None:
-    early, sent = body(topics=["skola", "badhus"]), body(topics=["badhus"])
+    early = body(topics=["skola", "badhus"])
+    sent = body(topics=["badhus"])
     status, response = campaign.post("/conversations", early)
     _, batch = campaign.post("/conversations/batch", {"items": [early, body(), {}]})
 
@@ -223,7 +224,8 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
         ";1281;door;2021-03-01;1;;": "id",
     }
     header = "id;unit;arena;held_on;count;topics;logged_by"
-    file, rejects = tmp_path / "reports.csv", tmp_path / "rejects.csv"
+    file = tmp_path / "reports.csv"
+    rejects = tmp_path / "rejects.csv"
     file.write_text("\n".join([header, good, *bad]), encoding="utf-8")
     for summary in ("1 created, 0 exists, 5 rejected", "0 created, 1 exists, 5 rejected"):
         command = ["import", "conversations", str(file), "--rejects", str(rejects)]
@@ -238,7 +240,8 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
 
 @pytest.mark.slow
 def test_killed_import_can_be_resumed(campaign: Client, tmp_path: Path) -> None:
-    file, all_of_them = tmp_path / "many.csv", 4000
+    file = tmp_path / "many.csv"
+    all_of_them = 4000
     rows = [f"{uuid4()},1281,door,2020-03-01,1" for _ in range(all_of_them)]
     file.write_text("\n".join(["id,unit,arena,held_on,count", *rows]), encoding="utf-8")
     first = fork_server.fork(["import", "conversations", str(file)], campaign.process.env)

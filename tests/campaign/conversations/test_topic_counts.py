@@ -19,7 +19,8 @@ from services.campaign.conversations.use_cases import (
 )
 from tests.campaign.factories.consultations import NOW, add_two_districts
 
-MAY, JUNE = date(2026, 5, 1), date(2026, 6, 1)
+MAY = date(2026, 5, 1)
+JUNE = date(2026, 6, 1)
 
 pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
@@ -74,7 +75,8 @@ def test_conversations_are_counted_by_topic_and_month(session: Session) -> None:
 
 
 def test_report_is_subtracted_once_when_voided_or_corrected(session: Session) -> None:
-    voided, mistaken = report(), report(topics=["skola", "vård"])
+    voided = report()
+    mistaken = report(topics=["skola", "vård"])
     log(session, voided, mistaken, report(count=5))
     for _ in range(2):
         void_conversation(session, voided.id, "mistake")

@@ -168,7 +168,8 @@ def test_original_report_is_replaced_by_its_correction(session: Session, tree: T
 
 
 def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
-    wrong, right = make_conversation(session), conversation_request(count=4)
+    wrong = make_conversation(session)
+    right = conversation_request(count=4)
     correct_conversation(session, tree, wrong.id, right)
     again = correct_conversation(session, tree, wrong.id, replace(right))
     logged = log_conversation(session, tree, replace(right))
@@ -179,11 +180,9 @@ def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
 
 
 def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
-    first, second, third = (
-        make_conversation(session, count=1),
-        conversation_request(count=2),
-        conversation_request(count=3),
-    )
+    first = make_conversation(session, count=1)
+    second = conversation_request(count=2)
+    third = conversation_request(count=3)
     correct_conversation(session, tree, first.id, second)
     correct_conversation(session, tree, second.id, third)
 
@@ -210,7 +209,8 @@ def test_voided_report_cannot_be_corrected(session: Session, tree: Tree) -> None
 
 
 def test_correction_requires_unused_id(session: Session, tree: Tree) -> None:
-    wrong, other = make_conversation(session), make_conversation(session)
+    wrong = make_conversation(session)
+    other = make_conversation(session)
     for existing in (wrong, other):
         with pytest.raises(Conflict):
             correct_conversation(session, tree, wrong.id, conversation_request(id=existing.id))
@@ -232,7 +232,8 @@ def test_invalid_correction_leaves_original_unchanged(database: Database) -> Non
 
 
 def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, tree: Tree) -> None:
-    member, other = uuid4(), uuid4()
+    member = uuid4()
+    other = uuid4()
     sent = conversation_request(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)
     theirs = make_conversation(session, logged_by=str(other))
@@ -246,7 +247,8 @@ def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, 
 
 
 def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> None:
-    member, into = uuid4(), uuid4()
+    member = uuid4()
+    into = uuid4()
     sent = conversation_request(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)
     reassign_conversations(session, member, into)
@@ -271,7 +273,8 @@ def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tr
 
 
 def test_reports_logged_after_merge_use_target_member_id(session: Session, tree: Tree) -> None:
-    member, into = uuid4(), uuid4()
+    member = uuid4()
+    into = uuid4()
     wrong = make_conversation(session, logged_by=str(member))
     merge_members(session, member, into)
 

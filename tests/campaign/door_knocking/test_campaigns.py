@@ -43,7 +43,8 @@ def campaign_id(database: Database) -> UUID:
 def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
     """Return the conversation total of branch 1280 and the inactive branches' codes."""
     with database.read_only() as session:
-        tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
+        tree = units.load_tree(session)
+        campaign = session.get_one(Campaign, campaign_id)
         silent = list_inactive_branches(session, tree, campaign, "skane", 1)
         malmo = campaign_progress(session, tree, campaign, "1280")
         return malmo.conversations, [silent_unit.unit for silent_unit in silent]

@@ -91,7 +91,8 @@ def test_area_assignment_is_linked_to_campaign_only_while_active(
 
 
 def test_finished_area_is_not_handed_out_until_next_round(database: Database) -> None:
-    first, second = make_area(database, 0), make_area(database, 1)
+    first = make_area(database, 0)
+    second = make_area(database, 1)
     assign(database, first)
     release(database, first, reason="done")
 
@@ -108,7 +109,8 @@ def test_finished_area_is_not_handed_out_until_next_round(database: Database) ->
 
 
 def test_area_with_fewest_rounds_is_handed_out_first(database: Database) -> None:
-    ahead, behind = make_area(database, 0), make_area(database, 1)
+    ahead = make_area(database, 0)
+    behind = make_area(database, 1)
     assign(database, behind)
     release(database, behind)
     in_transaction(database, lambda session: setattr(get_row(session, Area, ahead), "round", 2))

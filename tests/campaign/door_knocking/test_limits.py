@@ -23,7 +23,9 @@ class Phone:
     """
 
     def __init__(self, system: System) -> None:
-        self.system, self.subject, self.unit = system, str(uuid4()), f"2418-{uuid4().hex[:8]}"
+        self.system = system
+        self.subject = str(uuid4())
+        self.unit = f"2418-{uuid4().hex[:8]}"
         unit = {"code": self.unit, "name": "Byn", "kind": "association", "parent": "2418"}
         response = system.call("POST", "membership", "/units", {**unit, "on": "2020-01-01"})
         assert response.ok, response.text
@@ -31,7 +33,8 @@ class Phone:
         self.open_link(clock.now(), clock.now() + timedelta(hours=5))
 
     def open_link(self, opened_at: datetime, until: datetime) -> None:
-        self.until, session = until, LinkSession(uuid4(), opened_at, until)
+        self.until = until
+        session = LinkSession(uuid4(), opened_at, until)
         self.token = self.system.token(
             "campaign:report", self.unit, subject=self.subject, session=session
         )
@@ -105,7 +108,8 @@ def phone(embedded: System) -> Phone:
 
 def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) -> None:
     phone = Phone(system)
-    tallied, visited = phone.take_area(), phone.take_area("visits")
+    tallied = phone.take_area()
+    visited = phone.take_area("visits")
     assert phone.post("/conversations", phone.report(200)).ok
     assert phone.tally(tallied, conversation=97).ok
     assert phone.visit_errors(visit(visited, 1)) == []
@@ -135,7 +139,9 @@ def test_concurrent_requests_cannot_exceed_limits(system: System) -> None:
 
 
 def test_replays_do_not_count_towards_the_limit(phone: Phone) -> None:
-    first, area_id, tally_id = phone.report(200), phone.take_area(), str(uuid4())
+    first = phone.report(200)
+    area_id = phone.take_area()
+    tally_id = str(uuid4())
     assert phone.tally(area_id, id=tally_id, conversation=50).status_code == 201
     batch = {"items": [first, first, phone.report(25)]}
     assert statuses(phone.post("/conversations/batch", batch)) == ["created", "exists", "created"]
@@ -161,7 +167,8 @@ def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) 
 
 
 def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> None:
-    tallied, visited = phone.take_area(), phone.take_area("visits")
+    tallied = phone.take_area()
+    visited = phone.take_area("visits")
     tally = phone.tally(tallied, no_answer=400, declined=400, return_later=197).json()
     assert phone.post(f"/tallies/{tally['id']}/void", {"reason": "mistake"}).ok
     assert phone.tally(tallied).ok
@@ -173,7 +180,8 @@ def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> N
 
 
 def test_expired_link_accepts_only_reports_dated_while_it_was_valid(phone: Phone) -> None:
-    now, day = clock.now(), timedelta(days=1)
+    now = clock.now()
+    day = timedelta(days=1)
     phone.open_link(now - 3 * day, now - 2 * day)
     days = [(clock.today() - clock.day_of(now - ago * day)).days for ago in (3, 2)]
     reports = [phone.report(300, ago) for ago in (days[0] + 1, *days, days[1] - 1)]
@@ -185,7 +193,9 @@ def test_expired_link_accepts_only_reports_dated_while_it_was_valid(phone: Phone
 
 def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None:
     now = clock.now()
-    earlier, tallied, visited = now - timedelta(days=2), phone.add_area(), phone.add_area("visits")
+    earlier = now - timedelta(days=2)
+    tallied = phone.add_area()
+    visited = phone.add_area("visits")
     for area_id in (tallied, visited):
         since = {"assigned_at": earlier.isoformat(), "until": phone.until.isoformat()}
         phone.as_officer(f"/areas/{area_id}/assignments", {"assignee": phone.subject, **since})
@@ -206,7 +216,8 @@ def test_phone_cannot_void_reports_older_than_its_link(phone: Phone) -> None:
 
 
 def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
-    first, second_id = phone.take_area(), str(uuid4())
+    first = phone.take_area()
+    second_id = str(uuid4())
     phone.add_area()
     phone.add_area()
     for field, value in (
@@ -244,8 +255,11 @@ def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None
 
 
 def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
-    phone, since = Phone(system), clock.now().astimezone(clock.TIME_ZONE).isoformat()
-    finished, held, others = phone.take_area(), phone.take_area(), phone.add_area()
+    phone = Phone(system)
+    since = clock.now().astimezone(clock.TIME_ZONE).isoformat()
+    finished = phone.take_area()
+    held = phone.take_area()
+    others = phone.add_area()
     assignment = {"assignee": "other", "until": phone.until.isoformat()}
     phone.as_officer(f"/areas/{others}/assignments", assignment)
     assert phone.tally(finished, no_answer=1).ok

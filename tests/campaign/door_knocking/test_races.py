@@ -115,7 +115,8 @@ def test_concurrent_batches_across_areas_do_not_deadlock(
 def test_concurrent_visits_with_same_id_store_only_one(
     postgresql: Database,
 ) -> None:
-    one, other = make_assigned_area(postgresql), make_assigned_area(postgresql)
+    one = make_assigned_area(postgresql)
+    other = make_assigned_area(postgresql)
     request = visit_request(one, "a", "conversation")
     both = [replace(request, area_id=area_id) for area_id in (one, other)]
 

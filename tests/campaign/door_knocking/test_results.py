@@ -105,7 +105,8 @@ def test_latest_day_is_the_default_and_names_its_neighbours(database: Database) 
         make_conversation(session, held_on=ON - 5 * DAY)
         make_conversation(session, held_on=ON - 2 * DAY, arena="phone")
 
-    latest, first = results(database, None), results(database, ON - 5 * DAY)
+    latest = results(database, None)
+    first = results(database, ON - 5 * DAY)
 
     assert (latest.earlier, latest.on, latest.later) == (ON - 5 * DAY, ON, None)
     assert (first.earlier, first.later) == (None, ON)

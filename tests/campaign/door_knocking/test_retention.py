@@ -56,10 +56,8 @@ def assign(database: Database, area_id: UUID) -> AreaAssignment:
 def test_outcomes_are_deleted_30_days_after_round_ends(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    area_id, recent = (
-        make_assigned_area(database),
-        make_assigned_area(database, ended_at=END + 2 * DAY),
-    )
+    area_id = make_assigned_area(database)
+    recent = make_assigned_area(database, ended_at=END + 2 * DAY)
     sent = [
         visit_request(area_id, "a", "conversation"),
         visit_request(area_id, "b", "return_later"),

@@ -68,7 +68,8 @@ class Canvass:
 
     def visit(self, number: int, outcome: str) -> None:
         """Log a visit in the current round, or in an earlier one to simulate a late report."""
-        door, round_number = DOORS[number % len(DOORS)], 1 + number % self.round
+        door = DOORS[number % len(DOORS)]
+        round_number = 1 + number % self.round
         hours = 24 * (round_number - 1) + 1 + len(self.sent) / 60
         request = visit_request(self.area_id, door, outcome, hours)
         (result,) = log_batch(self.database, request)

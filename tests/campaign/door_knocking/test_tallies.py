@@ -61,7 +61,8 @@ def test_large_tally_is_split_into_several_conversation_reports(database: Databa
 
 
 def test_tally_and_visit_are_each_rejected_in_wrong_mode(database: Database) -> None:
-    visited, counted = make_assigned_area(database), make_assigned_area(database, mode="tally")
+    visited = make_assigned_area(database)
+    counted = make_assigned_area(database, mode="tally")
 
     assert invalid_tally_fields(database, visited) == {"on"}
     assert log_batch(database, visit_request(counted, "a", "declined")) == [{"visited_at"}]

@@ -35,7 +35,8 @@ from tests.support.example_counts import examples
 def test_logged_visits_are_reflected_in_doors_and_daily_counts(
     any_database: Database,
 ) -> None:
-    area_id, other = make_assigned_area(any_database), make_assigned_area(any_database)
+    area_id = make_assigned_area(any_database)
+    other = make_assigned_area(any_database)
     sent = [
         visit_request(area_id, "a", "no_answer"),
         visit_request(area_id, "b", "return_later"),
@@ -61,10 +62,8 @@ def test_logged_visits_are_reflected_in_doors_and_daily_counts(
 
 def test_replayed_visits_are_stored_once(any_database: Database) -> None:
     area_id = make_assigned_area(any_database)
-    first, then = (
-        visit_request(area_id, "a", "return_later"),
-        visit_request(area_id, "a", "conversation", 2),
-    )
+    first = visit_request(area_id, "a", "return_later")
+    then = visit_request(area_id, "a", "conversation", 2)
 
     assert log_batch(any_database, then) == [True]
     assert log_batch(any_database, first, then, first) == [True, False, False]
@@ -163,7 +162,8 @@ def test_visit_cannot_add_door_to_full_area(any_database: Database) -> None:
 
 def test_visit_time_must_fall_within_an_assignment(database: Database) -> None:
     with database.transaction() as session:
-        area_id, other = make_area_with_doors(session, 10), make_area_with_doors(session)
+        area_id = make_area_with_doors(session, 10)
+        other = make_area_with_doors(session)
         mine = make_past_assignment(session, area_id)
         released = make_past_assignment(
             session, area_id, START + DAY, ended_at=START + DAY + 2 * HOUR

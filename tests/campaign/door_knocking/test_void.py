@@ -53,10 +53,8 @@ def campaign_id(database: Database) -> UUID:
 
 def test_voiding_visit_reverts_totals_and_door_state(database: Database, campaign_id: UUID) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
-    first, last = (
-        visit_request(area_id, "a", "return_later"),
-        visit_request(area_id, "a", "conversation", 2),
-    )
+    first = visit_request(area_id, "a", "return_later")
+    last = visit_request(area_id, "a", "conversation", 2)
     log_batch(database, first, last)
     assert (round_totals(database, area_id), next_doors(database, area_id)) == ([(1, 1, 1, 1)], [])
 
@@ -113,7 +111,8 @@ def test_corrected_conversation_is_voided_together_with_its_visit(
 
 def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
     area_id = make_assigned_area(database, 1000, mode="tally", campaign_id=campaign_id)
-    valid, mistake = tally_request(conversation=2), tally_request(conversation=700)
+    valid = tally_request(conversation=2)
+    mistake = tally_request(conversation=700)
     for request in (valid, mistake):
         submit_tally(database, area_id, request)
     assert conversation_totals(database, campaign_id) == (702, 702)
@@ -132,10 +131,8 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
     database: Database, campaign_id: UUID
 ) -> None:
     lost: Any = {"assignee": "lost", "campaign_id": campaign_id}
-    visited, counted = (
-        make_assigned_area(database, **lost),
-        make_assigned_area(database, mode="tally", **lost),
-    )
+    visited = make_assigned_area(database, **lost)
+    counted = make_assigned_area(database, mode="tally", **lost)
     other = make_assigned_area(database, assignee="kept", campaign_id=campaign_id)
     log_batch(
         database, *(visit_request(area_id, "a", "conversation") for area_id in (visited, other))

@@ -50,8 +50,10 @@ def square(column: float = 0, row: float = 0, side: float = SIDE) -> Row:
 
     Squares at integer positions share borders but do not overlap.
     """
-    west, south = 13 + column * SIDE, 55.5 + row * SIDE
-    east, north = 13 + (column + side / SIDE) * SIDE, 55.5 + (row + side / SIDE) * SIDE
+    west = 13 + column * SIDE
+    south = 55.5 + row * SIDE
+    east = 13 + (column + side / SIDE) * SIDE
+    north = 55.5 + (row + side / SIDE) * SIDE
     ring = [[west, south], [east, south], [east, north], [west, north], [west, south]]
     return {"type": "Polygon", "coordinates": [ring]}
 

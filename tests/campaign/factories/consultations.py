@@ -87,7 +87,8 @@ def make_answer(
     member_id: UUID | None = None,
 ) -> None:
     """Answer as the member, by default the unit's next sample member."""
-    tree, member_id = units.load_tree(session), member_id or next_member(unit)
+    tree = units.load_tree(session)
+    member_id = member_id or next_member(unit)
     answer = ConsultationAnswerRequest(option=option)
     answer_consultation(session, tree, CIPHER, consultation_id, answer, member_id)
 
@@ -116,7 +117,8 @@ def make_ballot(
     member_id: UUID | None = None,
 ) -> None:
     """Send a ballot as the member, by default the next sample member."""
-    tree, answer = units.load_tree(session), ConsultationAnswerRequest(ballot=ballot)
+    tree = units.load_tree(session)
+    answer = ConsultationAnswerRequest(ballot=ballot)
     answer_consultation(session, tree, CIPHER, consultation.id, answer, member_id or next_member())
 
 

@@ -67,7 +67,8 @@ def make_area_with_doors(
     create_area(session, units.load_tree(session), request)
     made = session.get_one(Area, request.id)
     # Set these directly to simulate a later round, or a unit that has since closed.
-    made.unit, made.round = unit, current
+    made.unit = unit
+    made.round = current
     session.flush()
     return made.id
 
@@ -224,7 +225,8 @@ def void_visit(database: Database, visit_id: UUID) -> None:
 def conversation_totals(database: Database, campaign_id: UUID) -> tuple[int, int]:
     """Return the number of conversations as (campaign total, total from published events)."""
     with database.read_only() as session:
-        tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
+        tree = units.load_tree(session)
+        campaign = session.get_one(Campaign, campaign_id)
         progress = campaign_progress(session, tree, campaign, "SE")
     sums: Counter[str] = Counter()
     for name, data in published_events(database):

@@ -166,7 +166,8 @@ def test_departure_deletes_offers(session: Session) -> None:
 def test_activity_that_loses_its_host_is_cancelled_until_restored(
     session: Session, lose_host: Callable[[Session], None]
 ) -> None:
-    activity, guest_id = accept(session, offer(session)), uuid4()
+    activity = accept(session, offer(session))
+    guest_id = uuid4()
     sign_up_prospect(session, activity.id, guest_id, uuid4())
     lose_host(session)
     assert (activity.status, activity.cancel_reason) == ("cancelled", "no_leader")

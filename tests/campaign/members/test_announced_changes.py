@@ -12,7 +12,8 @@ from tests.support.changed_records import assert_announces
 
 
 def test_report_is_announced_when_its_reporter_is_merged_or_erased(database: Database) -> None:
-    duplicate, member = uuid4(), uuid4()
+    duplicate = uuid4()
+    member = uuid4()
     with assert_announces(database) as session:
         report = make_conversation(session, logged_by=str(duplicate))
         make_conversation(session)
@@ -23,7 +24,8 @@ def test_report_is_announced_when_its_reporter_is_merged_or_erased(database: Dat
 
 
 def test_change_of_leader_is_announced_except_for_board_meeting(database: Database) -> None:
-    duplicate, member = uuid4(), uuid4()
+    duplicate = uuid4()
+    member = uuid4()
     with database.transaction() as session:
         activity, meeting = (session.get_one(Activity, make_activity(session).id) for _ in range(2))
         activity.leader_id = meeting.leader_id = duplicate

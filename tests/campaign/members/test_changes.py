@@ -53,7 +53,8 @@ def test_late_attendance_list_does_not_restore_erased_member(session: Session) -
 
 
 def test_two_merged_members_are_counted_as_one_attendee(session: Session) -> None:
-    both, one = make_activity(session, **past_times()), make_activity(session, **past_times())
+    both = make_activity(session, **past_times())
+    one = make_activity(session, **past_times())
     attend(session, both, ANNA, BO)
     attend(session, one, ANNA)
     events_before = len(published_names(session))

@@ -62,7 +62,8 @@ def test_waiting_list_skips_former_members(session: Session, three_signups: list
 def test_signup_made_as_prospect_is_cancelled_when_member_leaves(
     session: Session, join_is_late: bool
 ) -> None:
-    activity, prospect_id = make_activity(session, capacity=1), uuid4()
+    activity = make_activity(session, capacity=1)
+    prospect_id = uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
     line.append(sign_up(session, activity, member_id=BO))
     joined = event("member_joined", prospect_id=prospect_id)
@@ -73,7 +74,8 @@ def test_signup_made_as_prospect_is_cancelled_when_member_leaves(
 
 
 def test_prospect_who_becomes_member_keeps_only_one_signup(session: Session) -> None:
-    activity, prospect_id = make_activity(session, capacity=2), uuid4()
+    activity = make_activity(session, capacity=2)
+    prospect_id = uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
     line += [sign_up(session, activity, member_id=member_id) for member_id in (ANNA, BO)]
 
@@ -169,7 +171,8 @@ def test_signup_is_cancelled_when_member_is_erased(
 
 
 def test_erasing_prospect_cancels_their_signup(session: Session) -> None:
-    activity, prospect_id = make_activity(session, capacity=1, open=True), uuid4()
+    activity = make_activity(session, capacity=1, open=True)
+    prospect_id = uuid4()
     signups = [sign_up(session, activity, prospect_id=prospect_id), sign_up(session, activity)]
     erase_members(session, {prospect_id})
     assert statuses(signups) == ["cancelled", "signed_up"]

@@ -58,7 +58,8 @@ def test_successor_gets_areas_with_the_campaigns_that_include_it(
     ended, active = (
         session.get_one(AreaAssignment, make_past_assignment(session, area.id)) for _ in range(2)
     )
-    ended.ended_at, active.ended_at = ended.until, None
+    ended.ended_at = ended.until
+    active.ended_at = None
     area.campaign_id = active.campaign_id = campaign.id
 
     hand_over(session, MERGE)

@@ -74,7 +74,8 @@ def alerted(session: Session) -> list[list[str]]:
 def test_answer_is_final_and_announced_once(
     session: Session, is_declined: bool, status: str
 ) -> None:
-    written, heard = propose(session), propose_at_door(session)
+    written = propose(session)
+    heard = propose_at_door(session)
 
     assert [answer(session, written, heard, is_declined=is_declined) for _ in range(2)] == [2, 2]
 
@@ -91,7 +92,8 @@ def test_answer_is_final_and_announced_once(
 
 
 def test_one_bad_id_refuses_the_whole_request(session: Session) -> None:
-    ours, theirs = propose_at_door(session), propose_at_door(session, unit="1281")
+    ours = propose_at_door(session)
+    theirs = propose_at_door(session, unit="1281")
     with pytest.raises(Forbidden):
         answer(session, ours, theirs)
     with pytest.raises(Invalid):
@@ -125,7 +127,9 @@ def test_unit_above_gives_the_outcome_of_a_passed_proposal(session: Session) -> 
 
 
 def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) -> None:
-    first, second, third = propose_at_door(session), propose(session), propose_at_door(session)
+    first = propose_at_door(session)
+    second = propose(session)
+    third = propose_at_door(session)
     join(session, third, to=second)
     join(session, second, to=first)
 
@@ -144,14 +148,16 @@ def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) 
 
 
 def test_duplicate_returns_when_its_original_is_deleted(session: Session, tree: Tree) -> None:
-    original, duplicate = propose_at_door(session), propose(session)
+    original = propose_at_door(session)
+    duplicate = propose(session)
     join(session, duplicate, to=original)
     outcomes.delete_proposals(session, tree, officer(), [original])
     assert [proposal.id for proposal in listed_proposals(session)] == [duplicate]
 
 
 def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Session) -> None:
-    ours, theirs = propose_at_door(session), propose_at_door(session, "Deras.", "1281")
+    ours = propose_at_door(session)
+    theirs = propose_at_door(session, "Deras.", "1281")
     with pytest.raises(Invalid):
         join(session, theirs, to=ours, by="skane")
     pass_up(session, ours, theirs, to="skane", by="skane")
@@ -164,11 +170,9 @@ def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Sess
 
 
 def test_included_proposals_become_statements_with_their_origin(session: Session) -> None:
-    heard, written, duplicate = (
-        propose_at_door(session),
-        propose(session),
-        propose_at_door(session, "Samma sak."),
-    )
+    heard = propose_at_door(session)
+    written = propose(session)
+    duplicate = propose_at_door(session, "Samma sak.")
     join(session, duplicate, to=heard)
     with pytest.raises(Invalid):
         include(session, new_draft(session, "skane"), heard)
@@ -189,7 +193,8 @@ def test_included_proposals_become_statements_with_their_origin(session: Session
 
 
 def test_author_sees_both_wordings_and_is_mailed_when_it_opens(session: Session) -> None:
-    proposal_id, draft = propose(session), new_draft(session)
+    proposal_id = propose(session)
+    draft = new_draft(session)
     include(session, draft, proposal_id, text="Högst 24 elever.")
     outcomes.announce_opened(session)
     assert (own_proposals(session)[0].wording, alerted(session)) == (None, [])
@@ -202,7 +207,8 @@ def test_author_sees_both_wordings_and_is_mailed_when_it_opens(session: Session)
 
 
 def test_proposal_waits_again_when_its_statement_is_removed(session: Session) -> None:
-    proposal_id, draft = propose(session), new_draft(session)
+    proposal_id = propose(session)
+    draft = new_draft(session)
     include(session, draft, proposal_id)
     drafts.remove_statement(draft, draft.statements[0].id)
     assert [proposal.status for proposal in listed_proposals(session)] == ["waiting"]
@@ -224,7 +230,9 @@ def test_equal_proposals_share_a_statement_and_are_owed_until_it_opens(session: 
 def test_untouched_draft_is_deleted_and_returns_its_proposals(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    start, draft, _ = clock.now(), new_draft(session), new_draft(session)
+    start = clock.now()
+    draft = new_draft(session)
+    _ = new_draft(session)
     opened = new_draft(session)
     include(session, opened, propose_at_door(session))
     open_and_announce(session, opened)
@@ -240,7 +248,8 @@ def test_untouched_draft_is_deleted_and_returns_its_proposals(
 
 
 def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) -> None:
-    proposal_id, draft = propose(session), new_draft(session)
+    proposal_id = propose(session)
+    draft = new_draft(session)
     include(session, draft, proposal_id)
     open_and_announce(session, draft)
 
@@ -261,11 +270,9 @@ def test_merged_unit_hands_over_its_proposals_also_from_drafts(session: Session)
 
 
 def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: Tree) -> None:
-    ours, waiting, drafted = (
-        propose_at_door(session),
-        propose_at_door(session, unit="1281"),
-        propose_at_door(session, unit="1281"),
-    )
+    ours = propose_at_door(session)
+    waiting = propose_at_door(session, unit="1281")
+    drafted = propose_at_door(session, unit="1281")
     include(session, new_draft(session, "1281"), drafted)
 
     without_1281 = Tree(replace(node, open=node.code != "1281") for node in tree)
@@ -277,7 +284,8 @@ def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: 
 
 def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database) -> None:
     with postgresql.transaction() as session:
-        proposal_id, draft_id = propose(session), new_draft(session).id
+        proposal_id = propose(session)
+        draft_id = new_draft(session).id
 
     late = run_overlapping(
         postgresql,
@@ -297,7 +305,8 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
 
 
 def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -> None:
-    tree, heard = load_tree(session), schemas.DoorProposalRequest(unit="1280", text="Fler lärare.")
+    tree = load_tree(session)
+    heard = schemas.DoorProposalRequest(unit="1280", text="Fler lärare.")
     proposal, _ = submissions.receive_from_doors(session, tree, heard)
     request = schemas.ProposalTopicRequest(ids=[proposal.id], topic="skola")
     with pytest.raises(Forbidden):

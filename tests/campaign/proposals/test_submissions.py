@@ -144,7 +144,8 @@ def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree)
         None,
     }
 
-    meeting.leader_id, meeting.leader_answer = ANNA, "asked"
+    meeting.leader_id = ANNA
+    meeting.leader_answer = "asked"
     with pytest.raises(NotFound):
         get_accepted(session, ANNA, meeting.id)
 
@@ -196,8 +197,10 @@ def test_merge_hands_over_proposals_only_when_it_is_final(session: Session) -> N
 
 
 def test_authors_survive_a_key_rotation(session: Session) -> None:
-    ids, key = [propose(session), propose_at_door(session)], Fernet.generate_key().decode()
-    new, both = Cipher([key]), Cipher([key, DATA_KEY])
+    ids = [propose(session), propose_at_door(session)]
+    key = Fernet.generate_key().decode()
+    new = Cipher([key])
+    both = Cipher([key, DATA_KEY])
     assert len(own_proposals(session, cipher=both)) == 1
     with pytest.raises(Unavailable):
         rotate_authors(session, new)
@@ -208,7 +211,8 @@ def test_authors_survive_a_key_rotation(session: Session) -> None:
 
 
 def test_proposals_expire(session: Session) -> None:
-    old, kept = propose(session), propose_at_door(session)
+    old = propose(session)
+    kept = propose_at_door(session)
     session.get_one(Proposal, old).week = clock.today() - RETENTION.proposals - timedelta(days=1)
     session.get_one(Proposal, kept).original_id = old
 

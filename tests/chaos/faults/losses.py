@@ -44,7 +44,8 @@ def fail_over(stage: Stage, chance: Random, pace: float) -> None:
             until_promotion.enter_context(_frozen(stage, name))
         with stage.database.failover():
             until_lag.close()
-            lost, seed = Truth(), chance.getrandbits(64)
+            lost = Truth()
+            seed = chance.getrandbits(64)
             appointer = Appointer(stage.urls, stage.token, lost, seed, "treasurer")
             with traffic(stage.urls, stage.token, lost, seed, appointer):
                 keep_active(chance, pace, 1.0, 4.0)

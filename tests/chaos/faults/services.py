@@ -78,7 +78,8 @@ def kill_three(stage: Stage, chance: Random, pace: float) -> None:
 
 def replicas(stage: Stage, chance: Random, pace: float) -> None:
     """Start two extra metrics replicas, then kill one and stop the other gracefully."""
-    killed, stopped = stage.replica("metrics"), stage.replica("metrics")
+    killed = stage.replica("metrics")
+    stopped = stage.replica("metrics")
     keep_active(chance, pace, 1.0, 4.0)
     stage.kill(killed)
     keep_active(chance, pace, 1.0, 4.0)

@@ -63,5 +63,6 @@ class Factory:
     def wait_for_home(self, route: str) -> None:
         """Repeat the route's example until the service knows the unit `seeded.home`."""
         op = self.api.operation(f"{self.service} {route}")
-        path, body = self.seeded.path_values(op), self.seeded.body(op)
+        path = self.seeded.path_values(op)
+        body = self.seeded.body(op)
         eventually(lambda: self.api.send(op, path, body).ok, f"{self.service} knows the unit")

@@ -126,10 +126,8 @@ class CampaignFactory(Factory):
 
     def led_activity(self) -> str:
         """Create an activity that the officer has led. It is over, so nobody else is offered it."""
-        leader_id, ends_at = (
-            str(self.api.person.member_id),
-            f"{TODAY - timedelta(days=1)}T12:00:00Z",
-        )
+        leader_id = str(self.api.person.member_id)
+        ends_at = f"{TODAY - timedelta(days=1)}T12:00:00Z"
         activity_id = self.activity(unit="SE", leader_id=leader_id, ends_at=ends_at)
         op = self.api.operation("campaign POST /me/led-activities/{activity_id}/answer")
         assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok

@@ -22,7 +22,8 @@ class MailFactory(Factory):
     @cached_property
     def unsubscribe_token(self) -> str:
         """The token of a mailing that has reached the local mailbox."""
-        unit, address = self.seeded.membership.unit(), f"{uuid4().hex}@example.se"
+        unit = self.seeded.membership.unit()
+        address = f"{uuid4().hex}@example.se"
         self.seeded.membership.member(unit=unit, email=address, joined_on=str(RECENT))
         self.api.system.settle()
         self.write("POST", "/mailings", {"unit": unit, "subject": "Nytt", "text": "Hej."})

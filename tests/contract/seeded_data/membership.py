@@ -225,7 +225,8 @@ class MembershipFactory(Factory):
 
     def own_task(self) -> str:
         """Let the officer take a new task, and return the role's id."""
-        op, task_id = self.api.operation("membership POST /me/tasks"), self.task()
+        op = self.api.operation("membership POST /me/tasks")
+        task_id = self.task()
         held = self.api.send(op, body={"task_id": task_id}).json()["held"]
         return str(next(role["id"] for role in held if role["task_id"] == task_id))
 
@@ -494,7 +495,9 @@ def _new_address(seeded: SeededData) -> Body:
 
 
 def _address_code(seeded: SeededData) -> Body:
-    api, name, body = seeded.api, "membership POST /me/address", _new_address(seeded)
+    api = seeded.api
+    name = "membership POST /me/address"
+    body = _new_address(seeded)
     assert api.send(api.operation(name), body=body).ok
     api.stand_ins[f"{name}/confirm"] = api.stand_ins[name]
     return {"code": address_code_sent_to(api.system, body["email"])}

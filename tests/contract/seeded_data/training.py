@@ -52,7 +52,8 @@ class TrainingFactory(Factory):
 
     def participant(self) -> str:
         """Enrol a new member in the shared course session and return the member's id."""
-        body, path = _enrolment(self.seeded), f"/sessions/{self.session_id}/enrolments"
+        body = _enrolment(self.seeded)
+        path = f"/sessions/{self.session_id}/enrolments"
         return str(self.write("POST", path, body)["items"][0]["member_id"])
 
     def completion(self) -> str:

@@ -39,12 +39,14 @@ def nothing_set(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
 def test_embedded_mode_is_the_default(
     tmp_path: Path,
 ) -> None:
-    first, second = config.load(), config.load()
+    first = config.load()
+    second = config.load()
     assert first.embedded
     assert first.database("metrics") == f"sqlite:///{tmp_path}/metrics.db"
     assert first.url("campaign") == "http://127.0.0.1:8002"
     assert first.secrets == second.secrets
-    copied, file = tmp_path / "secrets.json", tmp_path / "token-key.json"
+    copied = tmp_path / "secrets.json"
+    file = tmp_path / "token-key.json"
     assert str(first.secrets.token_key) not in copied.read_text(encoding="utf-8")
     assert stat.S_IMODE(copied.stat().st_mode) == 0o600
     assert stat.S_IMODE(file.stat().st_mode) == 0o600

@@ -15,7 +15,8 @@ from sqlalchemy.exc import OperationalError
 from infra.database import Database, psycopg_eventlet
 
 psycopg_eventlet.LOOKUP_TIMEOUT_SECONDS = 0.2
-url, look_up = make_url(sys.argv[1]), socket.getaddrinfo
+url = make_url(sys.argv[1])
+look_up = socket.getaddrinfo
 
 
 def scripted(host, *more, **named):

@@ -69,7 +69,8 @@ def test_concurrent_transactions_stay_within_connection_limit(
 
 
 def test_enabling_wal_waits_for_another_sqlite_writer(tmp_path: Path) -> None:
-    opened, statements = Database(f"sqlite:///{tmp_path}/new.db", "tests"), []
+    opened = Database(f"sqlite:///{tmp_path}/new.db", "tests")
+    statements = []
     with closing(sqlite3.connect(tmp_path / "new.db")) as other:
         other.execute("BEGIN IMMEDIATE")
 

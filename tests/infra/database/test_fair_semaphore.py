@@ -33,7 +33,8 @@ class Crowd:
 
 
 def test_waiters_are_served_in_arrival_order() -> None:
-    crowd, leave = Crowd(FairSemaphore(1)), [Event() for _ in range(8)]
+    crowd = Crowd(FairSemaphore(1))
+    leave = [Event() for _ in range(8)]
     futures = [crowd.ask(number, leave[number]) for number in range(8)]
     for number in range(8):
         leave[number].set()
@@ -42,7 +43,8 @@ def test_waiters_are_served_in_arrival_order() -> None:
 
 
 def test_semaphore_admits_no_more_than_its_limit() -> None:
-    crowd, leave = Crowd(FairSemaphore(3)), Event()
+    crowd = Crowd(FairSemaphore(3))
+    leave = Event()
     futures = [crowd.ask(number, leave) for number in range(5)]
     assert crowd.served == [0, 1, 2]
     leave.set()
@@ -53,7 +55,8 @@ def test_semaphore_admits_no_more_than_its_limit() -> None:
 
 def test_timed_out_waiter_does_not_leak_a_slot() -> None:
     turns = FairSemaphore(1, timeout=0.05)
-    crowd, leave = Crowd(turns), Event()
+    crowd = Crowd(turns)
+    leave = Event()
     first = crowd.ask(1, leave)
     for _ in range(3):
         with pytest.raises(PoolTimeout), turns.acquire():

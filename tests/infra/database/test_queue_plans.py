@@ -83,7 +83,8 @@ def mailing(request: pytest.FixtureRequest, filled: Filled) -> Database:
     return filled("mail", earlier, [MESSAGE, waiting])
 
 
-SECRETS, IS_CHOSEN = (CODE, OTHER_SECRET), Delivery.id == ID
+SECRETS = (CODE, OTHER_SECRET)
+IS_CHOSEN = Delivery.id == ID
 SENDING_STEPS: dict[str, Callable[[Session], object]] = {
     "find mail": partial(deliveries.first_due_priority, priorities=(TIMELY, BULK), where=true()),
     "find code": partial(deliveries.first_due_priority, priorities=SECRETS, where=true()),

@@ -108,7 +108,8 @@ def test_job_skips_the_record_that_the_database_refuses(database: Database) -> N
 def test_relay_moves_fewer_events_after_a_refusal(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    sequence, limits = outbox.sequence, []
+    sequence = outbox.sequence
+    limits = []
 
     def move_few(session: Session, limit: int) -> int:
         limits.append(limit)

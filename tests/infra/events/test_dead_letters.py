@@ -309,10 +309,8 @@ def test_discarded_dead_letter_counts_as_handled(
     database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
     feeds = {"sample": LocalFeed(database)}
-    freshness, pump = (
-        LagReport(fake_subscriber.subscription, feeds),
-        FeedReader(fake_subscriber.subscription, feeds),
-    )
+    freshness = LagReport(fake_subscriber.subscription, feeds)
+    pump = FeedReader(fake_subscriber.subscription, feeds)
     exhaust_retries(database, fake_subscriber, 1)
     report = freshness.report()
     assert (report.current, report.sources[0].behind_events) == (False, 0)

@@ -71,7 +71,8 @@ def test_only_new_events_are_handled_after_a_restore(
     subscription = Subscription("sub", database)
     subscription.add(Handler(TYPE, ThingData, fake_subscriber.handle))
     feeds = {"sample": LocalFeed(database)}
-    pump, freshness = FeedReader(subscription, feeds), LagReport(subscription, feeds)
+    pump = FeedReader(subscription, feeds)
+    freshness = LagReport(subscription, feeds)
     kept = [event.body for event in published(database, 1, 2)]
     lost = kept[1].replace(b'"position":2', b'"position":3')
     handle_messages(subscription, [lost])

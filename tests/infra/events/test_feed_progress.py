@@ -99,7 +99,8 @@ def test_silent_feed_counts_as_behind_and_does_not_extend_the_wait(
         raise OSError
 
     feed = Mock(read=Mock(side_effect=hang))
-    progress, arrival = progress_of(fake_subscriber, feed), time.monotonic()
+    progress = progress_of(fake_subscriber, feed)
+    arrival = time.monotonic()
 
     assert [progress.wait(arrival, SHORT_SECONDS) for _ in range(2)] == [False, False]
     assert feed.read.call_count == 1

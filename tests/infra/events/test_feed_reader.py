@@ -51,7 +51,8 @@ def catch_up(pump: FeedReader) -> None:
 
 
 def test_reader_yields_to_other_threads_between_batches(database: Database) -> None:
-    fake_subscriber, steps = FakeSubscriber(database), list[str]()
+    fake_subscriber = FakeSubscriber(database)
+    steps = list[str]()
     fake_subscriber.subscription.add(Handler(TYPE, ThingData, lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
     with patch("infra.events.cursor.time", sleep=lambda _: steps.append("requests")):
@@ -62,7 +63,8 @@ def test_reader_yields_to_other_threads_between_batches(database: Database) -> N
 
 
 def test_reader_respects_subscription_batch_size(database: Database) -> None:
-    fake_subscriber, sizes = FakeSubscriber(database), list[int]()
+    fake_subscriber = FakeSubscriber(database)
+    sizes = list[int]()
     fake_subscriber.subscription.batch_size = 2
     fake_subscriber.subscription.add(
         Handler(TYPE, ThingData, lambda _, some: sizes.append(len(some)))
@@ -128,7 +130,8 @@ def test_lag_includes_old_events_of_newly_subscribed_type(
 
 
 def test_reader_finishes_even_if_feed_keeps_growing(database: Database) -> None:
-    pump, looks = pump_of(FakeSubscriber(database), database), iter(range(10))
+    pump = pump_of(FakeSubscriber(database), database)
+    looks = iter(range(10))
 
     def going_on() -> bool:
         published(database, 1)
@@ -144,7 +147,8 @@ def test_feed_is_not_searched_beyond_the_scan_limit(
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 3)
     others(database, 1, 2, 3, 4)
     published(database, 5, 6)
-    feed, names = LocalFeed(database), {"thing_happened"}
+    feed = LocalFeed(database)
+    names = {"thing_happened"}
     pages = [feed.read(after, 1, names) for after in (0, 3, 5, 6)]
     assert [[entry.position for entry in page.entries] for page in pages] == [[], [5], [6], []]
     assert [page.next for page in pages] == [3, 5, 6, 6]

@@ -6,7 +6,8 @@ from infra.events.local_bus import Bus, Consumer
 
 
 def test_continuous_publishing_does_not_block_retries() -> None:
-    subscription, bus = Mock(sources=["campaign"]), Bus()
+    subscription = Mock(sources=["campaign"])
+    bus = Bus()
     bus.feeds["campaign"] = Mock()
     consumer = Consumer(subscription, bus)
     rounds = []

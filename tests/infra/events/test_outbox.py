@@ -61,7 +61,8 @@ def test_positions_are_consecutive_in_commit_order(database: Database) -> None:
 def test_event_committed_late_is_appended_to_end_of_feed(
     database: Database,
 ) -> None:
-    began, overtaken = threading.Event(), threading.Event()
+    began = threading.Event()
+    overtaken = threading.Event()
 
     def late() -> None:
         with database.transaction() as session:

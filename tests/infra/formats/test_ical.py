@@ -65,7 +65,8 @@ def test_rendered_calendar_survives_a_round_trip() -> None:
 def test_first_day_of_summer_time_has_23_hours() -> None:
     text = render("1280", "Malmö", TODAY, (ACTIVITY,))
     _, (activity,) = parse_calendar(text)
-    starts, ends = plain(activity, "DTSTART"), plain(activity, "DTEND")
+    starts = plain(activity, "DTSTART")
+    ends = plain(activity, "DTEND")
 
     assert b"DTSTART;TZID=Europe/Stockholm:20270327T180000\r\n" in text
     assert ends.astimezone(UTC) - starts.astimezone(UTC) == timedelta(hours=23)

@@ -36,7 +36,8 @@ def test_picture_is_turned_upright_and_loses_all_metadata(file_format: str) -> N
     sideways = Image.new("RGB", (60, 120), "blue")
     sideways.paste("red", (0, 0, 60, 60))
     exif = Image.Exif()
-    exif[ExifTags.Base.Orientation], exif[ExifTags.Base.Artist] = 6, "secret"
+    exif[ExifTags.Base.Orientation] = 6
+    exif[ExifTags.Base.Artist] = "secret"
     exif.get_ifd(ExifTags.IFD.GPSInfo)[ExifTags.GPS.GPSMapDatum] = "secret"
     others = dict.fromkeys(("comment", "xmp", "icc_profile"), b"secret")
 
@@ -92,6 +93,7 @@ def test_decompression_bomb_is_refused_before_it_is_decoded(size: tuple[int, int
 def test_jpeg_that_repeats_a_scan_to_waste_time_is_refused() -> None:
     file = as_file(Image.new("RGB", (40, 30)), "JPEG", progressive=True)
     assert converted(file).size == SIZES[0]
-    last_scan, end = file[file.rindex(b"\xff\xda") : -2], file[-2:]
+    last_scan = file[file.rindex(b"\xff\xda") : -2]
+    end = file[-2:]
     with pytest.raises(ImageError, match="damaged"):
         convert_image(file[:-2] + last_scan * 100 + end, SIZES)

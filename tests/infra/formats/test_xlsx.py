@@ -14,7 +14,9 @@ from tests.support.workbooks import cells
 
 
 def test_codes_stay_text_and_other_values_keep_their_type() -> None:
-    key, day, instant = uuid4(), date(2026, 5, 1), datetime(2026, 5, 1, 22, 30, tzinfo=UTC)
+    key = uuid4()
+    day = date(2026, 5, 1)
+    instant = datetime(2026, 5, 1, 22, 30, tzinfo=UTC)
     row = ["0180", 3, 0.25, None, day, instant, key, ["a", "Örebro"], False]
     _, read = cells(xlsx.workbook([list("abcdefghi"), row]))
     in_sweden = datetime.fromisoformat("2026-05-02T00:30")

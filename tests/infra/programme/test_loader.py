@@ -9,7 +9,8 @@ from infra.programme.faults import ProgrammeError
 from infra.programme.loader import SHIPPED, find_folder, load_programme
 from tests.support.programmes import copy_programme, edit
 
-TOML, CSV = "programme.toml", "units.csv"
+TOML = "programme.toml"
+CSV = "units.csv"
 KILDARE = "kildare,Kildare,branch,east,247000"
 
 

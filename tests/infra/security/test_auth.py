@@ -49,7 +49,8 @@ def test_system_token_names_no_person_or_resource() -> None:
 
 
 def test_signed_token_says_when_it_was_issued() -> None:
-    tokens, before = Tokens(Secrets(token_key=TOKEN_KEY)), int(time.time())
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    before = int(time.time())
     holder = tokens.caller(f"Bearer {tokens.sign('kim', 'events:read', 'SE', 60)}")
     assert before <= holder.issued <= time.time()
 
@@ -166,7 +167,8 @@ def test_cached_public_key_is_trusted_until_issuer_removes_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old, new = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
-    jwks, now = tmp_path / "jwks.json", [1000.0]
+    jwks = tmp_path / "jwks.json"
+    now = [1000.0]
     monkeypatch.setattr("infra.security.public_keys.time.monotonic", lambda: now[0])
     publish(jwks, old=old)
     tokens = Tokens(Secrets(token_jwks=str(jwks)))

@@ -32,7 +32,8 @@ def test_wrong_key_cannot_decrypt() -> None:
 
 
 def test_rotation_reencrypts_only_data_encrypted_with_old_key() -> None:
-    before, after = Cipher([OLD]).encrypt({"name": "x"}), Cipher([NEW]).encrypt({"name": "y"})
+    before = Cipher([OLD]).encrypt({"name": "x"})
+    after = Cipher([NEW]).encrypt({"name": "y"})
     both = Cipher([NEW, OLD])
 
     rotated = both.rotate(before)

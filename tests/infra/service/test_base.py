@@ -14,7 +14,8 @@ pytestmark = pytest.mark.slow
 
 
 def test_embedded_service_is_ready_only_after_loading_all_units(tmp_path: Path) -> None:
-    units, deadline = None, time.monotonic() + TIMEOUT_SECONDS
+    units = None
+    deadline = time.monotonic() + TIMEOUT_SECONDS
     with closing(fork_server.launch(["membership", "campaign"], tmp_path)) as running:
         # Poll without pausing, because the batches of units arrive milliseconds apart.
         while units is None and time.monotonic() < deadline:

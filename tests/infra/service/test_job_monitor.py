@@ -20,7 +20,8 @@ class Replica:
 
     def __init__(self, database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
         self.work: Callable[[], object] = lambda: None
-        self._monkeypatch, replica = monkeypatch, self
+        self._monkeypatch = monkeypatch
+        replica = self
 
         class Sweeper:
             name = "campaign"
@@ -33,7 +34,8 @@ class Replica:
 
         self._container = container = ServiceContainer(Sweeper, {})
         container.extensions.all.setup()
-        [self.job], [self.monitor] = container.entrypoints, container.dependencies
+        [self.job] = container.entrypoints
+        [self.monitor] = container.dependencies
         self.job.resources.database = database
 
     def state(self) -> str:
@@ -69,7 +71,8 @@ def fail_on_record() -> None:
 def test_repeated_fault_outlives_a_restart_until_the_job_succeeds(
     database: Database, monkeypatch: pytest.MonkeyPatch, work: Callable[[], None], state: str
 ) -> None:
-    first, written_at = Replica(database, monkeypatch), database.written_at
+    first = Replica(database, monkeypatch)
+    written_at = database.written_at
     first.work = work
     assert [first.run(), first.state(), first.run()] == ["well", "well", state]
     assert "Åsa" not in str(first.monitor.report())
@@ -87,7 +90,8 @@ def test_hanging_job_is_reported_by_every_replica(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(timers, "MAX_CALL_SECONDS", 0)
-    first, second = Replica(database, monkeypatch), Replica(database, monkeypatch)
+    first = Replica(database, monkeypatch)
+    second = Replica(database, monkeypatch)
     states: list[str] = []
     first.work = lambda: states.extend([first.state(), first.state(), second.state()])
     assert first.run() == "well"

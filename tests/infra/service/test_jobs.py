@@ -65,7 +65,8 @@ def test_failed_job_is_logged_and_runs_again(error: Exception, events: list[str]
 
 
 def test_job_runs_concurrent_calls() -> None:
-    started, finish = eventlet.Queue(), Event()
+    started = eventlet.Queue()
+    finish = Event()
 
     class Sender:
         name = "mail"
@@ -87,7 +88,8 @@ def test_job_runs_concurrent_calls() -> None:
 
 
 def test_job_rests_until_its_service_writes(monkeypatch: pytest.MonkeyPatch) -> None:
-    runs, skipped = eventlet.Queue(), eventlet.Queue()
+    runs = eventlet.Queue()
+    skipped = eventlet.Queue()
     should_poll = engine.Database.should_poll
 
     def note_skips(database: engine.Database, polled_at: float) -> bool:

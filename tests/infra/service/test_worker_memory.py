@@ -24,6 +24,7 @@ def test_dependencies_do_not_refer_to_their_worker(
 
     for provider in container.dependencies:
         worker = WorkerContext(container, None, next(iter(container.entrypoints)))
-        _dependency, reference = provider.get_dependency(worker), weakref.ref(worker)
+        _dependency = provider.get_dependency(worker)
+        reference = weakref.ref(worker)
         del worker
         assert reference() is None, provider.attr_name

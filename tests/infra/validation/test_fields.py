@@ -5,7 +5,8 @@ from marshmallow import ValidationError
 
 from infra.validation.fields import Text
 
-LINE, LINES = Text(), Text(max_length=1000)
+LINE = Text()
+LINES = Text(max_length=1000)
 NEVER = ["\x00", "\x07", "\v", "\f", "\x1b", "\x7f", "\x85", "\u2028", "\u2029", "\ud800", "a\rb"]
 
 

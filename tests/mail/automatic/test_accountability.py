@@ -18,7 +18,8 @@ def new_chair(mail: MailSystem, unit: str, home: str) -> Person:
 
 def test_expelled_member_is_told_whom_to_ask_but_not_why(mail: MailSystem) -> None:
     unit = unused_branch()
-    member, contact = mail.join(unit), {"email": "styrelsen@example.se"}
+    member = mail.join(unit)
+    contact = {"email": "styrelsen@example.se"}
     assert mail.call("PUT", "membership", f"/units/{unit}/contact-address", contact).ok
     expulsion = {"left_on": "2021-03-01", "reason": "exclusion"}
     mail.post("membership", f"/members/{member.id}/leave", expulsion)
@@ -32,7 +33,8 @@ def test_expelled_member_is_told_whom_to_ask_but_not_why(mail: MailSystem) -> No
 
 def test_chair_is_told_of_a_mailing_whose_author_has_no_role(mail: MailSystem) -> None:
     unit = unused_branch()
-    chair, author = new_chair(mail, unit, unit), mail.join(unit)
+    chair = new_chair(mail, unit, unit)
+    author = mail.join(unit)
     person = caller.Person(UUID(author.id), uuid4(), verified_at=clock.now())
     later = clock.rfc3339(clock.now() + timedelta(days=9))
     mail.send_mailing(unit, mail.token(subject=author.id, person=person), send_at=later)

@@ -102,7 +102,8 @@ def obligation_status(mail: MailSystem, person: Person, kind: str = "member_educ
 def test_participants_are_notified_of_seat_move_and_cancellation(
     mail: MailSystem, plan: Any
 ) -> None:
-    occasion, people = plan(mail), [mail.join(UNIT) for _ in range(3)]
+    occasion = plan(mail)
+    people = [mail.join(UNIT) for _ in range(3)]
     first, second, third = people
     mail.settle()
     give_up, *_ = [sign_up(mail, occasion, person) for person in people]
@@ -131,7 +132,8 @@ def test_participants_are_notified_of_seat_move_and_cancellation(
 
 @pytest.mark.parametrize("plan", [plan_activity, plan_course])
 def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> None:
-    occasion, (person, waiter) = plan(mail), (mail.join(UNIT) for _ in range(2))
+    occasion = plan(mail)
+    (person, waiter) = (mail.join(UNIT) for _ in range(2))
     mail.settle()
     give_up, stop_waiting = (
         sign_up(mail, occasion, participant) for participant in (person, waiter)
@@ -154,7 +156,8 @@ def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> No
 
 
 def test_member_who_has_died_gets_no_cancellation(mail: MailSystem) -> None:
-    activity, people = plan_activity(mail), [mail.join(UNIT) for _ in range(2)]
+    activity = plan_activity(mail)
+    people = [mail.join(UNIT) for _ in range(2)]
     assert mail.call("PATCH", "campaign", activity.path, {"capacity": 2}).ok
     mail.settle()
     for person, reason in zip(people, ("death", "unpaid"), strict=True):
@@ -170,7 +173,8 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
     body = {"kind": "theme_meeting", "title": "Cirkel", "place": "Aulan", "count": 8}
     first = mail.post("campaign", "/activities/series", hybrid_evening() | body | {"every": "week"})
     dates = mail.call("GET", "campaign", f"/activities?series_id={first['id']}").json()["items"]
-    paths, member = [f"/activities/{activity['id']}" for activity in dates], mail.join(UNIT)
+    paths = [f"/activities/{activity['id']}" for activity in dates]
+    member = mail.join(UNIT)
     assert mail.call("PATCH", "campaign", paths[7], {"place": "Parken"}).ok
     body = {"kind": "activity", "about_id": first["id"], "unit": UNIT, "member_ids": [member.id]}
     mail.post("mail", "/invitations", body)
@@ -201,7 +205,8 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
 
 
 def test_prospect_from_public_page_gets_a_confirmation(mail: MailSystem) -> None:
-    activity, person = plan_activity(mail), Person(str(uuid4()), f"{uuid4().hex}@example.se")
+    activity = plan_activity(mail)
+    person = Person(str(uuid4()), f"{uuid4().hex}@example.se")
     body = {"token": uuid4().hex, "unit": UNIT, "wish": "know_more", "consent": True}
     body |= {"name": "Kim Öst", "email": person.email, "activity_id": activity.id}
     assert mail.call("POST", "membership", "/interest", body).ok
@@ -253,7 +258,8 @@ def test_replies_reach_the_organiser_and_the_welcoming_unit(mail: MailSystem) ->
     assert entry(confirmation, "ORGANIZER") == "mailto:styrelsen@example.se"
     assert mail.wait_for_mail(person, "Välkommen").email["Reply-To"] == "distriktet@example.se"
 
-    membership, changed = mail.running["membership"], {"email": f"{uuid4().hex}@example.se"}
+    membership = mail.running["membership"]
+    changed = {"email": f"{uuid4().hex}@example.se"}
     url = f"{membership.url('membership')}/members/{person.id}"
     headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Correction"}
     assert membership.http.patch(url, json=changed, headers=headers).ok

@@ -23,7 +23,8 @@ def test_course_reminder_is_sent_once_while_campaign_is_down(
             else []
         )
 
-    seated, waiting = mail_harness.person(), mail_harness.person()
+    seated = mail_harness.person()
+    waiting = mail_harness.person()
     mail_harness.lookups.waiting.add(waiting.person_id)
     lookups = SimpleNamespace(occasions_on=occasions_on)
     service = SimpleNamespace(database=mail_harness.database, lookups=lambda: lookups)

@@ -25,7 +25,8 @@ def repair(mail_harness: MailHarness, history: History) -> None:
 def test_missed_mail_is_sent_once_except_to_erased_members(
     mail_harness: MailHarness, travel: Callable[..., None]
 ) -> None:
-    kept, erased = mail_harness.person().person_id, mail_harness.person().person_id
+    kept = mail_harness.person().person_id
+    erased = mail_harness.person().person_id
     history = History(clock.now())
     history.add("list_exported", chair_ids=[kept, erased])
     history.add("member_erased", member_id=erased)

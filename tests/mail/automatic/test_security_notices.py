@@ -42,7 +42,8 @@ def change_address(
     mail_harness: MailHarness, prefix: str = "", *, had_address: bool = True, cause: str = "edit"
 ) -> Any:
     """Return the member with the new address, and with the former one."""
-    member, change_id = mail_harness.person(reply_to="styrelsen@example.se"), uuid4()
+    member = mail_harness.person(reply_to="styrelsen@example.se")
+    change_id = uuid4()
     former = mail_harness.lookups.former[change_id] = replace(
         member, person_id=change_id, email=f"{prefix}{uuid4().hex}@a.se"
     )

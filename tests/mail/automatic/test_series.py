@@ -18,13 +18,15 @@ class Series:
     """Three dates. The person waits for the first, and has a seat on the second."""
 
     def __init__(self, mail_harness: MailHarness) -> None:
-        self.mail_harness, self.person = mail_harness, mail_harness.person()
+        self.mail_harness = mail_harness
+        self.person = mail_harness.person()
         starts = [clock.now() + timedelta(weeks=week) for week in (1, 2, 3)]
         self.dates = [
             activity(uid=str(number), starts_at=start, ends_at=start + timedelta(hours=1))
             for number, start in enumerate(starts)
         ]
-        ids, by_id = [self.person.person_id], {occasion.id: occasion for occasion in self.dates}
+        ids = [self.person.person_id]
+        by_id = {occasion.id: occasion for occasion in self.dates}
         people = [([], ids), (ids, []), ([], [])]
         lists = {
             occasion_id: Participants(seated=seated, waiting=waiting)
@@ -71,7 +73,8 @@ def test_release_skips_a_seat_that_the_person_has_again(series: Series) -> None:
 def test_later_move_supersedes_only_a_message_that_it_covers(
     series: Series, later: tuple[int, ...], state: str
 ) -> None:
-    database, messages = series.mail_harness.database, [series.message("moved", 0, 1)]
+    database = series.mail_harness.database
+    messages = [series.message("moved", 0, 1)]
     first_id = messages[0].id
     for message in (*messages, series.message("moved", *later)):
         with database.transaction() as session:

@@ -42,7 +42,8 @@ def secrets(mail_harness: MailHarness) -> list[bytes]:
 
 
 def test_code_is_sent_once_and_then_deleted(mail_harness: MailHarness, smtp: SmtpServer) -> None:
-    person, message_id = mail_harness.person(), uuid4()
+    person = mail_harness.person()
+    message_id = uuid4()
     mail_harness.lookups.bounced.add(person.person_id)
     for _ in range(2):
         queue_sign_in_mail(mail_harness, person, id=message_id)
@@ -110,7 +111,8 @@ def test_erasure_deletes_waiting_secret(mail_harness: MailHarness) -> None:
 
 
 def test_code_goes_before_older_urgent_mail(mail_harness: MailHarness) -> None:
-    person, code_id = mail_harness.person(), uuid4()
+    person = mail_harness.person()
+    code_id = uuid4()
     mail_harness.write("moved")
     queue_sign_in_mail(mail_harness, person, **INVITATION)
     queue_sign_in_mail(mail_harness, person, id=code_id)

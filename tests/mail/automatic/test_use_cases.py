@@ -39,7 +39,8 @@ def test_rejoin_is_welcomed_once_despite_corrections(session: Session) -> None:
 
 
 def test_redelivered_event_creates_one_delivery(session: Session) -> None:
-    event, seat = joined(), SessionSeatData(session_id=uuid4(), member_id=uuid4())
+    event = joined()
+    seat = SessionSeatData(session_id=uuid4(), member_id=uuid4())
     for _ in range(2):
         use_cases.queue_welcomes(session, [event, event._replace(id=uuid4())])
         use_cases.notify_participant(session, event._replace(data=seat), "seat", seat.member_id)
@@ -63,7 +64,8 @@ def test_events_from_before_database_or_restore_send_nothing(session: Session) -
 
 
 def test_occasion_gets_one_reminder_for_each_planned_day(session: Session) -> None:
-    ids, today = [uuid4()], clock.today()
+    ids = [uuid4()]
+    today = clock.today()
     for day in (today, today, today + timedelta(days=7)):
         use_cases.queue_reminders(session, "campaign", ids, day)
     assert len(session.scalars(select(Message)).all()) == 2

@@ -56,7 +56,8 @@ def test_prospect_who_joins_keeps_choices(mail: MailSystem) -> None:
 
 def test_register_follows_choices_and_merges(mail: MailSystem) -> None:
     unit = unused_branch()
-    duplicate, target = mail.join(unit), mail.join(unit)
+    duplicate = mail.join(unit)
+    target = mail.join(unit)
     token = token_in(mail, UUID(duplicate.id))
 
     def is_opted_out(member_id: str) -> bool:

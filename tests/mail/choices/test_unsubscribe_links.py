@@ -16,7 +16,8 @@ from tests.conftest import System
 from tests.mail.client import call_without_token
 from tests.mail.factories import published_data, stored_token, token_in
 
-ASA, BO = uuid4(), uuid4()
+ASA = uuid4()
+BO = uuid4()
 
 
 @pytest.mark.parametrize(

@@ -196,7 +196,8 @@ def test_mailing_follows_merge_before_its_event_arrives(mail_harness: MailHarnes
 def test_series_invitation_outlives_its_cancelled_first_date(
     mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:
-    person, start = mail_harness.person(), clock.now() + timedelta(weeks=1)
+    person = mail_harness.person()
+    start = clock.now() + timedelta(weeks=1)
     second = SeriesDate(
         starts_at=start, ends_at=start + timedelta(hours=1), mode="physical", place="Biblioteket"
     )
@@ -216,7 +217,8 @@ def test_time_in_past_or_far_future_is_refused(mail_harness: MailHarness, days: 
 
 @pytest.mark.slow
 def test_invitation_takes_five_megabytes_and_refusals_store_nothing(mail: MailSystem) -> None:
-    reader, content = mail.join("2513"), PDF.ljust(MAX_BYTES)
+    reader = mail.join("2513")
+    content = PDF.ljust(MAX_BYTES)
     body = {"id": str(uuid4()), "unit": "2513", "member_ids": [reader.id], "kind": "activity"}
     body |= {"about_id": mail.plan_activity("2513"), "files": [vars(file("a.pdf", content))]}
     soon, late = (clock.rfc3339(clock.now() + timedelta(days=days)) for days in (1, 6))

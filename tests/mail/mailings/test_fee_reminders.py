@@ -167,11 +167,13 @@ def test_own_template_cannot_lose_the_link(mail_harness: MailHarness, smtp: Smtp
 
 
 def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailSystem) -> None:
-    unit, paid = unused_branch(), {"paid_until": str(clock.today())}
+    unit = unused_branch()
+    paid = {"paid_until": str(clock.today())}
     mail.join(unit, **paid)
     mail.join(unit)
     mail.post("membership", f"/members/{mail.join(unit).id}/opt-out", {"mail": True})
-    payer, debtor = mail.join(unit, email=None), mail.join(unit, email=None)
+    payer = mail.join(unit, email=None)
+    debtor = mail.join(unit, email=None)
     mail.settle()
     preview = mail.call("GET", "mail", f"/fee-reminders/preview?unit={unit}").json()
     assert [preview[name] for name in ("recipients", "letters", "unsubscribed")] == [1, 2, 1]

@@ -45,7 +45,8 @@ def test_mailing_reports_each_delivery(mail: MailSystem) -> None:
 def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
     own = mail.join("2581")
     neighbour = mail.join("2582")
-    branch, district = mail.token("mail:send", "2581"), mail.token("mail:send", "norrbotten")
+    branch = mail.token("mail:send", "2581")
+    district = mail.token("mail:send", "norrbotten")
     draft = {"subject": "Hej", "text": "Hej"}
     for unit in ("2582", "norrbotten", "SE"):
         assert (
@@ -60,12 +61,12 @@ def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
 
 
 def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> None:
-    unit, lapsed = unused_branch(), {"paid_until": "2021-01-01"}
-    both, paid = (
-        mail.join(unit, interests=["skola"], **lapsed),
-        mail.join(unit, interests=["skola"], paid_until=f"{clock.today().year + 1}-12-31"),
-    )
-    other, outsider = mail.join(unit, **lapsed), mail.join("2582")
+    unit = unused_branch()
+    lapsed = {"paid_until": "2021-01-01"}
+    both = mail.join(unit, interests=["skola"], **lapsed)
+    paid = mail.join(unit, interests=["skola"], paid_until=f"{clock.today().year + 1}-12-31")
+    other = mail.join(unit, **lapsed)
+    outsider = mail.join("2582")
 
     filtered = mail.send_mailing(unit, member_list="unpaid", interest="skola")
     assert (mail.result(filtered["id"]), filtered["interest"]) == ({SENT: 1}, "skola")
@@ -81,7 +82,9 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
 
 
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:
-    chosen, other, outsider = mail.join("2583"), mail.join("2583"), mail.join("2584")
+    chosen = mail.join("2583")
+    other = mail.join("2583")
+    outsider = mail.join("2584")
     welcomer = mail.token("mail:invite", "2583")
     closed = mail.plan_activity("2584", open=False, closed_reason="Styrelse")
     request = {"kind": "activity", "about_id": mail.plan_activity("2583"), "unit": "2583"}
@@ -159,11 +162,14 @@ def test_consultation_link_in_mail_lets_member_answer(mail: MailSystem) -> None:
 
 
 def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> None:
-    member, mover, now = mail.join("2523"), mail.join("2523"), clock.now()
+    member = mail.join("2523")
+    mover = mail.join("2523")
+    now = clock.now()
     question = {"unit": "2523", "question": "Vad förenar oss?", "statements": ["A", "B", "C"]}
     question |= {"opens_at": clock.rfc3339(now), "closes_at": clock.rfc3339(now + timedelta(7))}
     path = "/consultations/" + mail.post("campaign", "/consultations", question)["id"]
-    latecomer, outsider = mail.join("2523"), mail.join("2521")
+    latecomer = mail.join("2523")
+    outsider = mail.join("2521")
 
     def to_do() -> list[str]:
         things = mail.call("GET", "mail", "/week?unit=2523").json()["things"]

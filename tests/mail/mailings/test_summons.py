@@ -20,7 +20,8 @@ from tests.servers.smtp import SmtpServer
 
 pytestmark = pytest.mark.slow
 
-SENT, UNSUBSCRIBED = ("sent", None), ("suppressed", "unsubscribed")
+SENT = ("sent", None)
+UNSUBSCRIBED = ("suppressed", "unsubscribed")
 
 
 def opted_out(mail_harness: MailHarness) -> Recipient:
@@ -31,7 +32,8 @@ def opted_out(mail_harness: MailHarness) -> Recipient:
 
 
 def invite(mail_harness: MailHarness, member_list: MailList = "all", *, is_formal: bool) -> Message:
-    lookups, database = mail_harness.lookups, mail_harness.database
+    lookups = mail_harness.lookups
+    database = mail_harness.database
     lookups.details = activity(is_formal=is_formal)
     request = InvitationRequest(
         id=uuid4(),
@@ -65,7 +67,9 @@ def test_only_a_summons_to_members_overrides_opt_outs(
 def test_summons_that_missed_an_opted_out_member_is_printed_and_resent(
     mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:
-    person, database, lookups = opted_out(mail_harness), mail_harness.database, mail_harness.lookups
+    person = opted_out(mail_harness)
+    database = mail_harness.database
+    lookups = mail_harness.lookups
     lookups.bounced.add(person.person_id)
     message = invite(mail_harness, is_formal=True)
     assert read_paper_copy(database, lookups, message.id).member_ids == [person.person_id]

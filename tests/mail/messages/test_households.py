@@ -30,7 +30,8 @@ Travel = Callable[..., None]
 
 def couple(mail_harness: MailHarness, prefix: str = "") -> tuple[Recipient, Recipient]:
     """Return two members at one address."""
-    ids, email = (uuid4(), uuid4()), f"{prefix}{uuid4().hex}@example.se"
+    ids = (uuid4(), uuid4())
+    email = f"{prefix}{uuid4().hex}@example.se"
     first, second = (
         mail_harness.person(person_id=own, email=email, housemate_ids=[other])
         for own, other in (ids, ids[::-1])

@@ -19,7 +19,8 @@ def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Sessio
         stored_message(session, created_at=clock.now() - timedelta(days=days))
         for days in (401, 399)
     )
-    person_id, kept = uuid4(), stored_delivery(session, recent, uuid4())
+    person_id = uuid4()
+    kept = stored_delivery(session, recent, uuid4())
     unsubscribe(session, stored_token(session, person_id, old))
     for _ in range(2):
         stored_delivery(session, old, uuid4())

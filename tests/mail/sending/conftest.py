@@ -17,7 +17,8 @@ def script_smtp(mail_harness: MailHarness) -> Iterator[Callable[[Interference], 
         mail_harness.settings = with_smtp(mail_harness.settings, url)
 
         def start(interfere: Interference) -> list[bytes]:
-            server.interfere, server.recipients = interfere, []
+            server.interfere = interfere
+            server.recipients = []
             return server.recipients
 
         yield start

@@ -8,7 +8,8 @@ class Conversation(socketserver.StreamRequestHandler):
     """One connection. The server's `interfere` can replace the reply to a command, or to `.`."""
 
     def handle(self) -> None:
-        self.accepted, self.recipient = 0, b""
+        self.accepted = 0
+        self.recipient = b""
         self.wfile.write(b"220 Hej\r\n")
         for line in self.rfile:
             command = line[:4].upper()

@@ -71,7 +71,8 @@ def test_only_current_welcomes_to_different_people_are_combined(
     queue(mail_harness, mentor, "new_mentee")
     mail_harness.send()
     assert mail_harness.state_of(late) == ("failed", "expired")
-    (welcome,), (notice,) = smtp.received(new.email), smtp.received(mentor.email)
+    (welcome,) = smtp.received(new.email)
+    (notice,) = smtp.received(mentor.email)
     assert notice.subject != welcome.subject
     assert [mail.subject for mail in smtp.received(rejoined.email)] == [welcome.subject] * 2
 
@@ -80,7 +81,8 @@ def test_failing_welcomes_do_not_block_the_others(
     mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people = [mail_harness.person() for _ in range(4)]
-    broken, read = {person.person_id for person in people[::2]}, mail_harness.lookups.recipients
+    broken = {person.person_id for person in people[::2]}
+    read = mail_harness.lookups.recipients
 
     def read_or_fail(request: RecipientsRequest) -> RecipientsResponse:
         if broken.intersection(request.person_ids):
@@ -100,7 +102,8 @@ def test_simultaneous_senders_connect_only_for_mail_of_their_own(
 ) -> None:
     people = [mail_harness.person() for _ in range(waiting)]
     mail_harness.write()
-    senders, opened = [mail_harness.sender() for _ in range(4)], []
+    senders = [mail_harness.sender() for _ in range(4)]
+    opened = []
 
     def start_next_sender() -> None:
         if senders:

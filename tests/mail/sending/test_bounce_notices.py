@@ -15,7 +15,8 @@ POSTFIX = notification("postfix", ID)
 
 
 OTHER = BounceNotice("other")
-DAEMON, PERSON = "From: MAILER-DAEMON@post.example", "From: asa@post.example"
+DAEMON = "From: MAILER-DAEMON@post.example"
+PERSON = "From: asa@post.example"
 
 
 def parse_bounce(raw: bytes) -> tuple[UUID | None, BounceNotice]:

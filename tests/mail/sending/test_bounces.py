@@ -17,8 +17,10 @@ from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, 
 
 pytestmark = pytest.mark.slow
 
-PERSON, ADDRESS = uuid4(), uuid4()
-ARRIVED, UNREADABLE = "arrived", "unreadable"
+PERSON = uuid4()
+ADDRESS = uuid4()
+ARRIVED = "arrived"
+UNREADABLE = "unreadable"
 
 
 def sent(database: Database, days_ago: float = 1, kind: str = "mailing", **fields: Any) -> UUID:

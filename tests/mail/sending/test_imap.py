@@ -59,7 +59,8 @@ class Folder:
 
 @pytest.fixture(scope="module")
 def imap_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[int, Path]]:
-    home, [port] = tmp_path_factory.mktemp("imap"), free_ports(1)
+    home = tmp_path_factory.mktemp("imap")
+    [port] = free_ports(1)
     create_certificate(home)
 
     def listens() -> bool:
@@ -136,7 +137,8 @@ def test_other_mail_is_fetched_once_and_left_alone(database: Database, folder: F
 
 
 def test_huge_and_malformed_messages_block_nothing(database: Database, folder: Folder) -> None:
-    deliveries, sizes = sent(database, 2), list[int]()
+    deliveries = sent(database, 2)
+    sizes = list[int]()
 
     def handle(messages: Mapping[int, bytes]) -> list[int]:
         sizes.extend(map(len, messages.values()))
@@ -155,7 +157,8 @@ def test_notification_survives_a_failed_commit(database: Database, folder: Folde
     def fail(_: Mapping[int, bytes]) -> list[int]:
         raise RuntimeError
 
-    [delivery], reader = sent(database, 1), Mailbox(folder.server)
+    [delivery] = sent(database, 1)
+    reader = Mailbox(folder.server)
     folder.add(notification("postfix", delivery.id))
     with pytest.raises(RuntimeError):
         reader.read(fail, batches=1)

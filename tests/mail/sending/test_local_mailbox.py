@@ -19,7 +19,8 @@ def folder(tmp_path: Path) -> Path:
     maildir = Maildir(tmp_path / "mailbox")
     for number, subject in enumerate(("Först", LONG_SUBJECT, "Sist")):
         message = EmailMessage()
-        message["To"], message["Subject"] = f"medlem{number}@example.org", subject
+        message["To"] = f"medlem{number}@example.org"
+        message["Subject"] = subject
         message.set_content("Hej Åsa!")
         message.add_alternative("<p>Hej Åsa!</p>", subtype="html")
         if subject == "Sist":

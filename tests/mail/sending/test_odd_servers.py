@@ -12,7 +12,8 @@ from services.mail.sending.probe import SmtpRelayProbe
 from tests.mail.harness import MailHarness
 from tests.mail.sending.odd_server import Conversation
 
-SENT, DEFERRED = ("sent", None), ("waiting", "deferred")
+SENT = ("sent", None)
+DEFERRED = ("waiting", "deferred")
 
 
 @pytest.mark.parametrize("reply", [b"", b"421 Too many messages", b"452 Too many messages"])
@@ -91,7 +92,8 @@ def test_endless_reply_times_out(
 def test_probe_finds_a_refusing_relay_and_sends_nothing(
     mail_harness: MailHarness, script_smtp, refused: bytes, reply: bytes | None, is_refused: bool
 ) -> None:
-    commands, probe = [], SmtpRelayProbe()
+    commands = []
+    probe = SmtpRelayProbe()
 
     def interfere(_: Conversation, command: bytes) -> bytes | None:
         commands.append(command)

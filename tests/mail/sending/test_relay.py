@@ -205,7 +205,8 @@ def test_code_and_new_message_are_tried_during_a_pause(
     write(mail_harness, 30)
     run(2400, 120)
     mail_harness.send()
-    pause, refused = pause_of(mail_harness), limit.refused
+    pause = pause_of(mail_harness)
+    refused = limit.refused
     for _ in range(2):
         queue_sign_in_mail(mail_harness, mail_harness.person())
     run(1)

@@ -26,13 +26,15 @@ from tests.servers.smtp import LOGIN, SmtpServer
 
 pytestmark = pytest.mark.slow
 
-SENT, WAITING = ("sent", None), ("waiting", None)
+SENT = ("sent", None)
+WAITING = ("waiting", None)
 
 
 def test_temporary_refusal_is_retried_after_a_pause(
     mail_harness: MailHarness, smtp, travel
 ) -> None:
-    deferred, other = mail_harness.person("later"), mail_harness.person()
+    deferred = mail_harness.person("later")
+    other = mail_harness.person()
     mail_harness.write()
     mail_harness.send()
     assert (mail_harness.state_of(deferred), mail_harness.state_of(other)) == (
@@ -67,7 +69,8 @@ def test_unanswered_message_is_unknown_and_never_repeated(
         return send_content(self, envelope)
 
     monkeypatch.setattr(Smtp, "_send_content", impatient)
-    hanging, others = mail_harness.person("hang"), [mail_harness.person() for _ in range(3)]
+    hanging = mail_harness.person("hang")
+    others = [mail_harness.person() for _ in range(3)]
     mail_harness.write()
     mail_harness.send()
     travel(hours=1)
@@ -131,7 +134,8 @@ def test_no_address_is_read_while_the_activity_is_unknown(
 
 
 def test_reminder_is_dropped_after_day_long_outage(mail_harness: MailHarness, smtp, travel) -> None:
-    person, working = mail_harness.person(), mail_harness.settings
+    person = mail_harness.person()
+    working = mail_harness.settings
     mail_harness.write("reminder")
     mail_harness.settings = with_smtp(working, f"smtp://127.0.0.1:{free_ports(1)[0]}")
     assert not mail_harness.send()
@@ -172,7 +176,8 @@ def test_changes_while_mail_waits_suppress_it(mail_harness: MailHarness, smtp) -
 
 def test_recorded_opt_out_applies_before_its_event_arrives(mail_harness: MailHarness, smtp) -> None:
     at = clock.now() - timedelta(minutes=1)
-    refuser, returner = mail_harness.person(opted_out_at=at), mail_harness.person(opted_out_at=at)
+    refuser = mail_harness.person(opted_out_at=at)
+    returner = mail_harness.person(opted_out_at=at)
     with mail_harness.database.transaction() as session:
         for wanted in (False, True):
             save_choices(session, returner.person_id, {"mailings": wanted})
@@ -204,11 +209,13 @@ def test_urgent_message_overtakes_earlier_mailing(mail_harness: MailHarness, smt
 
 
 def test_move_notice_to_waiting_list_omits_link(mail_harness: MailHarness, smtp) -> None:
-    seated, waiting = mail_harness.person(), mail_harness.person()
+    seated = mail_harness.person()
+    waiting = mail_harness.person()
     mail_harness.lookups.waiting.add(waiting.person_id)
     mail_harness.write("moved")
     mail_harness.send()
-    (first,), (second,) = smtp.received(seated.email), smtp.received(waiting.email)
+    (first,) = smtp.received(seated.email)
+    (second,) = smtp.received(waiting.email)
     assert all("https://video.example/rum" in text for text in (first.text, first.calendar))
     assert ("video.example" in second.text, second.calendar) == (False, None)
 
@@ -270,7 +277,8 @@ def test_broken_stored_template_falls_back_to_built_in(mail_harness: MailHarness
 
 
 def test_non_ascii_address_needs_smtputf8(mail_harness: MailHarness, smtp, tmp_path: Path) -> None:
-    local, domain = mail_harness.person("åsa"), mail_harness.person(email="asa@räksmörgås.se")
+    local = mail_harness.person("åsa")
+    domain = mail_harness.person(email="asa@räksmörgås.se")
     mail_harness.write()
     mail_harness.send()
     assert f"To: {local.email}\r\n".encode() in smtp.received(local.email)[0].raw
@@ -310,7 +318,8 @@ def test_mail_waits_unless_tls_and_login_succeed(
 
 
 def test_rate_limiter_enforces_rate() -> None:
-    pace, started = RateLimiter(100), time.monotonic()
+    pace = RateLimiter(100)
+    started = time.monotonic()
     for _ in range(11):
         pace.wait()
     assert time.monotonic() - started >= 0.1

@@ -26,7 +26,8 @@ def test_checked_responsibilities_are_those_that_grant_the_scopes() -> None:
 
 @pytest.mark.slow
 def test_prepared_mailing_waits_until_a_chair_confirms_it(mail_harness: MailHarness) -> None:
-    people, chair = [mail_harness.person() for _ in range(3)], uuid4()
+    people = [mail_harness.person() for _ in range(3)]
+    chair = uuid4()
     allowed = {None, str(chair)}
 
     def ask(_: object, request: AuthorityRequest) -> Authority:

@@ -10,7 +10,8 @@ from services.mail.texts.templates import BUILT_IN, render
 
 @pytest.mark.parametrize("language", BUILT_IN)
 def test_subject_says_what_changed_but_not_that_the_fee_is_unpaid(language: str) -> None:
-    template, changes = BUILT_IN[language]["membership_changed"], get_args(MembershipChange)
+    template = BUILT_IN[language]["membership_changed"]
+    changes = get_args(MembershipChange)
     subjects = {change: render(template, {change: "yes"}).subject for change in changes}
     assert subjects.pop("lapsed") == subjects["ended"]
     assert len(set(subjects.values())) == len(subjects) == 3

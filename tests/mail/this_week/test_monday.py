@@ -85,7 +85,8 @@ def test_officer_gets_one_mail_with_own_links(
     for _ in range(2):
         write(mail_harness, sources)
         assert mail_harness.send()
-    [swedish], [english] = smtp.received(chair.email), smtp.received(planner.email)
+    [swedish] = smtp.received(chair.email)
+    [english] = smtp.received(planner.email)
     assert "1. Ring 3 nya medlemmar\n" in swedish.text
     assert "sedan 21 december 2026" in swedish.text
     assert "/calls?unit=1280" in swedish.text
@@ -133,7 +134,8 @@ def test_calls_are_one_line(mail_harness: MailHarness, sources: Sources, smtp: S
 def test_offer_to_host_is_mailed(
     mail_harness: MailHarness, sources: Sources, smtp: SmtpServer
 ) -> None:
-    sources.is_done, sources.waiting = True, {"answer_hosts": 1}
+    sources.is_done = True
+    sources.waiting = {"answer_hosts": 1}
     chair = appoint(mail_harness, sources, "chair", language="en")
     write(mail_harness, sources)
     mail_harness.send()
@@ -157,10 +159,8 @@ def test_branch_without_members_gets_no_mail(
 def test_former_and_unsubscribed_officers_get_no_mail(
     mail_harness: MailHarness, sources: Sources
 ) -> None:
-    opted_out, former = (
-        appoint(mail_harness, sources, "chair"),
-        appoint(mail_harness, sources, "registrar"),
-    )
+    opted_out = appoint(mail_harness, sources, "chair")
+    former = appoint(mail_harness, sources, "registrar")
     write(mail_harness, sources)
     sources.roles.pop()
     with mail_harness.database.transaction() as session:
@@ -171,7 +171,8 @@ def test_former_and_unsubscribed_officers_get_no_mail(
 
 
 def test_week_without_things_sends_nothing(mail_harness: MailHarness, sources: Sources) -> None:
-    chair, sources.is_done = appoint(mail_harness, sources, "chair"), True
+    chair = appoint(mail_harness, sources, "chair")
+    sources.is_done = True
     write(mail_harness, sources)
     assert mail_harness.send()
     assert mail_harness.state_of(chair) == ("suppressed", "outdated")
@@ -181,7 +182,8 @@ def test_week_without_things_sends_nothing(mail_harness: MailHarness, sources: S
 def test_mail_waits_two_days_for_a_source(
     mail_harness: MailHarness, sources: Sources, travel
 ) -> None:
-    chair, sources.down = appoint(mail_harness, sources, "chair"), "metrics"
+    chair = appoint(mail_harness, sources, "chair")
+    sources.down = "metrics"
     write(mail_harness, sources)
     assert not mail_harness.send()
     assert mail_harness.state_of(chair)[0] == "waiting"

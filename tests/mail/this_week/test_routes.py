@@ -55,7 +55,8 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
 
 
 def test_ended_activity_is_listed_only_for_those_who_can_report_it(embedded: System) -> None:
-    unit, start = unused_branch(), now() - timedelta(days=1)
+    unit = unused_branch()
+    start = now() - timedelta(days=1)
     create_member(embedded, unit, 2)
     activity = {"unit": unit, "kind": "social", "title": "Fika", "mode": "physical"}
     activity |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}

@@ -91,7 +91,8 @@ def test_branch_without_members_gets_no_advice_but_calls() -> None:
 
 
 def test_just_started_branch_leaves_no_activity_undone() -> None:
-    new, quiet = people(just_started=["0581"]), calendar(None, None)
+    new = people(just_started=["0581"])
+    quiet = calendar(None, None)
     assert kinds(people=new, branches=[quiet]) == []
     assert kinds(people=new, calendar=quiet) == [("plan_activity", False)]
 

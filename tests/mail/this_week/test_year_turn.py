@@ -144,7 +144,8 @@ def test_reader_gets_their_next_open_step_once(
 
 @pytest.mark.parametrize("unit_kind", ["branch", "district"])
 def test_study_organiser_and_chair_are_asked_for_completions(unit_kind: str) -> None:
-    thing, roles = Thing(kind="record_completions"), ["chair", "study_organiser", "secretary"]
+    thing = Thing(kind="record_completions")
+    roles = ["chair", "study_organiser", "secretary"]
     assert [role for role in roles if is_mailed(unit_kind, [role], thing)] == roles[:2]
 
 

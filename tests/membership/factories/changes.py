@@ -75,7 +75,8 @@ class Changes:
 
     def correct(self, member_id: UUID, **fields: Any) -> None:
         with self.database.transaction() as session:
-            member, changes = locked(session, Member, member_id), CorrectionRequest(**fields)
+            member = locked(session, Member, member_id)
+            changes = CorrectionRequest(**fields)
             personal = self.vault.decrypt(member.personal)
             correct_membership(session, load_tree(session), member, changes, personal)
 

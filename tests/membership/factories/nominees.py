@@ -16,7 +16,8 @@ from tests.membership.factories.changes import Changes
 def nominate(do: Changes, member_id: UUID, **changes: Any) -> UUID:
     fields: dict[str, Any] = {"unit": "1280", "name": "Nora Norén", "role": "Revisor", **changes}
     with do.database.transaction() as session:
-        member, request = locked(session, Member, member_id), NominationRequest(**fields)
+        member = locked(session, Member, member_id)
+        request = NominationRequest(**fields)
         return nominees.nominate(session, load_tree(session), do.vault, member, request)[0].id
 
 

@@ -29,7 +29,9 @@ class PetitionDrive:
     """A petition, and the people who sign it."""
 
     def __init__(self, session: Session, vault: Vault, unit: str = "1280", days: int = 30) -> None:
-        self.session, self.vault, self.tree = session, vault, lock_tree(session)
+        self.session = session
+        self.vault = vault
+        self.tree = lock_tree(session)
         last_day = clock.today() + timedelta(days=days)
         request = PetitionRequest(
             unit=unit, title="Bussen", text="Den behövs.", recipient="regionen", last_day=last_day

@@ -52,7 +52,9 @@ class Upload:
     def __init__(
         self, database: Database, vault: Vault, *lines, caller=OPERATOR, content=b"", **more
     ):
-        self.database, self.vault, self.caller = database, vault, caller
+        self.database = database
+        self.vault = vault
+        self.caller = caller
         vaults = Mock(open=lambda *_: vault)
         self.jobs = background.ImportRunner(
             database, vaults, VersionCache(load_tree), read_in_process

@@ -9,7 +9,8 @@ from services.membership.member_details.vault import Vault
 
 
 def test_mappings_are_kept_apart_by_unit_and_reader(database: Database, vault: Vault) -> None:
-    code, skipped = MappedColumn(header="Nr", field="code"), MappedColumn(header="S", field=None)
+    code = MappedColumn(header="Nr", field="code")
+    skipped = MappedColumn(header="S", field=None)
     with database.transaction() as session:
         for columns in ([MappedColumn(header="Nr", field="name"), skipped], [code]):
             request = ColumnMappingRequest(unit="1280", reader="results", columns=columns)

@@ -27,7 +27,8 @@ from tests.membership.factories.uploads import OPERATOR
 pytestmark = pytest.mark.slow
 
 YEAR = clock.today().year
-LAST_YEAR, THIS_YEAR = date(YEAR - 1, 12, 31), date(YEAR, 12, 31)
+LAST_YEAR = date(YEAR - 1, 12, 31)
+THIS_YEAR = date(YEAR, 12, 31)
 NAMES = [f"{name} Ek" for name in "Ada Bo Cia Dan Eva Finn Gun Hans Ida Jan".split()]  # noqa: SIM905
 TREASURER = Caller("treasurer", frozenset({"membership:fees", "membership:names"}), "1280", 0)
 
@@ -80,7 +81,8 @@ def test_file_restores_no_removed_detail_and_mixes_no_addresses(do: Changes) -> 
 
 
 def test_file_undoes_neither_departure_nor_return(do: Changes) -> None:
-    ada, bo = add(do, 0), add(do, 1, paid_until=None, left_on=LEFT, reason="unpaid")
+    ada = add(do, 0)
+    bo = add(do, 1, paid_until=None, left_on=LEFT, reason="unpaid")
     do.leave(ada)
     do.rejoin(bo)
 
@@ -115,7 +117,8 @@ def test_renewal_of_somebody_who_left_after_the_preview_is_rejected(do: Changes)
 
 
 def test_payment_in_a_file_survives_undoing_a_merge(do: Changes) -> None:
-    ada, bo = add(do, 0, paid_until=LAST_YEAR), add(do, 1)
+    ada = add(do, 0, paid_until=LAST_YEAR)
+    bo = add(do, 1)
     do.merge(bo, ada)
     import_rows(do, [row(0)])
     do.void_merge(bo)
@@ -124,7 +127,8 @@ def test_payment_in_a_file_survives_undoing_a_merge(do: Changes) -> None:
 
 
 def test_treasurers_file_asks_until_the_member_is_exempt(do: Changes) -> None:
-    ada, rows = add(do, 0, paid_until=None), [row(0, paid_until=None, Status="Honorary")]
+    ada = add(do, 0, paid_until=None)
+    rows = [row(0, paid_until=None, Status="Honorary")]
 
     preview_rows(do, rows, TREASURER).preview({"exemption:Status: honorary": "exempt"}).apply()
 
@@ -171,7 +175,8 @@ def test_merged_duplicates_number_is_listed_until_the_next_file(do: Changes) -> 
 
 
 def test_erasure_removes_the_retired_number(do: Changes) -> None:
-    ada, bo = add(do, 0), add(do, 1)
+    ada = add(do, 0)
+    bo = add(do, 1)
     do.merge(bo, ada)
     do.leave(ada)
     do.erase(ada)
@@ -266,7 +271,8 @@ def test_file_asks_before_it_restores_a_payment_removed_by_hand(do: Changes) -> 
 
 
 def test_treasurers_file_changes_only_fees_and_missing_numbers(do: Changes) -> None:
-    ada, bo = add(do, 0, paid_until=None), add(do, 1, member_number=None, paid_until=None)
+    ada = add(do, 0, paid_until=None)
+    bo = add(do, 1, member_number=None, paid_until=None)
     cia = add(do, 2, member_number=None)
     others = {"email": "new@example.se", "left_on": LEFT, "reason": "death", "roles": "chair"}
     rows = [row(0, name="Ada Berg", **others), row(1), row(2, name=None, id=cia), row(3)]
@@ -336,7 +342,9 @@ def test_treasurers_download_has_no_details_and_no_departures(do: Changes) -> No
 
 
 def test_renewals_cost_few_statements_for_each_row(any_database: Database, vault: Vault) -> None:
-    do, count, statements = Changes(any_database, vault), 400, []
+    do = Changes(any_database, vault)
+    count = 400
+    statements = []
     rows = [
         row(0, member_number=n + 1, email=None, name=f"Bo Ek{n}", paid_until=None)
         for n in range(count)

@@ -126,7 +126,8 @@ def test_answer_that_a_status_means_paid_this_year_is_not_remembered(upload) -> 
 
 
 def test_answers_about_amounts_and_exemptions_are_not_remembered(upload) -> None:
-    header, answers = "Medlemsnr;Namn;Avgift 2026;Typ", {"paid_amount:Avgift 2026": "paid"}
+    header = "Medlemsnr;Namn;Avgift 2026;Typ"
+    answers = {"paid_amount:Avgift 2026": "paid"}
     answers["exemption:Typ: befriad"] = "exempt"
     upload(header, "1;Bo Ek;200;Befriad").preview(answers).apply()
     assert open_questions(upload(header, "2;Al Ek;200;Befriad").preview()) == list(answers)
@@ -260,7 +261,8 @@ def test_future_member_is_left_for_a_later_file(database: Database, vault: Vault
 def test_future_departure_gives_a_warning_and_changes_no_membership(
     database: Database, vault: Vault, upload, status: str
 ) -> None:
-    header, left_on = "Medlemsnr;Namn;Utträdesdatum;Status", date(2024, 12, 1)
+    header = "Medlemsnr;Namn;Utträdesdatum;Status"
+    left_on = date(2024, 12, 1)
     upload(header, "1;Al Ek;;", f"2;Bo Ek;{left_on};Egen begäran").preview().apply()
     tomorrow = clock.today() + timedelta(days=1)
     lines = [f"{person};{tomorrow};{status}" for person in ("1;Al Ek", "2;Bo Ek", "3;Cy Ek")]
@@ -276,7 +278,8 @@ def test_future_departure_gives_a_warning_and_changes_no_membership(
 def test_death_ends_the_membership_today_despite_a_future_day(
     database: Database, vault: Vault, upload
 ) -> None:
-    header, tomorrow = "Medlemsnr;Namn;Utträdesdatum;Status", clock.today() + timedelta(days=1)
+    header = "Medlemsnr;Namn;Utträdesdatum;Status"
+    tomorrow = clock.today() + timedelta(days=1)
     upload(header, "1;Al Ek;;").preview().apply()
 
     file = upload(header, f"1;Al Ek;{tomorrow};Avliden").preview()

@@ -82,7 +82,8 @@ def test_wrong_part_is_refused(membership: Client, offset: int, content: str, fi
 
 
 def test_workbook_that_needs_gigabytes_fails_alone(membership: Client, tmp_path: Path) -> None:
-    file, far = tmp_path / "far.xlsx", b'<row r="100000"><c r="ZZ100000"><v>1</v></c></row>'
+    file = tmp_path / "far.xlsx"
+    far = b'<row r="100000"><c r="ZZ100000"><v>1</v></c></row>'
     with ZipFile(SAVED / "opened_csv.xlsx") as source, ZipFile(file, "w") as archive:
         for name in source.namelist():
             archive.writestr(

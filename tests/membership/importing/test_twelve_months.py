@@ -26,7 +26,8 @@ Person = dict[str, Any]
 FIELDS = ("name", "email", "street", "unit", "joined_on", "paid_until", "left_on", "reason")
 BRANCHES = ("1280", "1281", "1282")
 YEAR = 2025
-LAST_YEAR, THIS_YEAR = date(YEAR - 1, 12, 31), date(YEAR, 12, 31)
+LAST_YEAR = date(YEAR - 1, 12, 31)
+THIS_YEAR = date(YEAR, 12, 31)
 
 
 @dataclass
@@ -64,7 +65,9 @@ class Party:
     """`facts` is what has really happened, by name. Each event is told to only one register."""
 
     def __init__(self, do: Changes, seed: int) -> None:
-        self.do, self.random, self.fee_system = do, random.Random(seed), FeeSystem()
+        self.do = do
+        self.random = random.Random(seed)
+        self.fee_system = FeeSystem()
         self.facts: dict[str, Person] = {}
         self.resting: dict[str, int] = {}
 
@@ -95,7 +98,8 @@ class Party:
 
     def happenings(self) -> list[tuple[Person, Person]]:
         """Choose a move, a new address, a death and two late payments, for members in both."""
-        month, today = clock.today().month, clock.today()
+        month = clock.today().month
+        today = clock.today()
         free = [
             person
             for name, person in self.facts.items()

@@ -35,7 +35,8 @@ def upload(database: Database, vault: Vault):
 
 def roles(database: Database) -> list[str]:
     with database.read_only() as session:
-        tree, held = load_tree(session), session.scalars(select(HeldRole))
+        tree = load_tree(session)
+        held = session.scalars(select(HeldRole))
         return sorted(
             f"{tree.get(held_role.unit).name}: {held_role.title or held_role.role}"
             for held_role in held

@@ -33,7 +33,9 @@ class Form:
     """A form that has been sent."""
 
     def __init__(self, session: Session, vault: Vault, client: str = "", **changes: Any) -> None:
-        self.session, self.vault, self.tree = session, vault, lock_tree(session)
+        self.session = session
+        self.vault = vault
+        self.tree = lock_tree(session)
         values: dict[str, Any] = {
             "token": uuid4().hex,
             "unit": "1280",
@@ -50,7 +52,8 @@ class Form:
         self, code: str | None = None, token: str | None = None, form_id: UUID | None = None
     ) -> str | None:
         """Return the status, or None if the code is refused. Each browser has its own `token`."""
-        token, email = token or self.request.token, self.request.email
+        token = token or self.request.token
+        email = self.request.email
         request = ConfirmationRequest(
             token=token, email=email, code=code or self.code, form_id=form_id
         )

@@ -85,7 +85,8 @@ def test_only_the_sender_has_a_fifth_attempt(
 
 
 def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vault) -> None:
-    first, second = Form(session, vault), Form(session, vault)
+    first = Form(session, vault)
+    second = Form(session, vault)
     before = REGISTRY.get_sample_value("samtal_wrong_codes_total") or 0
     assert second.confirm(code_other_than(second.code)) is None
     assert (first.row.attempts, second.row.attempts) == (1, 1)
@@ -93,7 +94,8 @@ def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vau
 
 
 def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: Vault) -> None:
-    form, strangers = Form(session, vault, city="Lund"), Form(session, vault, city="Falsk")
+    form = Form(session, vault, city="Lund")
+    strangers = Form(session, vault, city="Falsk")
     assert form.confirm(token=OTHER_TOKEN) == "joined"
     assert [vault.decrypt(member.personal)["city"] for member in members(session)] == ["Lund"]
     for sent_form in (form, strangers):
@@ -103,7 +105,8 @@ def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: 
 
 
 def test_code_confirms_no_form_with_another_address(session: Session, vault: Vault) -> None:
-    victims, own = Form(session, vault), Form(session, vault, email="spy@example.se")
+    victims = Form(session, vault)
+    own = Form(session, vault, email="spy@example.se")
     assert own.confirm(token=victims.request.token) is None
 
 
@@ -128,7 +131,8 @@ def test_unconfirmed_form_expires_and_is_deleted(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     require_approval(session)
-    form, waiting = Form(session, vault), Form(session, vault, email="bo@example.se")
+    form = Form(session, vault)
+    waiting = Form(session, vault, email="bo@example.se")
     assert waiting.confirm() == "waiting"
     now = clock.now()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(minutes=31))
@@ -278,7 +282,8 @@ def test_every_mailed_code_confirms_the_latest_form(
 def test_old_code_or_another_spellings_code_confirms_nothing(
     session: Session, vault: Vault
 ) -> None:
-    old, other = Form(session, vault), Form(session, vault, email="a.sa@example.se")
+    old = Form(session, vault)
+    other = Form(session, vault, email="a.sa@example.se")
     old.row.sent_at -= timedelta(minutes=31)
     form = Form(session, vault)
     assert [form.confirm(old.code), form.confirm(other.code)] == [None, None]

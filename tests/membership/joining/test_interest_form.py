@@ -42,12 +42,14 @@ from tests.support.concurrency import run_overlapping
 
 pytestmark = pytest.mark.slow
 
-PHONE, ADDRESS = "+46701740605", "kim@example.org"
+PHONE = "+46701740605"
+ADDRESS = "kim@example.org"
 
 
 class Form:
     def __init__(self, database: Database, vault: Vault) -> None:
-        self.database, self.vault = database, vault
+        self.database = database
+        self.vault = vault
 
     def send(self, client: str = "", **changes: Any) -> InterestRequest:
         person = {"name": "Kim Öst", "phone": PHONE, "email": None, "consent": True}
@@ -261,7 +263,8 @@ def signed_up_addresses(form: Form) -> list[str | None]:
 @pytest.mark.parametrize("addresses", ["aaaaaa", "abcdef"])
 def test_confirmations_do_not_reveal_that_number_is_known(form: Form, addresses: str) -> None:
     form.send(email="kim@example.org")
-    emails, activity_id = [f"{letter}@example.org" for letter in addresses], uuid4()
+    emails = [f"{letter}@example.org" for letter in addresses]
+    activity_id = uuid4()
     for number, email in enumerate(emails):
         form.send(name=f"Namn {number}", email=email, activity_id=activity_id)
 

@@ -245,7 +245,8 @@ def test_match_reaches_only_the_units_that_contain_both(
     earlier = register(session, vault, unit="1281", birth_date=BORN, **stored)
     if is_expelled:
         expel(session, earlier)
-    member, tree = join_anew(session, vault, phone=ASA["phone"]), lock_tree(session)
+    member = join_anew(session, vault, phone=ASA["phone"])
+    tree = lock_tree(session)
 
     def to_do(unit: str) -> int:
         return count_people(session, tree, WeekRequest(unit=unit)).items[0].like_expelled
@@ -279,7 +280,8 @@ def test_log_shows_a_comparison_only_from_a_confirmed_members_own_unit(
 def test_returning_member_keeps_the_former_record_with_the_new_address(
     session: Session, vault: Vault
 ) -> None:
-    earlier, tree = register(session, vault, unit="1281", birth_date=BORN), lock_tree(session)
+    earlier = register(session, vault, unit="1281", birth_date=BORN)
+    tree = lock_tree(session)
     member = join_anew(session, vault)
     with pytest.raises(Invalid):
         merge_rejoining(session, vault, member, earlier)
@@ -329,7 +331,8 @@ def test_erasure_deletes_the_match(session: Session, vault: Vault) -> None:
 def test_undone_match_restores_the_address_in_the_fee_system(
     session: Session, vault: Vault
 ) -> None:
-    earlier, tree = register(session, vault, birth_date=BORN, street="Torget 1"), lock_tree(session)
+    earlier = register(session, vault, birth_date=BORN, street="Torget 1")
+    tree = lock_tree(session)
     leave(session, earlier.id)
     member = join_anew(session, vault, city="Lund")
     merge_rejoining(session, vault, member, earlier)
@@ -365,7 +368,8 @@ def test_undoing_a_match_with_a_former_member_restores_the_counters(
 ) -> None:
     left: dict[str, Any] = {"left_on": clock.today() - timedelta(days=400), "reason": "exclusion"}
     values = {"unit": "1281", "joined_on": joined_on, **(left if was_imported_as_former else {})}
-    earlier, tree = register(session, vault, birth_date=BORN, **values), lock_tree(session)
+    earlier = register(session, vault, birth_date=BORN, **values)
+    tree = lock_tree(session)
     end_membership(session, earlier, DepartureRequest(**left))
     member = join_anew(session, vault)
     before = counted(session)

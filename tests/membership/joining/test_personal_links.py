@@ -37,7 +37,8 @@ class Friend:
 
     def __init__(self, session: Session, vault: Vault, name: str) -> None:
         self.member = register(session, vault, name=name, email=f"{name}@example.se", phone=None)
-        self.id, self.token = str(self.member.id), get_link(vault, self.member.id).token
+        self.id = str(self.member.id)
+        self.token = get_link(vault, self.member.id).token
         self.vault = vault
 
 

@@ -40,7 +40,9 @@ def travel(monkeypatch: pytest.MonkeyPatch) -> Travel:
 @pytest.fixture
 def counts(monkeypatch: pytest.MonkeyPatch) -> Counter[tuple[str, int]]:
     """The published changes, by unit and by days from today."""
-    today, totals, append = clock.today(), Counter[tuple[str, int]](), outbox.append
+    today = clock.today()
+    totals = Counter[tuple[str, int]]()
+    append = outbox.append
 
     def record(session: Session, *events: Any) -> None:
         for event in events:
@@ -288,7 +290,8 @@ def test_members_share_open_petitions_of_units_above(session: Session, vault: Va
 def test_member_is_exported_and_erased_with_own_signatures(
     session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
-    member, relative = register(session, vault), PetitionDrive(session, vault)
+    member = register(session, vault)
+    relative = PetitionDrive(session, vault)
     drive.sign()
     relative.sign(name="Bo Öberg")
     rows: Any = export_member(session, vault, member.id)["signatures"]
@@ -313,7 +316,8 @@ def test_member_is_exported_and_erased_with_own_signatures(
 def test_similar_name_at_the_same_address_is_another_signer(
     session: Session, vault: Vault, drive: PetitionDrive, name: str, relative: str
 ) -> None:
-    member, own = register(session, vault, name=name), f"{name.split(maxsplit=1)[0].upper()} Berg"
+    member = register(session, vault, name=name)
+    own = f"{name.split(maxsplit=1)[0].upper()} Berg"
     drive.sign(name=own)
     drive.sign(name=relative)
     rows: Any = export_member(session, vault, member.id)["signatures"]

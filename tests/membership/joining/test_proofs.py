@@ -110,7 +110,8 @@ def test_joining_code_yields_one_proof_for_the_mailed_spelling(
 def test_proof_signs_at_once_and_mails_a_receipt(
     session: Session, vault: Vault, proof: str
 ) -> None:
-    drive, token = PetitionDrive(session, vault), uuid4().hex
+    drive = PetitionDrive(session, vault)
+    token = uuid4().hex
     assert [drive.send(token=token, proof=proof) for _ in range(2)] == [True, True]
     assert not drive.send(email="bo@example.se", proof=proof)
     assert (drive.names(), published(session, "signature_submitted")) == ([ASA["name"]], 2)
@@ -176,7 +177,8 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
 ) -> None:
     """Field case 119: the tab was closed while the signer read the mail."""
     drive = PetitionDrive(session, vault)
-    (token, code), (other_token, other_code) = drive.submit(), drive.submit(name="Bo Öberg")
+    (token, code) = drive.submit()
+    (other_token, other_code) = drive.submit(name="Bo Öberg")
     form_id = drive.rows()[0].id
     preview = signing.preview_form(session, vault, MailedLinkRequest(form_id=form_id, code=code))
     assert preview
@@ -192,7 +194,8 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
 
 
 def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault) -> None:
-    form, other = Form(session, vault), Form(session, vault, name="Bo Öberg")
+    form = Form(session, vault)
+    other = Form(session, vault, name="Bo Öberg")
     link = MailedLinkRequest(form_id=form.row.id, code=form.code)
     preview = forms.preview_form(session, form.tree, vault, link)
     assert preview

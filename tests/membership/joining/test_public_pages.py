@@ -81,7 +81,10 @@ def test_pictures_of_closed_units_and_old_petitions_are_deleted(
 
 
 def test_signed_petition_gets_dated_updates(session: Session, vault: Vault, travel: Travel) -> None:
-    drive, first, second, day = PetitionDrive(session, vault), uuid4(), uuid4(), clock.today()
+    drive = PetitionDrive(session, vault)
+    first = uuid4()
+    second = uuid4()
+    day = clock.today()
     drive.sign()
     use_cases.write_update(drive.petition, first, "Linje 131")
     travel(days=2)

@@ -231,10 +231,8 @@ def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vau
 def test_duplicate_attempt_is_logged_against_existing_member(membership: Client) -> None:
     person = people.fake_person()
     member_id = post_with_personal_data(membership, **person)
-    other, dummy = (
-        post_with_personal_data(membership, personal_number=None),
-        post_with_personal_data(membership),
-    )
+    other = post_with_personal_data(membership, personal_number=None)
+    dummy = post_with_personal_data(membership)
     number = {"personal_number": person["personal_number"]}
     request = {
         "unit": "1280",

@@ -28,10 +28,8 @@ PAID = date(2030, 12, 31)
 def test_statement_announces_only_rows_that_it_changes(
     any_database: Database, vault: Vault
 ) -> None:
-    unpaid, paid = (
-        seed_member(any_database, vault),
-        seed_member(any_database, vault, paid_until=PAID),
-    )
+    unpaid = seed_member(any_database, vault)
+    paid = seed_member(any_database, vault, paid_until=PAID)
     both = update(Member).where(Member.id.in_([unpaid, paid]))
     with assert_announces(any_database, unpaid) as session:
         loaded = session.get_one(Member, unpaid)
@@ -66,7 +64,8 @@ def test_rolled_back_savepoint_drops_only_its_own_changes(database: Database, va
 
 
 def test_key_rotation_is_not_announced(database: Database) -> None:
-    old, new = Fernet.generate_key().decode(), Fernet.generate_key().decode()
+    old = Fernet.generate_key().decode()
+    new = Fernet.generate_key().decode()
     seed_member(database, Vault(Cipher([old]), BlindIndex(b"a key")))
     assert sum(batch.renewed for batch in rotate_rows(database, Cipher([new, old]))) == 1
     assert announced_ids(database) == []
@@ -76,7 +75,8 @@ def test_key_rotation_is_not_announced(database: Database) -> None:
 def test_erasing_and_pseudonymising_announce_the_same_records(
     any_database: Database, vault: Vault, is_protected: bool
 ) -> None:
-    member_id, duplicate = seed_member(any_database, vault), seed_member(any_database, vault)
+    member_id = seed_member(any_database, vault)
+    duplicate = seed_member(any_database, vault)
     recruit = seed_member(any_database, vault, recruited_by=str(member_id))
     with assert_announces(any_database, member_id, duplicate) as session:
         merge_members(session, vault, duplicate, member_id, lambda _: None)

@@ -33,7 +33,8 @@ def test_only_original_sender_can_replay_request(
 ) -> None:
     request = {"id": str(uuid4()), "unit": "1280", **body}
     scopes = f"{WRITING} membership:appoint"
-    sender, other = token_of("anna", "SE", scopes), token_of("bo", scopes=scopes)
+    sender = token_of("anna", "SE", scopes)
+    other = token_of("bo", scopes=scopes)
     assert membership.post(path, request, token=sender)[0] == 201
 
     again = membership.post(path, request, token=sender)

@@ -199,7 +199,8 @@ def test_rejected_batch_item_does_not_block_later_items(database: Database, vaul
 
 
 def test_rejected_registration_stores_no_blind_indexes(database: Database, vault: Vault) -> None:
-    taken, other = join_request(), join_request()
+    taken = join_request()
+    other = join_request()
     register_member(database, vault, taken)
 
     outcomes = register_members(database, vault, [replace(other, id=taken.id)])
@@ -259,7 +260,8 @@ def joined_by(told: list[Row]) -> list[bool]:
     number_of: dict[Any, str | None] = {}
     found = []
     for person in told:
-        name, number = person["name"].casefold(), person["personal_number"]
+        name = person["name"].casefold()
+        number = person["personal_number"]
         keys = {(name, person["email"]), (name, person["phone"])}
         shared = [number_of[key] for key in keys if key[1] is not None and key in number_of]
         is_known = any(None in (number, other) or number == other for other in shared)
@@ -359,7 +361,8 @@ def test_blind_indexes_differ_between_keys(database: Database, vault: Vault) -> 
     other = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"another key"))
     person = personal_part(join_request(personal_number=NUMBER, member_number="7"))
 
-    ours, theirs = identity_indexes_of(vault, person), identity_indexes_of(other, person)
+    ours = identity_indexes_of(vault, person)
+    theirs = identity_indexes_of(other, person)
 
     assert len({*ours.values(), *theirs.values()}) == 2 * len(IDENTIFYING_INDEXES + LIKELY_INDEXES)
 

@@ -77,7 +77,8 @@ def test_changed_period_gives_the_edited_text_a_new_version(
     shorter = replace(RETENTION, former_members=timedelta(days=100))
     monkeypatch.setattr(privacy_notice, "RETENTION", shorter)
     publish_notice(session)
-    current, earlier = read_notice(session), read_notice(session, 2)
+    current = read_notice(session)
+    earlier = read_notice(session, 2)
     assert (current.version, current.is_reviewed, earlier.current_version) == (3, True, 3)
     assert current.texts["en"].startswith("From 13.")
     assert "for 100 days after" in current.texts["en"]

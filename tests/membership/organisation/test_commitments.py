@@ -25,7 +25,8 @@ from tests.membership.factories.members import Row, clear_published, published_e
 
 DAY = date(2025, 3, 1)
 TOMORROW = clock.today() + timedelta(days=1)
-YEARLY, ONCE = "planning.open_activity", "organise.delegate_roles"
+YEARLY = "planning.open_activity"
+ONCE = "organise.delegate_roles"
 
 
 def fulfil(database: Database, unit: str, key: str, day: date = DAY) -> Commitment:
@@ -79,7 +80,8 @@ def test_commitments_have_swedish_and_english_text(small_database: Database) -> 
 
 
 def test_fulfilling_commitment_twice_publishes_one_event(small_database: Database) -> None:
-    first, again = fulfil(small_database, "0001", ONCE), fulfil(small_database, "0001", ONCE)
+    first = fulfil(small_database, "0001", ONCE)
+    again = fulfil(small_database, "0001", ONCE)
 
     assert first.fulfilled_on == again.fulfilled_on == DAY
     assert published_events(small_database) == [

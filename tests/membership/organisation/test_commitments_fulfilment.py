@@ -41,7 +41,9 @@ from tests.membership.factories.members import seed_member
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
 
-DAY, LATER, YEAR_AFTER = date(2025, 3, 1), date(2025, 9, 1), date(2026, 2, 1)
+DAY = date(2025, 3, 1)
+LATER = date(2025, 9, 1)
+YEAR_AFTER = date(2026, 2, 1)
 HANDLERS = {
     "campaign.conversation_logged.v1": OrganisationEntrypoints.count_conversations,
     "campaign.conversation_voided.v1": OrganisationEntrypoints.take_back_conversations,
@@ -55,7 +57,8 @@ HANDLERS = {
 
 def received_event(event_type: str, data: object, day: date = DAY) -> Event[object]:
     """Build an event that was published on the given day."""
-    source, time = event_type.split(".", maxsplit=1)[0], f"{day}T10:00:00Z"
+    source = event_type.split(".", maxsplit=1)[0]
+    time = f"{day}T10:00:00Z"
     return Event(uuid4(), source, event_type, time, data, 1, "epoch")
 
 
@@ -270,7 +273,8 @@ def test_support_agreement_by_district_fulfils_commitment_on_weak_areas(
 
 
 def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
-    unit, key = unused_branch(), "campaign.run"
+    unit = unused_branch()
+    key = "campaign.run"
 
     def is_fulfilled() -> bool:
         path = f"/commitments?unit={unit}&year=2025&reform=campaign"

@@ -19,7 +19,9 @@ from tests.membership.factories.members import clear_published, published_events
 
 pytestmark = pytest.mark.slow
 
-EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
+EARLY = date(2025, 2, 1)
+DAY = date(2025, 3, 1)
+LATER = date(2025, 9, 1)
 OFFICER = "planning.programme_officer"
 
 Change = tuple[str, str, str]

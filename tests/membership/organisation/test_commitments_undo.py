@@ -35,7 +35,8 @@ def counter(system: System, unit: str) -> Callable[[], int]:
 
 @pytest.mark.parametrize("key", ["campaign.local_goals", "digital.use"])
 def test_voided_fulfilment_is_not_counted_and_can_recur(embedded: System, key: str) -> None:
-    path, body = f"/units/2506/commitments/{key}", {"fulfilled_on": DAY}
+    path = f"/units/2506/commitments/{key}"
+    body = {"fulfilled_on": DAY}
     count = counter(embedded, "2506")
     before = count()
     for _ in range(2):

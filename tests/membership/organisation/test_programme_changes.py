@@ -221,7 +221,8 @@ def test_new_commitment_is_fulfilled_by_earlier_facts(
 @pytest.mark.parametrize("key", ["organise.map_interests", "digital.use"])
 def test_fulfilled_commitment_cannot_change_yearly(small_database: Database, key: str) -> None:
     with small_database.transaction() as session:
-        tree, today = load_tree(session), clock.today()
+        tree = load_tree(session)
+        today = clock.today()
         fulfil_commitment(session, tree, "0001", "organise.map_interests", today)
         count_facts(session, [("0001", "conversation", today)])
         publish_commitments(session)

@@ -123,10 +123,8 @@ def test_unit_is_flagged_silent_after_90_inactive_days(
         tree = load_tree(session)
         fulfil_commitment(session, tree, "0002", "digital.use", LATELY)
 
-    now, later = (
-        needs_by_unit(small_database, "norr"),
-        needs_by_unit(small_database, "norr", TODAY + timedelta(days=1)),
-    )
+    now = needs_by_unit(small_database, "norr")
+    later = needs_by_unit(small_database, "norr", TODAY + timedelta(days=1))
 
     assert now["0001"]["heard_on"] == TODAY - INACTIVE_AFTER
     assert now["0002"]["heard_on"] == LATELY
@@ -140,7 +138,8 @@ def test_unit_is_flagged_silent_after_90_inactive_days(
 def test_silence_counts_from_when_the_members_came(
     small_database: Database, vault: Vault, way: str
 ) -> None:
-    unit, source = "0002" if way == "move" else "0001", "import" if way == "api" else "digital"
+    unit = "0002" if way == "move" else "0001"
+    source = "import" if way == "api" else "digital"
     member = create_member(small_database, vault, unit=unit, joined_on=LONG_AGO, source=source)
     if way == "move":
         transfer(small_database, member.id, "0001", TODAY)
@@ -325,10 +324,8 @@ def test_support_agreement_is_stored_once_with_encrypted_text(
     small_database: Database, vault: Vault
 ) -> None:
     request = support_agreement_request()
-    first, again = (
-        add_support_agreement(small_database, vault, request),
-        add_support_agreement(small_database, vault, request),
-    )
+    first = add_support_agreement(small_database, vault, request)
+    again = add_support_agreement(small_database, vault, request)
 
     assert (first[1], again[1]) == (True, False)
     state = {"ended_on": None, "counted_for": "norr", "voided": False}

@@ -12,7 +12,8 @@ from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.panel.publication import answers_to_publish
 from tests.support.example_counts import max_examples
 
-TOOK_PART, DID_NOT = "145321", "005321"
+TOOK_PART = "145321"
+DID_NOT = "005321"
 
 
 def units(**answers: int) -> Counter[str]:

@@ -145,7 +145,8 @@ def test_sampling_rejects_closed_expired_or_unknown_wave(
 
 def test_draw_publishes_one_event_without_members(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 3, "1280")
-    wave_id, request = create_wave(database).id, InvitationsRequest(seed=1, size=2)
+    wave_id = create_wave(database).id
+    request = InvitationsRequest(seed=1, size=2)
 
     for _ in range(2):
         with database.transaction() as session:

@@ -111,7 +111,8 @@ def test_token_error_is_identical_for_reused_early_and_late_tokens(
     early = create_wave(database, opens_on=TODAY + DAY)
     ended = create_wave(database)
     used, unused, *_ = draw_tokens(database, panel_wave.id, 12)
-    not_yet, closed = draw_tokens(database, early.id, 1)[0], draw_tokens(database, ended.id, 1)[0]
+    not_yet = draw_tokens(database, early.id, 1)[0]
+    closed = draw_tokens(database, ended.id, 1)[0]
     submit_answer(database, used)
     end_wave(database, ended.id)
     before = [table_rows(database, model) for model in (UsedToken, Tally)]
@@ -231,7 +232,8 @@ def test_closing_wave_is_idempotent(database: Database, vault: Vault) -> None:
     for token in draw_tokens(database, panel_wave.id, 12):
         submit_answer(database, token)
 
-    first, again = end_wave(database, panel_wave.id), end_wave(database, panel_wave.id)
+    first = end_wave(database, panel_wave.id)
+    again = end_wave(database, panel_wave.id)
 
     assert first.closed_on == again.closed_on == TODAY
     assert len(published_events(database)) == 12
@@ -261,7 +263,8 @@ def test_wave_closes_automatically_after_its_last_day(
 
 def test_waves_are_listed_newest_first_with_counts(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 12, "1280")
-    later, sooner = create_wave(database, opens_on=TODAY + DAY), create_wave(database)
+    later = create_wave(database, opens_on=TODAY + DAY)
+    sooner = create_wave(database)
     for token in draw_tokens(database, sooner.id, 7)[:3]:
         submit_answer(database, token)
 

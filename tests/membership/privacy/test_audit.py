@@ -140,7 +140,8 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
 
 
 def test_role_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -> None:
-    holder, other = officer(database, vault, "chair", "1280"), create_member(database, vault).id
+    holder = officer(database, vault, "chair", "1280")
+    other = create_member(database, vault).id
     with database.transaction() as session:
         merge_members(session, vault, holder, other, lambda _: None)
     with database.transaction() as session:

@@ -67,7 +67,8 @@ def test_limit_counts_different_people_and_is_reported_once(
 def test_each_reader_and_day_is_counted_apart(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    reader, tomorrow = uuid4(), clock.now() + timedelta(hours=25)
+    reader = uuid4()
+    tomorrow = clock.now() + timedelta(hours=25)
     with acting_as(uuid4(), "1280", "registrar"):
         read(database, PEOPLE[300:])
     with acting_as(reader, "1280", "registrar"):

@@ -35,7 +35,8 @@ def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
 
 
 def test_former_member_and_system_have_no_own_pages(membership: Client) -> None:
-    former, present = membership.post_member(), membership.post_member()
+    former = membership.post_member()
+    present = membership.post_member()
     left = {"left_on": "2025-01-01", "reason": "own_request"}
     assert membership.post(f"/members/{former['id']}/leave", left)[0] == 200
 

@@ -187,13 +187,12 @@ def test_merged_duplicates_are_erased_together_with_member(
 def test_erasing_merged_duplicate_leaves_target_member_intact(
     database: Database, vault: Vault
 ) -> None:
-    member_id, mistake = (
-        register_member(database, vault, join_request())[0].id,
-        create_former_member(database, vault),
-    )
+    member_id = register_member(database, vault, join_request())[0].id
+    mistake = create_former_member(database, vault)
     become(database, mistake, status="merged", merged_into=member_id)
 
-    first, second = erase(database, vault, mistake), erase(database, vault, mistake)
+    first = erase(database, vault, mistake)
+    second = erase(database, vault, mistake)
 
     assert (first[1], second[1]) == (True, False)
     assert stored_member(database, mistake).status == "merged"
@@ -207,10 +206,8 @@ def test_erasing_merged_duplicate_leaves_target_member_intact(
 def test_erasure_clears_request_digest_of_merged_duplicate(
     database: Database, vault: Vault
 ) -> None:
-    member_id, mistake = (
-        create_former_member(database, vault),
-        create_former_member(database, vault),
-    )
+    member_id = create_former_member(database, vault)
+    mistake = create_former_member(database, vault)
     with database.transaction() as session:
         merge_members(session, vault, mistake, member_id, lambda _: None)
     assert stored_member(database, mistake).digest is not None
@@ -258,7 +255,9 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
 
     def come_back(session: Session) -> None:
         member = get_row(session, Member, member_id, lock=True)
-        member.status, member.left_on, member.departure_reason = "member", None, None
+        member.status = "member"
+        member.left_on = None
+        member.departure_reason = None
 
     def work(session: Session) -> tuple[Member, bool]:
         return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)

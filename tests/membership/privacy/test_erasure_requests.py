@@ -67,7 +67,8 @@ def test_erasure_waits_14_days_from_the_recording_of_a_backdated_departure(
     any_database: Database, vault: Vault, set_day: SetDay
 ) -> None:
     do = Changes(any_database, vault)
-    member_id, not_asked = former_member(do), former_member(do)
+    member_id = former_member(do)
+    not_asked = former_member(do)
 
     set_day(13)
     assert ask(do, member_id) == 14
@@ -98,7 +99,8 @@ def test_system_erases_at_once_even_while_a_request_waits(do: Changes) -> None:
 def test_merge_into_a_former_member_restarts_the_wait(
     do: Changes, set_day: SetDay, is_asked_first: bool
 ) -> None:
-    victim, former = do.join(), former_member(do)
+    victim = do.join()
+    former = former_member(do)
     if is_asked_first:
         ask(do, former)
     set_day(14)
@@ -114,7 +116,8 @@ def test_merge_into_a_former_member_restarts_the_wait(
 
 @pytest.mark.parametrize("undo", ["void_departure", "rejoin", "void_merge"])
 def test_undoing_cancels_the_request_for_good(do: Changes, set_day: SetDay, undo: str) -> None:
-    duplicate, member_id = do.join(), former_member(do)
+    duplicate = do.join()
+    member_id = former_member(do)
     do.merge(duplicate, member_id)
     ask(do, member_id)
 
@@ -135,7 +138,8 @@ def test_corrected_departure_keeps_the_request(do: Changes, set_day: SetDay) -> 
 
 
 def test_request_follows_a_merge_only_into_a_former_member(do: Changes, set_day: SetDay) -> None:
-    former, current = former_member(do), do.join()
+    former = former_member(do)
+    current = do.join()
     for target in (former, current):
         ask(do, duplicate := former_member(do))
         do.merge(duplicate, target)

@@ -81,7 +81,8 @@ def test_former_member_is_erased_two_years_after_leaving(
 ) -> None:
     do = Changes(any_database, vault)
     set_day(date(2025, 1, 4))
-    former, current = do.join(), do.join()
+    former = do.join()
+    current = do.join()
     leave(any_database, former, clock.today())
     with any_database.transaction() as session:
         clear_published(session)
@@ -114,7 +115,8 @@ def test_nobody_is_erased_within_90_days_of_recording_the_departure(
 
 
 def test_erasure_waits_while_a_merge_can_be_undone(do: Changes, set_day: SetDay) -> None:
-    former, mistaken = former_member(do, set_day), do.join()
+    former = former_member(do, set_day)
+    mistaken = do.join()
     do.merge(mistaken, former)
 
     assert not is_erased_by_job(do, former)
@@ -240,7 +242,8 @@ def test_only_expired_log_entries_can_be_deleted(
 
 
 def test_old_calls_lose_their_caller_and_what_the_member_said(do: Changes, set_day: SetDay) -> None:
-    today, member_id = clock.today(), do.join()
+    today = clock.today()
+    member_id = do.join()
     call_member(do.database, member_id, "wants_to_leave")
     prospect = create_prospect(do.database, do.vault)
     ask_prospect(do.database, prospect.id, today)

@@ -93,10 +93,8 @@ def test_export_omits_only_binary_columns_and_link_owner(database: Database, vau
 
 
 def test_export_contains_no_data_about_other_members(any_database: Database, vault: Vault) -> None:
-    member_id, other = (
-        create_member(any_database, vault).id,
-        create_member(any_database, vault, name="Någon Annan").id,
-    )
+    member_id = create_member(any_database, vault).id
+    other = create_member(any_database, vault, name="Någon Annan").id
     add_transfer(any_database, other)
     add_past_membership(any_database, other)
 
@@ -108,10 +106,8 @@ def test_export_contains_no_data_about_other_members(any_database: Database, vau
 
 
 def test_export_includes_merged_members(any_database: Database, vault: Vault) -> None:
-    member_id, mistake = (
-        create_member(any_database, vault).id,
-        create_member(any_database, vault, email="annan@example.se").id,
-    )
+    member_id = create_member(any_database, vault).id
+    mistake = create_member(any_database, vault, email="annan@example.se").id
     add_transfer(any_database, mistake)
     with any_database.transaction() as session:
         changed = {"status": "merged", "merged_into": member_id}

@@ -111,7 +111,8 @@ def test_interrupted_replacement_changes_nothing(database: Database, old: Vault)
 
 
 def test_request_without_id_is_replayed_after_two_rotations(database: Database, old: Vault) -> None:
-    first, second = join_request(id=None), join_request(id=None)
+    first = join_request(id=None)
+    second = join_request(id=None)
     ids = [register_member(database, old, first)[0].id]
     ids.append(register_member(database, rotate(database), second)[0].id)
     newest = rotate(database, NEWEST)

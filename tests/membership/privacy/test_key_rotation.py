@@ -89,10 +89,8 @@ def test_rotation_encrypts_every_row_with_new_key(
 def test_rotation_skips_erased_and_already_rotated_rows(
     any_database: Database,
 ) -> None:
-    done, gone = (
-        create_member_with_key(any_database, NEW),
-        create_member_with_key(any_database, OLD),
-    )
+    done = create_member_with_key(any_database, NEW)
+    gone = create_member_with_key(any_database, OLD)
     before = sealed(any_database, done)
     with any_database.transaction() as session:
         session.execute(update(Member).where(Member.id == gone).values(personal=b""))

@@ -90,7 +90,8 @@ def test_code_name_is_owed_nothing(do: Changes, monkeypatch: pytest.MonkeyPatch)
 
 
 def test_nothing_brings_the_person_back(do: Changes) -> None:
-    new_id, other = code_name_for(do, do.join(member_number="17")), do.join()
+    new_id = code_name_for(do, do.join(member_number="17"))
+    other = do.join()
 
     with pytest.raises(Erased):
         do.join(member_number="17")

@@ -106,10 +106,8 @@ def test_export_fails_and_history_says_so_without_other_services(membership: Cli
     member_id = membership.post_member()["id"]
     path = f"/members/{member_id}"
 
-    export, history = (
-        membership.with_purpose(f"{path}/export"),
-        membership.with_purpose(f"{path}/history").json(),
-    )
+    export = membership.with_purpose(f"{path}/export")
+    history = membership.with_purpose(f"{path}/history").json()
 
     assert (export.status_code, "training" in export.json()["detail"]) == (503, True)
     assert [entry["kind"] for entry in history["entries"]] == ["joined"]
@@ -119,7 +117,8 @@ def test_export_fails_and_history_says_so_without_other_services(membership: Cli
 
 
 def test_exports_and_erasure_of_prospect_need_the_passkey_again(site: System) -> None:
-    running, chair = Client.of(site.running["membership"]), new_member(site)
+    running = Client.of(site.running["membership"])
+    chair = new_member(site)
     running.appoint(chair, "1280", "registrar")
     long_ago = clock.now() - timedelta(minutes=6)
     person = Person(UUID(chair["id"]), uuid4(), ("registrar",), "1280", long_ago)
@@ -206,7 +205,8 @@ def stored_ids(site: System, service: str, query: str) -> set[UUID]:
 
 def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
     prospect_id = new_prospect(site, name="Nyfiken Nilsson")
-    path, running = f"/prospects/{prospect_id}", Client.of(site.running["membership"])
+    path = f"/prospects/{prospect_id}"
+    running = Client.of(site.running["membership"])
     hold_activity(site, "Öppet hus", prospect_ids=[prospect_id])
 
     export = fetch(site, f"{path}/export")
@@ -262,7 +262,8 @@ def test_member_cannot_take_a_prospects_id(site: System) -> None:
 
 def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
     membership = Client.of(site.running["membership"])
-    member, chair = membership.post_member(unit="1283"), membership.post_member(name="Olle Ord")
+    member = membership.post_member(unit="1283")
+    chair = membership.post_member(name="Olle Ord")
     membership.appoint(chair, "skane", "chair")
     token = membership.sign_in(chair, "skane", "chair")
     membership.get(f"/members/{member['id']}", membership.token(subject="crm"), PURPOSE)

@@ -27,7 +27,8 @@ from tests.membership.factories.officers import acting_as, as_system
 
 pytestmark = pytest.mark.slow
 
-OLD, NEW = "gammal@example.se", "ny@example.se"
+OLD = "gammal@example.se"
+NEW = "ny@example.se"
 
 
 @pytest.fixture
@@ -49,7 +50,8 @@ CAUSES: dict[str, Callable[[Changes, UUID], object]] = {
 
 @pytest.mark.parametrize("cause", ["edit", "import"])
 def test_only_a_members_own_edit_is_not_imposed(do: Changes, cause: str) -> None:
-    member_id, registrar = do.join(), do.join(name="Rut Register")
+    member_id = do.join()
+    registrar = do.join(name="Rut Register")
     with acting_as(registrar, "1280", "registrar"):
         CAUSES[cause](do, member_id)
         do.edit(registrar, email=OLD)
@@ -60,7 +62,8 @@ def test_only_a_members_own_edit_is_not_imposed(do: Changes, cause: str) -> None
 def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
     do: Changes, own: str | None, is_imposed: bool
 ) -> None:
-    duplicate_id, target_id = do.join(email=NEW), do.join(email=own)
+    duplicate_id = do.join(email=NEW)
+    target_id = do.join(email=own)
     do.merge(duplicate_id, target_id)
     do.void_merge(duplicate_id)
     changes = [
@@ -72,15 +75,14 @@ def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
 
 @pytest.mark.parametrize("cause", CAUSES)
 def test_change_names_its_author_and_reaches_the_old_address(do: Changes, cause: str) -> None:
-    member_id, registrar = do.join(email=OLD), do.join(name="Rut Register")
+    member_id = do.join(email=OLD)
+    registrar = do.join(name="Rut Register")
 
     with acting_as(registrar, "1280", "registrar"):
         CAUSES[cause](do, member_id)
 
-    event, remaining = (
-        published_address_changes(do)[0],
-        UUID(published_address_changes(do)[-1]["member_id"]),
-    )
+    event = published_address_changes(do)[0]
+    remaining = UUID(published_address_changes(do)[-1]["member_id"])
     now = address(do, remaining)
     assert (now.email, now.set_in) == (NEW, cause)
     assert (now.set_by, now.set_by_name) == ("person", "Rut Register")
@@ -99,7 +101,8 @@ def test_same_address_is_no_change(do: Changes) -> None:
 
 @pytest.mark.parametrize("email", [None, OLD])
 def test_voided_merge_keeps_notices_with_their_own_record(do: Changes, email: str | None) -> None:
-    duplicate, target = do.join(email=OLD), do.join(email=email)
+    duplicate = do.join(email=OLD)
+    target = do.join(email=email)
 
     do.merge(duplicate, target)
     do.void_merge(duplicate)
@@ -131,7 +134,8 @@ def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
 
 
 def test_erasure_removes_the_changes_of_merged_records_too(do: Changes) -> None:
-    duplicate, member_id = do.join(email=OLD), do.join()
+    duplicate = do.join(email=OLD)
+    member_id = do.join()
     do.edit(duplicate, email=NEW)
     do.merge(duplicate, member_id)
     assert len(exported(do, member_id)) == 3
@@ -187,7 +191,8 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     with do.database.transaction() as session:
         session.add(BouncedAddress(person_id=spouse, email_index=do.vault.index("email", OLD)))
 
-    first, second = address(do, member_id), address(do, spouse)
+    first = address(do, member_id)
+    second = address(do, spouse)
 
     assert (first.set_in, first.set_at, first.set_by_name) == (
         "registration",

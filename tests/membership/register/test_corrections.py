@@ -77,7 +77,8 @@ def event_names(database: Database) -> list[str]:
 
 
 def test_undoing_departure_restores_membership_and_roles(database: Database, vault: Vault) -> None:
-    holder, mentee = seed_mentor(database, vault), seed_member(database, vault)
+    holder = seed_mentor(database, vault)
+    mentee = seed_member(database, vault)
     held_role = elected_office_request(holder)
     create_role(database, held_role)
     create_mentorship(database, mentorship_request(holder, mentee))
@@ -105,8 +106,10 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
 def test_undoing_departure_does_not_restore_role_held_by_successor(
     database: Database, vault: Vault
 ) -> None:
-    former, successor = seed_member(database, vault), seed_member(database, vault)
-    held_role, task = elected_office_request(former), role_request(former)
+    former = seed_member(database, vault)
+    successor = seed_member(database, vault)
+    held_role = elected_office_request(former)
+    task = role_request(former)
     create_role(database, held_role)
     create_role(database, task)
     leave(database, former, LEFT)
@@ -297,10 +300,8 @@ def test_joining_day_cannot_be_corrected_to_before_the_birth(
 def test_joining_day_cannot_be_corrected_into_an_erased_membership(
     database: Database, vault: Vault
 ) -> None:
-    register, person = (
-        Register(database, vault),
-        {"name": "Bo Ek", "unit": "1280", "member_number": "7"},
-    )
+    register = Register(database, vault)
+    person = {"name": "Bo Ek", "unit": "1280", "member_number": "7"}
     register.erase(
         register.add(person | {"joined_on": str(JOINED), "left_on": str(LEFT), "reason": "unpaid"})
     )

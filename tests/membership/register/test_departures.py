@@ -47,7 +47,8 @@ def ids(*requests: RoleRequest) -> set[str]:
 
 def test_leaving_ends_all_roles_and_mentorships(database: Database, vault: Vault) -> None:
     holder = seed_mentor(database, vault)
-    role, task = elected_office_request(holder, unit="skane"), role_request(holder)
+    role = elected_office_request(holder, unit="skane")
+    task = role_request(holder)
     create_role(database, role)
     create_role(database, task)
     create_mentorship(database, mentorship_request(holder, seed_member(database, vault)))
@@ -67,7 +68,8 @@ def test_leaving_ends_all_roles_and_mentorships(database: Database, vault: Vault
 
 
 def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) -> None:
-    one, other = seed_mentor(database, vault), seed_member(database, vault)
+    one = seed_mentor(database, vault)
+    other = seed_member(database, vault)
     create_mentorship(database, mentorship_request(one, other))
 
     leave(database, other, LEFT)
@@ -102,7 +104,8 @@ def test_leaving_does_not_change_already_ended_roles(database: Database, vault: 
 
 def test_transfer_ends_roles_in_former_units(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
-    branch, district = elected_office_request(holder), elected_office_request(holder, unit="skane")
+    branch = elected_office_request(holder)
+    district = elected_office_request(holder, unit="skane")
     party = elected_office_request(holder, unit="SE")
     for request in (branch, district, party):
         create_role(database, request)

@@ -59,7 +59,8 @@ def numbered(**changes: Any) -> Row:
 def test_duplicate_check_does_not_reveal_members_of_other_units(
     membership: Client, way: Way, state: Row
 ) -> None:
-    member, stranger = numbered(), numbered()
+    member = numbered()
+    stranger = numbered()
     post_person(membership, **member | state | {"unit": "0180"})
 
     for body in (member, stranger):

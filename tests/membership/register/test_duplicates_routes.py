@@ -71,7 +71,8 @@ def test_registering_former_member_again_suggests_rejoining(membership: Client) 
 
 
 def test_batch_rejects_second_occurrence_of_same_person(membership: Client) -> None:
-    known, one = post_person(membership), person_body()
+    known = post_person(membership)
+    one = person_body()
     items = [another_join(known), one, another_join(one), known, person_body()]
 
     results = membership.post("/members/batch", {"items": items})[1]["results"]

@@ -80,7 +80,8 @@ def merged(database: Database) -> list[Row]:
 
 def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        mistake, into = join_in(session, vault), join_in(session, vault)
+        mistake = join_in(session, vault)
+        into = join_in(session, vault)
         transfer_in(session, mistake, "0114", date(2024, 6, 1))
         transfer_in(session, mistake, "1281", date(2024, 7, 1))
         leave_in(session, mistake, date(2024, 9, 1), "own_request")
@@ -118,7 +119,8 @@ def test_merge_event_omits_leaving_date_for_current_member(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
-        mistake, into = join_in(session, vault), join_in(session, vault)
+        mistake = join_in(session, vault)
+        into = join_in(session, vault)
         merge_in(session, vault, mistake.id, into.id)
 
     (data,) = merged(database)
@@ -146,9 +148,11 @@ def rejoined(session: Session, vault: Vault) -> Member:
             reason=member.departure_reason,
         )
         session.add(past)
-        member.previous_left_on, member.status = member.left_on, "member"
+        member.previous_left_on = member.left_on
+        member.status = "member"
         member.unit = member.joined_unit = "1281"
-        member.joined_on, member.source = day, "union"
+        member.joined_on = day
+        member.source = "union"
         member.left_on = member.departure_reason = member.moved_on = None
         session.flush()
         if number == 1:
@@ -160,7 +164,8 @@ def rejoined(session: Session, vault: Vault) -> Member:
 
 def test_merge_publishes_one_event_per_membership(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        into, mistake = join_in(session, vault), rejoined(session, vault)
+        into = join_in(session, vault)
+        mistake = rejoined(session, vault)
         merge_in(session, vault, mistake.id, into.id)
 
     names = ("unit", "joined_on", "source", "previous_left_on", "left_unit", "left_on", "reason")
@@ -205,7 +210,8 @@ def test_merge_into_self_or_unknown_member_is_rejected(session: Session, vault: 
 def test_merge_rejects_erased_or_already_merged_members(
     session: Session, vault: Vault, gone: str
 ) -> None:
-    one, other = join_in(session, vault), join_in(session, vault)
+    one = join_in(session, vault)
+    other = join_in(session, vault)
     one.status = gone
 
     for pair in ((one, other), (other, one)):
@@ -215,14 +221,16 @@ def test_merge_rejects_erased_or_already_merged_members(
 
 
 def test_merge_request_accepts_revisions_of_both_members(session: Session, vault: Vault) -> None:
-    mistake, into = join_in(session, vault), join_in(session, vault)
+    mistake = join_in(session, vault)
+    into = join_in(session, vault)
     revisions = {"revision": revision_of(mistake), "into_revision": revision_of(into)}
 
     assert schema_of(MergeRequest).validate({"into": str(into.id), **revisions}) == {}
 
 
 def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -> None:
-    here, there = join_in(session, vault), join_in(session, vault, unit="0114")
+    here = join_in(session, vault)
+    there = join_in(session, vault, unit="0114")
 
     def reach(unit: str) -> None:
         if unit != "1280":
@@ -265,8 +273,10 @@ def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Va
     mistake.prospect_id = prospect
     lacking = {"phone": None, "birth_date": None}
     into = join_in(session, vault, name="Åsa Öberg", interests=["klimat", "arbete"], **lacking)
-    before, own = personal_data_of(session, vault, mistake), personal_data_of(session, vault, into)
-    mistake.paid_until, into.paid_until = date(2027, 1, 1), date(2026, 1, 1)
+    before = personal_data_of(session, vault, mistake)
+    own = personal_data_of(session, vault, into)
+    mistake.paid_until = date(2027, 1, 1)
+    into.paid_until = date(2026, 1, 1)
 
     merge_in(session, vault, mistake.id, into.id)
 
@@ -309,7 +319,8 @@ def test_registration_stays_idempotent_after_merge(database: Database, vault: Va
 def test_surviving_member_inherits_personal_number_of_duplicate(
     session: Session, vault: Vault
 ) -> None:
-    mistake, into = join_in(session, vault, personal_number=NUMBER), join_in(session, vault)
+    mistake = join_in(session, vault, personal_number=NUMBER)
+    into = join_in(session, vault)
     mistaken = personal_data_of(session, vault, mistake)
 
     merge_in(session, vault, mistake.id, into.id)
@@ -348,7 +359,8 @@ def test_reassignment_hooks_are_called_once_per_merge(
         calls.append((from_id, into_id))
 
     monkeypatch.setattr("services.membership.register.merges.REASSIGN_FUNCTIONS", (follow,))
-    mistake, into = join_in(session, vault), join_in(session, vault)
+    mistake = join_in(session, vault)
+    into = join_in(session, vault)
 
     merge_in(session, vault, mistake.id, into.id)
     merge_in(session, vault, mistake.id, into.id)
@@ -370,7 +382,8 @@ def test_new_member_can_be_merged_into_former_member(database: Database, vault: 
 
 
 def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vault: Vault) -> None:
-    mistake, into = join_in(session, vault), join_in(session, vault)
+    mistake = join_in(session, vault)
+    into = join_in(session, vault)
     merge_in(session, vault, mistake.id, into.id)
     session.flush()
 
@@ -381,8 +394,10 @@ def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vaul
 
 @pytest.mark.parametrize("is_confirmed", [True, False])
 def test_confirmation_follows_the_merge(session: Session, vault: Vault, is_confirmed: bool) -> None:
-    member, target = join_in(session, vault), join_in(session, vault)
-    member.confirmed_at, target.confirmed_at = clock.now() if is_confirmed else None, None
+    member = join_in(session, vault)
+    target = join_in(session, vault)
+    member.confirmed_at = clock.now() if is_confirmed else None
+    target.confirmed_at = None
     session.flush()
 
     merge_members(session, vault, member.id, target.id, lambda _: None)

@@ -75,7 +75,8 @@ def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object
 
 
 def test_target_has_a_voidable_merge_until_it_is_voided(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
     merge(database, vault, anna, bo)
     with database.read_only() as session:
         assert [has_voidable_merge(session, member_id) for member_id in (anna, bo)] == [False, True]
@@ -107,7 +108,8 @@ def test_voiding_merge_restores_details_and_roles(database: Database, vault: Vau
 def test_voiding_merge_reopens_roles_even_if_target_has_left(
     database: Database, vault: Vault
 ) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault, phone=None)
     task = role_request(anna)
     create_role(database, task)
     merge(database, vault, anna, bo)
@@ -120,7 +122,8 @@ def test_voiding_merge_reopens_roles_even_if_target_has_left(
 
 
 def test_role_is_marked_first_after_merge_is_voided(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault, phone=None)
     create_role(database, role_request(anna))
     merge(database, vault, anna, bo)
     later, _ = create_role(database, role_request(bo, role="mentor"))
@@ -133,7 +136,8 @@ def test_role_is_marked_first_after_merge_is_voided(database: Database, vault: V
 
 
 def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault, phone=None)
     merge(database, vault, anna, bo)
     with database.transaction() as session:
         update_member(
@@ -161,7 +165,8 @@ def test_voiding_merge_counts_days_from_own_join_date(database: Database, vault:
 
 
 def test_each_voided_merge_publishes_the_next_revision(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
 
     for revision in (1, 2):
         merge(database, vault, anna, bo)
@@ -175,7 +180,8 @@ def test_each_voided_merge_publishes_the_next_revision(database: Database, vault
 def test_merge_can_still_be_voided_on_day_30(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
     merge(database, vault, anna, bo)
     today: date = clock.today()
     monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=30))
@@ -190,7 +196,8 @@ def test_merge_can_still_be_voided_on_day_30(
 def test_merge_cannot_be_voided_after_30_days(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
     merge(database, vault, anna, bo)
     today: date = clock.today()
     monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=31))
@@ -214,7 +221,8 @@ def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vaul
 
 
 def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
     merge(database, vault, anna, bo)
     leave(database, bo, clock.today())
 
@@ -226,7 +234,8 @@ def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault
 
 
 def test_merging_into_former_member_ends_open_roles(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault, phone=None)
     create_role(database, role_request(anna))
     create_mentorship(database, mentorship_request(seed_mentor(database, vault), anna))
     leave(database, bo, clock.today())
@@ -299,7 +308,8 @@ def test_voiding_merges_returns_each_members_own_consent(
 
 
 def test_consent_given_after_merge_stays_with_target(database: Database, vault: Vault) -> None:
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
     consent(database, anna, 1)
     merge(database, vault, anna, bo)
     consent(database, bo, 2)
@@ -309,7 +319,8 @@ def test_consent_given_after_merge_stays_with_target(database: Database, vault: 
 
 def test_voiding_merge_reopens_the_mentorship_it_ended(database: Database, vault: Vault) -> None:
     mentor = seed_mentor(database, vault)
-    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault)
     for mentee_id in (anna, bo):
         create_mentorship(database, mentorship_request(mentor, mentee_id))
     merge(database, vault, anna, bo)

@@ -215,12 +215,10 @@ def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vau
 
 
 def test_batch_reports_outcome_of_each_item_in_order(database: Database, vault: Vault) -> None:
-    stored, twice, bad, reused_id = (
-        join_request(),
-        join_request(),
-        join_request(unit="skane"),
-        uuid4(),
-    )
+    stored = join_request()
+    twice = join_request()
+    bad = join_request(unit="skane")
+    reused_id = uuid4()
     register_member(database, vault, stored)
     batch = [
         stored,

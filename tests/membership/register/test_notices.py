@@ -20,8 +20,10 @@ from tests.membership.factories.members import leave
 from tests.membership.factories.officers import acting_as
 from tests.membership.factories.uploads import Upload, line
 
-OWN, OTHER = "vera@example.se", "other@example.se"
-JOINED, LONG_AGO = date(2018, 1, 1), date(2020, 12, 31)
+OWN = "vera@example.se"
+OTHER = "other@example.se"
+JOINED = date(2018, 1, 1)
+LONG_AGO = date(2020, 12, 31)
 
 
 @pytest.fixture

@@ -30,7 +30,8 @@ from tests.membership.factories.members import (
     transfer,
 )
 
-LEFT, BACK = date(2024, 9, 1), date(2025, 2, 3)
+LEFT = date(2024, 9, 1)
+BACK = date(2025, 2, 3)
 TOMORROW = clock.today() + timedelta(days=1)
 
 

@@ -101,7 +101,8 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
     member = membership.post_member()
     path = f"/members/{member['id']}"
     leave = ("leave", {"left_on": "2024-09-01", "reason": "unpaid"})
-    stale, current = member["revision"], patch(membership, member, {"city": "Lund"}).json()
+    stale = member["revision"]
+    current = patch(membership, member, {"city": "Lund"}).json()
 
     for action, body in (
         ("correct", {"source": "union"}),
@@ -216,7 +217,8 @@ def test_unknown_member_cannot_rejoin(membership: Client) -> None:
 
 
 def test_rejoin_requires_access_to_old_and_new_unit(membership: Client) -> None:
-    here, there = post_former_member(membership), post_former_member(membership, unit="0114")
+    here = post_former_member(membership)
+    there = post_former_member(membership, unit="0114")
     token = membership.token("membership:write", "skane")
 
     out = membership.post(f"/members/{here['id']}/rejoin", {**BACK, "unit": "0114"}, token=token)

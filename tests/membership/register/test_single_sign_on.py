@@ -143,7 +143,8 @@ def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
 
 
 def test_voided_merge_reports_number_as_changed(do: Changes) -> None:
-    duplicate, target = do.join(member_number="666"), do.join()
+    duplicate = do.join(member_number="666")
+    target = do.join()
     do.merge(duplicate, target)
 
     do.void_merge(duplicate)
@@ -166,7 +167,8 @@ def test_merge_gives_no_holder_another_number(do: Changes) -> None:
 
 
 def test_voided_merge_gives_no_holder_a_planted_number_back(do: Changes) -> None:
-    duplicate, target = do.join(member_number="1"), do.join(member_number="666")
+    duplicate = do.join(member_number="1")
+    target = do.join(member_number="666")
     do.merge(duplicate, target)
     do.edit(target, member_number="1")
     create_role(do.database, role_request(target, role="chair"))

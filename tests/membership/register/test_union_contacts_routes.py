@@ -7,7 +7,8 @@ from tests.membership.factories.members import Row
 
 
 def choose(membership: Client, member: Row, role: str = "chair", **changes: Any) -> int:
-    path, body = f"/members/{member['id']}/union-contact", {"agreed": changes.pop("agreed", True)}
+    path = f"/members/{member['id']}/union-contact"
+    body = {"agreed": changes.pop("agreed", True)}
     return membership.send("PUT", path, body, token_of_role(role, **changes), PURPOSE).status_code
 
 

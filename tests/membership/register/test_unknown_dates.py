@@ -54,7 +54,8 @@ def counted(database: Database) -> dict[tuple[str, date], int]:
 
 def correct(database: Database, member_id: UUID, joined_on: PartialDate | None) -> None:
     with database.transaction() as session:
-        member, request = locked(session, Member, member_id), CorrectionRequest(joined_on=joined_on)
+        member = locked(session, Member, member_id)
+        request = CorrectionRequest(joined_on=joined_on)
         correct_membership(session, load_tree(session), member, request, {})
 
 
@@ -93,7 +94,8 @@ def test_inexact_joining_day_is_never_shown_or_welcomed(
     ]
     assert (event.get("joined_on"), event["imported_on"]) == (joined_on, str(clock.today()))
     with database.read_only() as session:
-        tree, export = load_tree(session), export_member(session, vault, member.id)["member"]
+        tree = load_tree(session)
+        export = export_member(session, vault, member.id)["member"]
         assert isinstance(export, dict)
         assert export["joined_on"] == joined_on
         assert [entry.on for entry in membership_history(session, tree, member)] == [joined_on]

@@ -103,7 +103,8 @@ def test_event_is_published_when_role_ends(database: Database, vault: Vault) -> 
 
 
 def test_only_one_role_per_member_is_marked_as_first(database: Database, vault: Vault) -> None:
-    holder, other = seed_member(database, vault), seed_member(database, vault)
+    holder = seed_member(database, vault)
+    other = seed_member(database, vault)
     create_role(database, role_request(holder))
     create_role(database, role_request(holder, started_on=JOINED))
     create_role(database, role_request(other))
@@ -248,7 +249,8 @@ def welcome_officer_request(holder: UUID, **changes: Any) -> RoleRequest:
 
 
 def test_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault) -> None:
-    one, other = seed_member(database, vault), seed_member(database, vault)
+    one = seed_member(database, vault)
+    other = seed_member(database, vault)
     held_role, _ = create_role(database, welcome_officer_request(one))
 
     with pytest.raises(Conflict):
@@ -261,7 +263,8 @@ def test_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault
 
 
 def test_elected_office_has_one_holder_at_a_time(database: Database, vault: Vault) -> None:
-    one, other = seed_member(database, vault), seed_member(database, vault)
+    one = seed_member(database, vault)
+    other = seed_member(database, vault)
     create_role(database, elected_office_request(one))
 
     with pytest.raises(Conflict):
@@ -313,7 +316,8 @@ def test_roles_can_be_filtered_by_unit_role_member_and_state(
 
 
 def test_roles_are_exported_and_erased_per_member(database: Database, vault: Vault) -> None:
-    holder, other = seed_member(database, vault), seed_member(database, vault)
+    holder = seed_member(database, vault)
+    other = seed_member(database, vault)
     create_role(database, elected_office_request(holder))
     create_role(database, role_request(other))
 
@@ -328,7 +332,8 @@ def test_roles_are_exported_and_erased_per_member(database: Database, vault: Vau
 
 
 def test_merge_moves_roles_to_surviving_member(database: Database, vault: Vault) -> None:
-    gone, target = seed_member(database, vault), seed_member(database, vault)
+    gone = seed_member(database, vault)
+    target = seed_member(database, vault)
     create_role(database, role_request(gone))
 
     with database.transaction() as session:

@@ -31,7 +31,8 @@ def void(database: Database, role_id: UUID) -> bool:
 def test_elected_office_can_be_refilled_after_role_is_voided(
     database: Database, vault: Vault
 ) -> None:
-    holder, successor = seed_member(database, vault), seed_member(database, vault)
+    holder = seed_member(database, vault)
+    successor = seed_member(database, vault)
     held_role = elected_office_request(holder)
     create_role(database, held_role)
     clear_outbox(database)
@@ -50,7 +51,8 @@ def test_elected_office_can_be_refilled_after_role_is_voided(
 
 def test_next_role_becomes_first_when_first_is_voided(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
-    mistake, real = role_request(holder), role_request(holder)
+    mistake = role_request(holder)
+    real = role_request(holder)
     create_role(database, mistake)
     create_role(database, real)
     clear_outbox(database)

@@ -78,7 +78,8 @@ def test_appointing_merging_erasing_and_bulk_reading_need_the_passkey(membership
     (_, fresh), (_, stale) = (
         sign_in(membership, "chair", minutes_ago=minutes) for minutes in (0, 6)
     )
-    member, former = membership.post_member(), membership.post_member(left_on=DAY, reason="unpaid")
+    member = membership.post_member()
+    former = membership.post_member(left_on=DAY, reason="unpaid")
     path = f"/members/{membership.post_member()['id']}"
 
     for request in (
@@ -98,7 +99,8 @@ def test_handing_over_a_role_needs_the_passkey_again(membership: Client) -> None
     (_, fresh), (own, stale) = (
         sign_in(membership, "chair", minutes_ago=minutes) for minutes in (0, 6)
     )
-    path, friend = f"/members/{own['member_id']}", membership.post_member()
+    path = f"/members/{own['member_id']}"
+    friend = membership.post_member()
 
     for request in (
         ("PATCH", path, {"email": f"{uuid4().hex}@example.se"}),
@@ -126,7 +128,8 @@ def test_registrar_cannot_shape_the_organisation(membership: Client) -> None:
 
 
 def test_import_leaves_out_only_the_holders_address(membership: Client) -> None:
-    (chair, _), (_, token) = sign_in(membership, "chair"), sign_in(membership, "registrar")
+    (chair, _) = sign_in(membership, "chair")
+    (_, token) = sign_in(membership, "registrar")
     ids = (chair["member_id"], membership.post_member()["id"])
     items = [{"id": member_id, "email": f"{member_id}@example.se"} for member_id in ids]
 

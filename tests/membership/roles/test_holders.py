@@ -121,7 +121,8 @@ def test_only_who_could_appoint_imports_a_holders_cells(do: Changes, cells: dict
 
 
 def test_holder_changes_own_address_but_moves_no_role(do: Changes) -> None:
-    holder, friend = officer(do.database, do.vault, "registrar", "skane"), do.join()
+    holder = officer(do.database, do.vault, "registrar", "skane")
+    friend = do.join()
 
     with acting_as(holder, "skane", "registrar", reach="skane"):
         do.edit(holder, email="egen@example.se")
@@ -198,7 +199,8 @@ def test_vice_chair_counts_as_the_last_chair(do: Changes) -> None:
 
 
 def test_role_of_an_earlier_programme_is_exported_and_merged(do: Changes) -> None:
-    holder, target = officer(do.database, do.vault, "registrar", "1280"), do.join()
+    holder = officer(do.database, do.vault, "registrar", "1280")
+    target = do.join()
     end_role_of(do.database, holder)
     role_id = role_id_of(do.database, holder)
     with do.database.transaction() as session:
@@ -213,7 +215,8 @@ def test_role_of_an_earlier_programme_is_exported_and_merged(do: Changes) -> Non
 
 
 def test_last_chair_moves_but_keeps_the_role(do: Changes) -> None:
-    duplicate, chair = officer(do.database, do.vault, "chair", "SE"), do.join()
+    duplicate = officer(do.database, do.vault, "chair", "SE")
+    chair = do.join()
     do.merge(duplicate, chair)
 
     with acting_as(chair, "SE", "chair", reach="SE"):
@@ -250,7 +253,8 @@ def test_several_members_hold_a_role_once_each(do: Changes, role: str, unit: str
 
 
 def test_merge_publishes_the_new_holder_with_a_revision(do: Changes) -> None:
-    duplicate, other = officer(do.database, do.vault, "chair", "skane"), do.join()
+    duplicate = officer(do.database, do.vault, "chair", "skane")
+    other = do.join()
 
     do.merge(duplicate, other)
     do.void_merge(duplicate)

@@ -27,7 +27,8 @@ def uninvited(do: Changes) -> list[bool]:
 
 
 def test_shared_address_gets_role_without_invitation(do: Changes) -> None:
-    member_id, spouse = do.join(email=HOME), do.join(email=HOME.upper())
+    member_id = do.join(email=HOME)
+    spouse = do.join(email=HOME.upper())
 
     create_role(do.database, role_request(member_id, role="chair"))
     do.leave(spouse)

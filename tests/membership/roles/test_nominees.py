@@ -66,7 +66,8 @@ def test_match_needs_a_member_of_the_unit(do: Changes) -> None:
 
 
 def test_only_own_export_has_nominations_and_names_nobody_else(do: Changes) -> None:
-    nominator, nominee = do.join(), do.join(name="Nora Norén")
+    nominator = do.join()
+    nominee = do.join(name="Nora Norén")
     match(do, nominate(do, nominator, reason="Är noggrann."), nominee)
 
     with do.database.read_only() as session:
@@ -83,7 +84,8 @@ def test_export_has_unmatched_nomination_that_fits_nobody_else(do: Changes) -> N
             rows: Any = export_member(session, do.vault, member_id, is_own=True)["nominations"]
         return sorted(row["unit"] for row in rows)
 
-    nominator, nominee = do.join(), do.join(name="Nora Maria Norén")
+    nominator = do.join()
+    nominee = do.join(name="Nora Maria Norén")
     for unit in ("1280", "SE"):
         nominate(do, nominator, unit=unit)
     nominate(do, nominator, name="Nora Norell")
@@ -97,7 +99,8 @@ def test_export_has_unmatched_nomination_that_fits_nobody_else(do: Changes) -> N
 
 
 def test_erasure_finds_matched_and_unmatched_nominations(do: Changes) -> None:
-    nominator, nominee = do.join(), do.join(name="Nora Maria Norén")
+    nominator = do.join()
+    nominee = do.join(name="Nora Maria Norén")
     match(do, nominate(do, nominator, name="Nonna"), nominee)
     nominate(do, nominator, name="nora norén")
     nominate(do, nominee, name="Bo Ek")
@@ -114,7 +117,8 @@ def test_erasure_finds_matched_and_unmatched_nominations(do: Changes) -> None:
 
 
 def test_nomination_follows_a_merge_and_its_undoing(do: Changes) -> None:
-    duplicate, member = do.join(), do.join()
+    duplicate = do.join()
+    member = do.join()
     nomination = nominate(do, do.join())
     match(do, nomination, duplicate)
 

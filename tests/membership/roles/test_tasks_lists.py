@@ -56,7 +56,8 @@ class Branch:
 
 def test_counts_agree_with_the_lists(membership: Client) -> None:
     branch = Branch(membership, "1272")
-    vera, other = branch.join(competences=["ekonomi"]), branch.join()
+    vera = branch.join(competences=["ekonomi"])
+    other = branch.join()
     branch.agree(vera)
     branch.assign(vera, "elected_office", **ELECTED)
     branch.assign(other, "mentor")
@@ -73,7 +74,8 @@ def test_counts_agree_with_the_lists(membership: Client) -> None:
 def test_willing_members_are_filtered_paged_and_counted(membership: Client) -> None:
     branch = Branch(membership, "1275")
     first = branch.join(name="Först", joined_on="2024-01-01", competences=["ekonomi"])
-    second, neither = branch.join(name="Sist"), branch.join()
+    second = branch.join(name="Sist")
+    neither = branch.join()
     branch.agree(first)
     branch.agree(second, offices=False)
     branch.agree(neither, tasks=False, offices=False)

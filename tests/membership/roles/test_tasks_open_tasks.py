@@ -88,7 +88,8 @@ def test_task_for_unknown_unit_is_rejected(database: Database) -> None:
 
 
 def test_task_is_listed_as_open_only_while_unassigned(database: Database, vault: Vault) -> None:
-    task, other = add(database)[0], add(database, unit="1281")[0]
+    task = add(database)[0]
+    other = add(database, unit="1281")[0]
     holder = seed_member(database, vault)
     local = {"role": "local", "title": "Värd", "task_id": task.id}
 
@@ -205,7 +206,8 @@ def test_merge_keeps_more_recent_consent(database: Database, vault: Vault) -> No
 def test_open_tasks_can_be_filtered_by_interest_or_competence(
     database: Database, vault: Vault
 ) -> None:
-    school, care = add(database)[0], add(database, interests=["vård"])[0]
+    school = add(database)[0]
+    care = add(database, interests=["vård"])[0]
     keen = willing(database, vault, "skola")
     skilled = willing(database, vault, competences=["ekonomi"])
 

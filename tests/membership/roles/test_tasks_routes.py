@@ -57,7 +57,8 @@ def test_role_can_be_started_listed_and_ended(membership: Client) -> None:
 
 
 def test_roles_end_when_member_leaves_or_transfers(membership: Client) -> None:
-    mentor, mentee = post_member_id(membership), post_member_id(membership)
+    mentor = post_member_id(membership)
+    mentee = post_member_id(membership)
     membership.post("/roles", role_body(mentor, unit="skane"))
     membership.post("/roles", role_body(mentor, role="activity_leader"))
     body = {"mentor_id": mentor, "mentee_id": mentee, "unit": "1280", "started_on": "2024-06-02"}

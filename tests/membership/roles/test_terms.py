@@ -175,7 +175,8 @@ def test_new_board_replaces_adds_and_vacates_once(database: Database, vault: Vau
 
 
 def test_partys_only_chair_can_hand_over(database: Database, vault: Vault) -> None:
-    chair, new = holder(database, vault, "chair", unit="SE"), seed_member(database, vault)
+    chair = holder(database, vault, "chair", unit="SE")
+    new = seed_member(database, vault)
 
     with acting_as(chair.member_id, "SE", "chair", reach="SE"):
         elect(database, seat(new), unit="SE", outgoing=[chair.id])
@@ -187,7 +188,8 @@ def test_bad_board_is_refused_at_the_field_and_saves_nothing(
     database: Database, vault: Vault
 ) -> None:
     chair, foreign = (holder(database, vault, "chair", unit=unit) for unit in ("1280", "skane"))
-    new, outsider = seed_member(database, vault), seed_member(database, vault, unit="1281")
+    new = seed_member(database, vault)
+    outsider = seed_member(database, vault, unit="1281")
     before = held(database)
     cases = [
         ("seats", [seat(new, "treasurer")], chair),

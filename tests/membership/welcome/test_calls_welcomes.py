@@ -145,9 +145,11 @@ def test_journey_tells_first_call_from_first_conversation(database: Database, va
 
 
 def test_latest_call_names_the_caller(database: Database, vault: Vault) -> None:
-    unit, name = "skane", "Vera Ringare"
+    unit = "skane"
+    name = "Vera Ringare"
     officer = seed_member(database, vault, name=name)
-    member, prospect = seed_member(database, vault), create_prospect(database, vault).id
+    member = seed_member(database, vault)
+    prospect = create_prospect(database, vault).id
     person = Person(member_id=officer, session_id=uuid4(), roles=("welcome_officer",))
     with context.use_context(context.NOTHING.of(str(officer), "1280", person)):
         call_member(database, member, "reached")

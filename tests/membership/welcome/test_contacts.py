@@ -28,7 +28,8 @@ from tests.membership.factories.members import leave, seed_member
 
 pytestmark = pytest.mark.slow
 
-PHONE, OTHER_PHONE = "+46701740605", "+46701740606"
+PHONE = "+46701740605"
+OTHER_PHONE = "+46701740606"
 
 
 def appoint(database: Database, vault: Vault, role: str, unit: str, **details: Any) -> UUID:
@@ -91,7 +92,8 @@ def test_task_keeps_its_description_and_officer_when_held(database: Database, va
     member_id = seed_member(database, vault)
     appoint(database, vault, "chair", "skane", name="Dan Ek")
     with database.transaction() as session:
-        tree, member = load_tree(session), session.get_one(Member, member_id)
+        tree = load_tree(session)
+        member = session.get_one(Member, member_id)
         request = TaskRequest(unit="skane", title="Fika", description="Tisdagar 18.30.")
         add_task(session, tree, request)
         before = list_tasks(session, vault, tree, member)
@@ -103,7 +105,8 @@ def test_task_keeps_its_description_and_officer_when_held(database: Database, va
 
 
 def test_former_member_has_no_senders_of_mailings(database: Database, vault: Vault) -> None:
-    member, leaver = seed_member(database, vault), seed_member(database, vault)
+    member = seed_member(database, vault)
+    leaver = seed_member(database, vault)
     leave(database, leaver, date(2025, 6, 1))
     with database.read_only() as session:
         units = [

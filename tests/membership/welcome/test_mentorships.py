@@ -113,7 +113,8 @@ def test_member_cannot_be_own_mentor(database: Database, vault: Vault) -> None:
 
 
 def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vault) -> None:
-    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    one = seed_mentor(database, vault)
+    other = seed_mentor(database, vault)
     leave(database, other, LATER)
     clear_outbox(database)
 
@@ -123,12 +124,11 @@ def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vau
 
 
 def test_mentor_needs_mentor_role_in_same_or_higher_unit(database: Database, vault: Vault) -> None:
-    mentee, plain = seed_member(database, vault), seed_member(database, vault)
+    mentee = seed_member(database, vault)
+    plain = seed_member(database, vault)
     create_role(database, role_request(plain, role="activity_leader"))
-    late, above = (
-        seed_mentor(database, vault, started_on=LATER),
-        seed_mentor(database, vault, unit="skane"),
-    )
+    late = seed_mentor(database, vault, started_on=LATER)
+    above = seed_mentor(database, vault, unit="skane")
     elsewhere = seed_member(database, vault, unit="1281")
     create_role(database, role_request(elsewhere, role="mentor", unit="1281"))
     clear_outbox(database)
@@ -190,7 +190,8 @@ def test_unknown_role_cannot_be_ended(database: Database) -> None:
 
 
 def test_mentee_has_one_mentor_at_a_time(database: Database, vault: Vault) -> None:
-    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    one = seed_mentor(database, vault)
+    other = seed_mentor(database, vault)
     mentee = seed_member(database, vault)
     mentorship, _ = create_mentorship(database, mentorship_request(one, mentee))
 
@@ -218,7 +219,8 @@ def listed_ids(database: Database, **query: Any) -> list[UUID]:
 def test_mentorships_can_be_filtered_by_unit_member_and_state(
     database: Database, vault: Vault
 ) -> None:
-    one, mentee = seed_mentor(database, vault), seed_member(database, vault)
+    one = seed_mentor(database, vault)
+    mentee = seed_member(database, vault)
     first, _ = create_mentorship(database, mentorship_request(one, seed_member(database, vault)))
     second, _ = create_mentorship(database, mentorship_request(one, mentee, started_on=LATER))
     end(database, first, LATER)
@@ -231,7 +233,8 @@ def test_mentorships_can_be_filtered_by_unit_member_and_state(
 
 
 def test_mentorship_export_omits_member_ids(database: Database, vault: Vault) -> None:
-    one, other = seed_mentor(database, vault), seed_member(database, vault)
+    one = seed_mentor(database, vault)
+    other = seed_member(database, vault)
     create_mentorship(database, mentorship_request(one, other))
 
     with database.transaction() as session:
@@ -251,11 +254,9 @@ def open_with(database: Database, member_id: UUID) -> list[tuple[UUID, UUID]]:
 
 
 def test_merge_moves_mentorships_to_surviving_member(database: Database, vault: Vault) -> None:
-    one, gone, target = (
-        seed_mentor(database, vault),
-        seed_member(database, vault),
-        seed_member(database, vault),
-    )
+    one = seed_mentor(database, vault)
+    gone = seed_member(database, vault)
+    target = seed_member(database, vault)
     create_mentorship(database, mentorship_request(one, gone))
 
     with database.transaction() as session:
@@ -265,8 +266,10 @@ def test_merge_moves_mentorships_to_surviving_member(database: Database, vault: 
 
 
 def test_merge_does_not_give_mentee_second_mentor(database: Database, vault: Vault) -> None:
-    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
-    gone, target = seed_mentor(database, vault), seed_member(database, vault)
+    one = seed_mentor(database, vault)
+    other = seed_mentor(database, vault)
+    gone = seed_mentor(database, vault)
+    target = seed_member(database, vault)
     create_mentorship(database, mentorship_request(one, gone))
     create_mentorship(database, mentorship_request(other, target))
     mentored = seed_member(database, vault)
@@ -281,7 +284,8 @@ def test_merge_does_not_give_mentee_second_mentor(database: Database, vault: Vau
 
 
 def test_merging_mentor_and_mentee_ends_their_mentorship(database: Database, vault: Vault) -> None:
-    gone, target = seed_mentor(database, vault), seed_member(database, vault)
+    gone = seed_mentor(database, vault)
+    target = seed_member(database, vault)
     create_mentorship(database, mentorship_request(gone, target))
 
     with database.transaction() as session:

@@ -113,7 +113,8 @@ def test_reordered_or_duplicate_events_give_same_journey(database: Database) -> 
 
 
 def test_batch_can_hold_several_events_for_one_member(database: Database) -> None:
-    new, other = uuid4(), uuid4()
+    new = uuid4()
+    other = uuid4()
     introduction = obligation_opened(new)
 
     handle_obligations(
@@ -224,7 +225,8 @@ def test_late_events_do_not_recreate_erased_journey(database: Database, vault: V
 def test_merge_does_not_pass_on_duplicates_cancelled_obligation(
     database: Database, was_offered: bool
 ) -> None:
-    gone, veteran = uuid4(), uuid4()
+    gone = uuid4()
+    veteran = uuid4()
     handle_obligations(database, obligation_opened(gone, opened_on=date(2024, 5, 7)))
     if was_offered:
         handle_obligations(database, obligation_met(obligation_opened(veteran), OFFERED))
@@ -237,7 +239,8 @@ def test_merge_does_not_pass_on_duplicates_cancelled_obligation(
 
 
 def test_merge_combines_two_journeys(database: Database) -> None:
-    gone, target = uuid4(), uuid4()
+    gone = uuid4()
+    target = uuid4()
     own = obligation_opened(target)
     handle_obligations(
         database, obligation_met(obligation_opened(gone, opened_on=date(2024, 5, 7)), OFFERED), own

@@ -27,7 +27,8 @@ pytestmark = pytest.mark.slow
 
 
 def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
-    mentor, mentee = seed_mentor(any_database, vault), seed_member(any_database, vault)
+    mentor = seed_mentor(any_database, vault)
+    mentee = seed_member(any_database, vault)
     create_mentorship(any_database, mentorship_request(mentor, mentee))
     consent = WillingnessRequest(tasks=True, offices=False, consent_at=CONSENT)
     with any_database.transaction() as session:

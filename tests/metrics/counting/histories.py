@@ -79,7 +79,8 @@ def model_path(history: list[Event[UnitData]], unit: str, day: date) -> list[str
         versions = sorted(
             (e.data for e in history if e.data.code == at), key=lambda data: data.version
         )
-        parent, previous = None, ""
+        parent = None
+        previous = ""
         for data in versions:
             moved = data.parent != previous
             if moved and (data.version == 1 or data.valid_from <= day):

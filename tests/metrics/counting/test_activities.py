@@ -90,7 +90,8 @@ def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
     parents = {code: parent for code, (_, parent) in UNITS.items()} | {"late": "1002"}
     counted = []
     for name, data in last.values():
-        path, at = [], data["unit"]
+        path = []
+        at = data["unit"]
         while at is not None:
             path.append(at)
             at = parents[at]

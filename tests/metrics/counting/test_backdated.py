@@ -222,7 +222,8 @@ def test_merge_changes_no_counter_of_past_years(story: Story, code: str, into: s
             values = values_in_year(session, (code, into, "SE"), clock.today().year)
         return [values[unit]["members"] for unit in (code, into, "SE")]
 
-    before, (_, successor, party) = story.counted(), members_now()
+    before = story.counted()
+    (_, successor, party) = members_now()
     story.merge(code, into)
 
     assert story.counted() == before

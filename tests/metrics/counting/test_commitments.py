@@ -73,7 +73,8 @@ def test_commitment_is_no_longer_counted_once_reopened(metrics: Metrics) -> None
 
 
 def test_commitment_is_not_counted_if_reopened_on_same_day(metrics: Metrics) -> None:
-    day, later = date(2025, 3, 1), date(2025, 6, 1)
+    day = date(2025, 3, 1)
+    later = date(2025, 6, 1)
     deliver(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025) == [0]
     deliver(metrics, fulfilled("1001", YEARLY, day), fulfilled("1001", YEARLY, later))
@@ -165,7 +166,8 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
         level = UNITS[data["unit"]][0] if "key" in data else None
         if level is None or data["key"] not in CATALOGUE:
             continue
-        kind, on = CATALOGUE[data["key"]], data.get("fulfilled_on") or data["reopened_on"]
+        kind = CATALOGUE[data["key"]]
+        on = data.get("fulfilled_on") or data["reopened_on"]
         is_counted = on <= str(day) and (not kind.yearly or on[:4] == str(day.year))
         if level in kind.levels and is_counted:
             times[data["unit"], data["key"], level] += 1 if "fulfilled_on" in data else -1
@@ -227,7 +229,8 @@ def test_concurrent_fulfilments_of_one_commitment_count_once(databases: Postgres
 
 
 def test_fulfilled_commitment_appears_on_goal_board(system: System) -> None:
-    unit, today = unused_branch(), clock.today() - timedelta(days=1)
+    unit = unused_branch()
+    today = clock.today() - timedelta(days=1)
     before = fetch_goal(system, GOAL, unit, today.year)
     path = f"/units/{unit}/commitments/{ONCE}"
     response = system.call("POST", "membership", path, {"fulfilled_on": str(today)})

@@ -186,7 +186,8 @@ def test_volunteers_and_workplaces_are_taken_from_latest_report(metrics: Metrics
 
 def _event_with_rows(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
     """Generate a random event and the counter increments that it should cause."""
-    unit, day = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(DAYS))
+    unit = draw(st.sampled_from(sorted(UNITS)))
+    day = draw(st.sampled_from(DAYS))
     kind = draw(
         st.sampled_from(
             ("prospect", "start", "end", "course", "mistake", "heard", "answered", "join")
@@ -332,7 +333,8 @@ def test_prospect_is_counted_once_when_asked_twice_concurrently(postgresql: Metr
 
 
 def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: System) -> None:
-    unit, today = unused_branch(), str(clock.today())
+    unit = unused_branch()
+    today = str(clock.today())
     consent = {"consent_at": f"{today}T00:00:00Z", "source": "conversation"}
     prospect_body = {"unit": unit, **consent, "name": "Nyfiken Nilsson", "email": "n@example.se"}
     prospect = system.call("POST", "membership", "/prospects", prospect_body)

@@ -316,7 +316,8 @@ def test_officer_is_counted_once_despite_concurrent_roles(
 
 
 def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
-    unit, year = unused_branch(), clock.today().year
+    unit = unused_branch()
+    year = clock.today().year
     day = str(clock.today() - timedelta(days=1))
     person = people.fake_person() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]

@@ -37,7 +37,8 @@ def member_histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEve
 
     Returns those events, and the `member_merged` events that reverse their effect on the counters.
     """
-    day, previous = date(2024, 11, 1), None
+    day = date(2024, 11, 1)
+    previous = None
     events: list[SampleEvent] = []
     undone: list[SampleEvent] = []
     for _ in range(draw(st.integers(1, 3))):

@@ -104,7 +104,8 @@ def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> Non
 
 
 def test_role_events_are_handled_correctly_in_reverse_order(metrics: Metrics) -> None:
-    key, place = IDS[0], ("1001", "union_leader")
+    key = IDS[0]
+    place = ("1001", "union_leader")
     deliver(metrics, role_ended(key, *place, DAYS[10]))
     assert board(metrics, "SE")["union_leaders"].value == 0
     deliver(metrics, role_started(key, *place, DAYS[1]))
@@ -232,7 +233,8 @@ def test_officer_is_counted_once_when_unit_is_registered_concurrently(
 
 
 def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> None:
-    unit, role = unused_branch(), "programme_officer"
+    unit = unused_branch()
+    role = "programme_officer"
     person = people.fake_person() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     request = {"member_id": member, "unit": unit, "role": role, "started_on": "2025-02-01"}

@@ -33,10 +33,8 @@ def revised(event: SampleEvent, revision: int, name: str | None = None) -> Sampl
 
 @pytest.mark.parametrize("order", range(0, 120, 17))
 def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) -> None:
-    start, end = (
-        role_started(ROLE_IDS[0], *PLACE, DAYS[0]),
-        role_ended(ROLE_IDS[0], *PLACE, DAYS[1]),
-    )
+    start = role_started(ROLE_IDS[0], *PLACE, DAYS[0])
+    end = role_ended(ROLE_IDS[0], *PLACE, DAYS[1])
     events = [
         start,
         end,

@@ -55,7 +55,8 @@ class Watcher:
         return [self.cache.get(unit, PERIOD) for unit in UNITS]
 
     def expect_change(self) -> None:
-        before, self.shown = self.shown, self.poll()
+        before = self.shown
+        self.shown = self.poll()
         with self.database.read_only() as session:
             reader = GoalReader(session, load_tree(session), PERIOD)
             assert self.shown == [reader.board(unit) for unit in UNITS]

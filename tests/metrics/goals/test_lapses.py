@@ -17,7 +17,9 @@ from tests.metrics.feeds import Metrics
 
 pytestmark = pytest.mark.slow
 
-MEMBERS, LEFT, LAST_YEAR = GOALS["members_total"], GOALS["members_left"], TODAY.year - 1
+MEMBERS = GOALS["members_total"]
+LEFT = GOALS["members_left"]
+LAST_YEAR = TODAY.year - 1
 
 
 def count(metrics: Metrics, year: int, unrenewed: int, lapsed: int) -> None:
@@ -42,10 +44,8 @@ def test_status_treats_lapsed_members_as_having_left(
 ) -> None:
     count(metrics, LAST_YEAR, lapsed, lapsed)
 
-    members, left = (
-        board(metrics, "north")[MEMBERS.key],
-        board(metrics, "north", LAST_YEAR)[LEFT.key],
-    )
+    members = board(metrics, "north")[MEMBERS.key]
+    left = board(metrics, "north", LAST_YEAR)[LEFT.key]
     assert [members.status, left.status] == statuses
     assert (members.value, members.lapsed, left.value, left.lapsed) == (100, lapsed, 0, lapsed)
     with metrics.database.read_only() as session:
@@ -106,6 +106,7 @@ def test_growth_is_judged_without_lapsed_members_in_both_years(
     lapsed_in_year: int, status: str
 ) -> None:
     measures = {"members": 105, "lapsed": 20, "lapsed_in_year": lapsed_in_year}
-    goal, period = replace(MEMBERS, must_grow=True), Period(LAST_YEAR, TODAY)
+    goal = replace(MEMBERS, must_grow=True)
+    period = Period(LAST_YEAR, TODAY)
 
     assert status_without_lapsed(goal, measures, 100, "year_before", period) == status

@@ -13,7 +13,8 @@ from services.metrics.goals.targets.use_cases import set_target
 from tests.metrics.factories import TODAY, board, increment
 from tests.metrics.feeds import Metrics
 
-GOAL, EARLIER = GOALS["members_recruited"], date(2020, 3, 1)
+GOAL = GOALS["members_recruited"]
+EARLIER = date(2020, 3, 1)
 
 
 @pytest.mark.parametrize(

@@ -50,7 +50,8 @@ def test_goal_breakdown_includes_only_its_own_measures() -> None:
 
 
 def test_deaths_are_listed_but_not_counted_as_departures() -> None:
-    goal, measures = GOALS["members_left"], {"left.unpaid": 2, "left.death": 1}
+    goal = GOALS["members_left"]
+    measures = {"left.unpaid": 2, "left.death": 1}
     assert (goal.value(measures), goal.split(measures)) == (2, {"death": 1, "unpaid": 2})
 
 
@@ -63,7 +64,8 @@ def test_uncalled_newcomer_counts_only_after_their_week(
 ) -> None:
     monkeypatch.setattr(clock, "today", lambda: today)
     start_units(metrics)
-    joined, goal = date(2025, 12, 29), GOALS["members_welcomed"]
+    joined = date(2025, 12, 29)
+    goal = GOALS["members_welcomed"]
     count(metrics, {"welcome_call.due": 4, "welcome_call.on_time": 1}, joined)
 
     with metrics.database.read_only() as session:
@@ -82,7 +84,8 @@ def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -
 
     result = board(metrics, "north")["courses_completed"]
     with metrics.database.read_only() as session:
-        goal, span = GOALS[result.key], (LAST_YEAR, TODAY, "month")
+        goal = GOALS[result.key]
+        span = (LAST_YEAR, TODAY, "month")
         points = goal_series(session, load_tree(session), goal, "north", span, TODAY).points
     assert (result.value, result.target, result.status) == (3, 2, "met")
     assert (points[0].total, points[-1].total) == (2, 3)

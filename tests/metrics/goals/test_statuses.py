@@ -121,7 +121,8 @@ def test_change_detected_by_two_replicas_is_published_once(any_database: Databas
     set_recruitment_target(any_database, 100)
     run_status_job(any_database, JUNE)
     recruit(any_database, 100, JUNE)
-    first, second = pending_changes(any_database, JUNE), pending_changes(any_database, JUNE)
+    first = pending_changes(any_database, JUNE)
+    second = pending_changes(any_database, JUNE)
     numbers = []
     for changes in (first, second):
         with any_database.transaction() as session:
@@ -179,7 +180,9 @@ def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> Non
     """Statuses would be wrong while a new installation is still reading old events."""
     deliver(Metrics(database), registered("1001"))
     service = cast("Any", MetricsService())
-    service.database, service.units, service.last_check = database, Units(), LastCheck()
+    service.database = database
+    service.units = Units()
+    service.last_check = LastCheck()
     row_counts = []
     for current in (False, True):
         service.lag_watch = SimpleNamespace(lag=LagSummary(current=current))
@@ -195,7 +198,9 @@ def test_statuses_are_recomputed_only_after_a_write_or_a_new_day(
 ) -> None:
     deliver(Metrics(database), registered("1001"))
     service = cast("Any", MetricsService())
-    service.database, service.units, service.last_check = database, Units(), LastCheck()
+    service.database = database
+    service.units = Units()
+    service.last_check = LastCheck()
     service.lag_watch = SimpleNamespace(lag=LagSummary(current=True))
 
     def is_recomputed() -> bool:
@@ -241,7 +246,9 @@ def test_unchanged_statuses_of_the_whole_party_take_few_statements(database: Dat
         ]
     deliver_in_batches(Metrics(database), [("unit_registered", unit) for unit in units], [], 500)
     service = cast("Any", MetricsService())
-    service.database, service.units, service.last_check = database, Units(), LastCheck()
+    service.database = database
+    service.units = Units()
+    service.last_check = LastCheck()
     service.lag_watch = SimpleNamespace(lag=LagSummary(current=True))
     service.watch_statuses()
     service.last_check = LastCheck()

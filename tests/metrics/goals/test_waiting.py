@@ -27,7 +27,8 @@ def test_course_offer_counts_as_missing_only_after_its_deadline(
     metrics: Metrics, monkeypatch: pytest.MonkeyPatch, kind: str, today: date, expected: tuple
 ) -> None:
     monkeypatch.setattr(clock, "now", lambda: clock.start_of(today))
-    key, may = f"{kind}_offered", (date(2027, 5, 1), date(2027, 5, 31), "month")
+    key = f"{kind}_offered"
+    may = (date(2027, 5, 1), date(2027, 5, 31), "month")
     with metrics.database.transaction() as session:
         increment(session, "1001", f"{kind}.due", DEADLINE, 18)
         increment(session, "1001", f"{kind}.on_time", DEADLINE, 12)

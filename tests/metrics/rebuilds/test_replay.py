@@ -74,9 +74,11 @@ def publish_random_events(metrics: Metrics, count: int, seed: int) -> None:
     `count` is the number of iterations. Each iteration publishes several events.
     """
     rng = random.Random(seed)
-    members, campaign = metrics.feeds["membership"], metrics.feeds["campaign"]
+    members = metrics.feeds["membership"]
+    campaign = metrics.feeds["campaign"]
     for _ in range(count):
-        place, when = rng.choice(UNITS), day(rng)
+        place = rng.choice(UNITS)
+        when = day(rng)
         members.publish("member_joined", {"unit": place, "joined_on": when, "source": "digital"})
         members.publish("member_welcomed", {"unit": place, "joined_on": when})
         report = {"unit": place, "arena": rng.choice(ARENAS), "held_on": when, "count": 3}
@@ -96,7 +98,8 @@ def publish_random_events(metrics: Metrics, count: int, seed: int) -> None:
 
 def publish_tasks(metrics: Metrics, rng: random.Random) -> None:
     """Publish random events about officer roles, training offers and commitments."""
-    feed, member = metrics.feeds["membership"], str(UUID(int=rng.randrange(20)))
+    feed = metrics.feeds["membership"]
+    member = str(UUID(int=rng.randrange(20)))
     for role in ("union_leader", "elected_office"):
         task = {"role_id": str(uuid4()), "member_id": member, "role": role}
         task["unit"] = rng.choice(UNITS)
@@ -207,7 +210,8 @@ def test_new_events_are_counted_correctly_after_rebuild_repairs_data(
 ) -> None:
     damage(counted)
     started_again = Metrics(counted.database)
-    started_again.feeds, started_again.delivered = counted.feeds, counted.delivered
+    started_again.feeds = counted.feeds
+    started_again.delivered = counted.delivered
     # The restarted service caches the corrupted unit history, and must reload it after the rebuild.
     publish_random_events(started_again, 20, seed=3)
     started_again.deliver()
@@ -350,7 +354,8 @@ def test_concurrent_rebuild_is_refused_on_any_replica(
 
 @FEEDS_ALONE
 def test_rebuild_request_with_same_id_is_idempotent(briefly_counted: Metrics) -> None:
-    result, key = rebuilds(briefly_counted), uuid4()
+    result = rebuilds(briefly_counted)
+    key = uuid4()
     assert result.begin(key)[1]
     again, new = result.begin(key)
     assert (again.id, again.state, new) == (key, "done", False)
@@ -471,7 +476,8 @@ def test_rebuild_continues_in_a_new_epoch_that_has_lost_nothing(briefly_counted:
 
     def restart(after: int) -> None:
         if after == 50:
-            feed.epoch, feed.ends = "second", {"first": len(feed.entries)}
+            feed.epoch = "second"
+            feed.ends = {"first": len(feed.entries)}
 
     feed.before_read = restart
     before = rows(briefly_counted.database)
@@ -528,7 +534,8 @@ def test_events_from_old_epoch_are_still_deduplicated_after_rebuild(
 
 @FEEDS_ALONE
 def test_counters_are_rebuilt_once_after_counted_events_were_lost(empty_metrics: Metrics) -> None:
-    metrics, campaign = empty_metrics, empty_metrics.feeds["campaign"]
+    metrics = empty_metrics
+    campaign = empty_metrics.feeds["campaign"]
     runner = rebuilds(metrics)
     publish_units(metrics)
     metrics.deliver()
@@ -540,7 +547,8 @@ def test_counters_are_rebuilt_once_after_counted_events_were_lost(empty_metrics:
     with metrics.database.transaction() as session:
         place = {"source": "campaign", "epoch": campaign.epoch, "after": 0}
         session.add(losses.EventLoss(**place, count=1, acknowledged=0, found_at=clock.now()))
-    campaign.entries, campaign.epoch = [], "second"
+    campaign.entries = []
+    campaign.epoch = "second"
 
     runner.begin_after_loss()
     runner.begin_after_loss()

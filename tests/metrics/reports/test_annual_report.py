@@ -26,7 +26,8 @@ from tests.metrics.feeds import Metrics
 
 pytestmark = pytest.mark.slow
 
-MARCH, OCTOBER = date(2025, 3, 10), date(2025, 10, 10)
+MARCH = date(2025, 3, 10)
+OCTOBER = date(2025, 10, 10)
 
 
 def count(metrics: Metrics, *increments: tuple[str, str, date, int]) -> None:

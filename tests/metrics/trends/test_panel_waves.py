@@ -123,7 +123,8 @@ def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
 ) -> None:
     answer(metrics, SECOND, north=[1] * 20 + [2] * 10 + [5] * 10)
     shown = board(metrics, "SE")
-    part, rewarding = shown["local_participation"], shown["rewarding_conversation"]
+    part = shown["local_participation"]
+    rewarding = shown["rewarding_conversation"]
     assert (part.value, part.target, part.status) == (0.5, 0.5, "no_clear_change")
     assert (rewarding.value, rewarding.split["answers"]) == (0.5, 20)
 
@@ -154,7 +155,8 @@ def test_smallest_district_is_suppressed_to_prevent_inference_by_subtraction(
     # If a district has few respondents, the membership service reports their answers at party level
     # (SE).
     answer(metrics, FIRST, north=[4] * 12, south=[4] * 30, SE=[1] * 4)
-    hidden, shown = by_wave(metrics, "north"), by_wave(metrics, "south")
+    hidden = by_wave(metrics, "north")
+    shown = by_wave(metrics, "south")
     assert [(wave.hidden, wave.answers, wave.share) for wave in hidden + shown] == [
         (True, None, None),
         (False, 30, 1.0),

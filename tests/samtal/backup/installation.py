@@ -16,7 +16,8 @@ from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server, process
 
-BRANCH, YEAR = "1280", 2025
+BRANCH = "1280"
+YEAR = 2025
 CIPHER = Cipher([process.DATA_KEY])
 
 
@@ -64,7 +65,9 @@ def join(system: System) -> str:
 @contextmanager
 def load(system: System) -> Iterator[tuple[list[str], list[str]]]:
     """Write without a pause during the block. Yields the growing (members, conversations)."""
-    members, conversations, stop = list[str](), list[str](), Event()
+    members = list[str]()
+    conversations = list[str]()
+    stop = Event()
 
     def repeat(write: Any, ids: list[str]) -> None:
         while not stop.is_set():

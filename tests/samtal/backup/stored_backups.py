@@ -61,7 +61,8 @@ def store_backup(backup: Path, home: Path) -> None:
         member_id = fill(system)
 
     # Run every job two days later, so that no job is left to change the data after a restore.
-    taken_at, [port] = clock.now() + timedelta(days=2), free_ports(1)
+    taken_at = clock.now() + timedelta(days=2)
+    [port] = free_ports(1)
     start = str(taken_at.timestamp())
     env = {moved_clock.PORT_VARIABLE: str(port), moved_clock.START_VARIABLE: start}
     running = process.start(SERVICES, samtal.home, env, module=(moved_clock.__name__,))

@@ -78,7 +78,8 @@ def test_backup_shows_nothing_without_the_key(backup: Path) -> None:
 
 def test_damaged_backup_replaces_nothing(source: Installation, backup: Path) -> None:
     whole = backup.read_bytes()
-    in_key, middle = whole.index(b"\n") - 20, len(whole) // 2
+    in_key = whole.index(b"\n") - 20
+    middle = len(whole) // 2
     changed = [whole[:at] + bytes([whole[at] ^ 1]) + whole[at + 1 :] for at in (in_key, middle)]
     for content in (b"", b"[]", whole[:-1], whole + b"\0", *changed):
         backup.write_bytes(content)
@@ -125,7 +126,8 @@ def test_backup_after_a_rollback_is_taken_and_restored(
         database.execute("ALTER TABLE outbox ADD COLUMN later TEXT DEFAULT 'kept'")
         database.execute("UPDATE schema_version_service SET version_num = 'v9_0'")
     source.samtal("backup", path := tmp_path / "rolled-back.backup")
-    target, later = Installation(tmp_path / "target", {}), clock.now() + timedelta(days=3, hours=1)
+    target = Installation(tmp_path / "target", {})
+    later = clock.now() + timedelta(days=3, hours=1)
     monkeypatch.setattr(clock, "now", lambda: later)
     # Starting the services takes seconds, and test_restore.py covers it.
     monkeypatch.setattr(restore, "catch_up", lambda _: None)
@@ -209,7 +211,8 @@ def test_services_refuse_to_start_after_killed_restore(backup: Path) -> None:
 
 
 def test_backup_removes_only_old_drafts(source: Installation, tmp_path: Path) -> None:
-    old, running = tmp_path / ".unfinished-old", tmp_path / ".unfinished-running"
+    old = tmp_path / ".unfinished-old"
+    running = tmp_path / ".unfinished-running"
     old.mkdir()
     running.mkdir()
     os.utime(old, (0, 0))

@@ -48,7 +48,8 @@ def test_only_backups_are_copied_and_their_copies_expire_with_them(tmp_path: Pat
 
 @pytest.mark.servers("rsync")
 def test_new_disk_deletes_no_copy_and_failure_is_not_recorded(tmp_path: Path) -> None:
-    here, there = fill(tmp_path / "here"), fill(tmp_path / "there", "samtal-1.backup")
+    here = fill(tmp_path / "here")
+    there = fill(tmp_path / "there", "samtal-1.backup")
     assert "has no backup" in copy(here, there)
     fill(here, "samtal-2.backup", "samtal-3-interim.backup")
     assert "a first copy deletes nothing" in copy(here, there)
@@ -59,7 +60,8 @@ def test_new_disk_deletes_no_copy_and_failure_is_not_recorded(tmp_path: Path) ->
 
 @pytest.mark.servers("rsync")
 def test_copies_expire_in_a_full_destination(tmp_path: Path) -> None:
-    here, there = fill(tmp_path / "here", "samtal-1.backup"), tmp_path / "there"
+    here = fill(tmp_path / "here", "samtal-1.backup")
+    there = tmp_path / "there"
     assert not copy(here, there)
     (here / "samtal-1.backup").rename(here / "samtal-2.backup").write_bytes(bytes(10**6))
     assert "incomplete" in copy(here, there, "prlimit", "--fsize=1000")
@@ -78,7 +80,8 @@ def test_doctor_warns_of_a_missing_or_old_copy(
     remark: str | None,
 ) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
-    settings, record = replace(config.load(), backup_minutes=minutes), tmp_path / "record"
+    settings = replace(config.load(), backup_minutes=minutes)
+    record = tmp_path / "record"
     assert copy_finding(settings, record).remark == "note"
     record.touch()
     os.utime(record, (0, (clock.now() - timedelta(hours=hours)).timestamp()))

@@ -17,7 +17,8 @@ def test_doctor_asks_for_a_backup_after_36_hours(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
-    settings, long_ago = config.load(), clock.now() - timedelta(hours=37)
+    settings = config.load()
+    long_ago = clock.now() - timedelta(hours=37)
     database = new_database(settings.database("membership"), "membership")
     assert last_backup.finding(settings)[:3] == (True, "backup", "none yet")
     with database.transaction() as session:

@@ -171,7 +171,8 @@ def test_unreadable_pictures_do_not_stop_a_restore(samtal: Installation, tmp_pat
 
 
 def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:
-    since, later = f"Erasures, opt-outs and resets from {clock.today()} on", uuid4()
+    since = f"Erasures, opt-outs and resets from {clock.today()} on"
+    later = uuid4()
     with transaction(samtal, "access") as session:
         add_passkey(session, later)
     samtal.samtal("backup", tmp_path / "later")
@@ -194,7 +195,8 @@ def test_revoked_systems_stay_revoked_and_changed_ones_are_suspended(
     samtal.samtal("backup", tmp_path / "later")
     with transaction(samtal, "access") as session:
         taken = session.get_one(Connection, "taken")
-        taken.secret_digest, taken.owner_id = b"new", uuid4()
+        taken.secret_digest = b"new"
+        taken.owner_id = uuid4()
         session.get_one(Connection, "narrowed").events = "a.b.v1"
         session.get_one(Connection, "used").last_used_at = clock.now()
         session.get_one(Webhook, "taken").url = "https://b.example"

@@ -134,7 +134,8 @@ def test_embedded_backup_under_load_restores_everything(
 def test_embedded_backup_moves_to_postgresql(
     real_installation: Installation, tmp_path: Path
 ) -> None:
-    embedded, path = Installation(tmp_path / "embedded", {}), tmp_path / "move.backup"
+    embedded = Installation(tmp_path / "embedded", {})
+    path = tmp_path / "move.backup"
     with embedded.running() as system:
         members = {join(system)}
         report(system)
@@ -150,7 +151,9 @@ def test_embedded_backup_moves_to_postgresql(
 def test_backup_without_the_broker_has_the_databases(
     real_installation: Installation, tmp_path: Path
 ) -> None:
-    samtal, path, closed = real_installation, tmp_path / "no-broker.backup", free_ports(1)[0]
+    samtal = real_installation
+    path = tmp_path / "no-broker.backup"
+    closed = free_ports(1)[0]
     samtal.samtal("migrate")
     with samtal.running() as system:
         members = {join(system)}
@@ -193,7 +196,8 @@ def test_real_backup_under_load_restores_everything(
     tmp_path: Path,
     site: Site,  # noqa: F811
 ) -> None:
-    samtal, path = real_installation, tmp_path / "night.backup"
+    samtal = real_installation
+    path = tmp_path / "night.backup"
     request.addfinalizer(lambda: manage(broker, "DELETE", "users/archive"))
     samtal.samtal("migrate")
     with samtal.running() as system:
@@ -234,7 +238,8 @@ def leave_stale_message(samtal: Installation, event: dict[str, Any]) -> None:
     stale["data"] = {**event["data"], "conversation_id": str(uuid4())}
     parameters = pika.URLParameters(samtal.env["SAMTAL_AMQP_URI"])
     with closing(pika.BlockingConnection(parameters)) as connection:
-        channel, (_, queue) = connection.channel(), topology.queues("metrics")
+        channel = connection.channel()
+        (_, queue) = topology.queues("metrics")
         channel.confirm_delivery()
         channel.queue_declare(queue.name, durable=True, arguments=queue.declared())
         channel.basic_publish("", queue.name, json.dumps(stale))

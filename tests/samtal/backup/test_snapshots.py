@@ -24,7 +24,8 @@ def test_no_snapshot_is_ahead_of_an_earlier_write(
         server = request.getfixturevalue("databases")
         urls = [clone_database(server, f"snapshot_{name}", name) for name in NAMES]
     writers = list(map(new_database, urls, NAMES))
-    readers, stop = list(map(Database, urls, NAMES)), Event()
+    readers = list(map(Database, urls, NAMES))
+    stop = Event()
 
     def write_in_order() -> None:
         while not stop.wait(0.001):
@@ -33,7 +34,8 @@ def test_no_snapshot_is_ahead_of_an_earlier_write(
                     session.execute(update(FeedHead).values(head=FeedHead.head + 1))
 
     with ThreadPoolExecutor() as pool:
-        writer, first = pool.submit(write_in_order), 0
+        writer = pool.submit(write_in_order)
+        first = 0
         try:
             while first < 50 and not writer.done():
                 with open_snapshots(readers) as snapshots:

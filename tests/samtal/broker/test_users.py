@@ -76,7 +76,8 @@ def test_reserved_or_malformed_user_name_is_rejected(name: str) -> None:
 
 
 def test_subscriber_has_no_permission_on_our_rpc() -> None:
-    user, key = users.subscriber("atlas", is_trusted=True), uuid4()
+    user = users.subscriber("atlas", is_trusted=True)
+    key = uuid4()
     own = ["atlas.rpc", "atlas.events", "rpc-atlas", f"rpc.reply-atlas-{key}"]
     others = ["nameko-rpc", "rpc-metrics", f"rpc.reply-access-{key}", "ticker.rpc", "ticker.events"]
     for pattern in (user.configure, user.write, user.read):
@@ -85,7 +86,8 @@ def test_subscriber_has_no_permission_on_our_rpc() -> None:
 
 @pytest.mark.parametrize("client", ["standalone_rpc_proxy", "standalone_rpc_client"])
 def test_standalone_reply_queue_is_for_trusted_users_and_expires(client: str) -> None:
-    trusted, queue = users.subscriber("atlas", is_trusted=True), f"rpc.reply-{client}-{uuid4()}"
+    trusted = users.subscriber("atlas", is_trusted=True)
+    queue = f"rpc.reply-{client}-{uuid4()}"
     for pattern in (trusted.configure, trusted.write, trusted.read):
         assert reaches(pattern, queue, f"rpc.reply-{client}-guessable") == [queue]
     assert not reaches(users.subscriber("atlas").read, queue)

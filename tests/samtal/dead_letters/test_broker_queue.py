@@ -28,7 +28,9 @@ class Site:
     """A virtual host with one subscription queue and no running service."""
 
     def __init__(self, home: Path, env: dict[str, str], channel: BlockingChannel) -> None:
-        self.home, self.env, self.channel = home, env, channel
+        self.home = home
+        self.env = env
+        self.channel = channel
 
     def dead(self, *arguments: str, ok: bool = True) -> str:
         result = in_process.samtal(["dead-letters", *arguments], self.home, self.env, ok=ok)

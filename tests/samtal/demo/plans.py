@@ -12,7 +12,9 @@ from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED
 from samtal.demo.story_events import Request, StoryEvent
 
 SMALL = ["demo", "--scale", "0.002"]
-NEW_YEAR, SUMMER, YEAR_END = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 31)
+NEW_YEAR = date(2027, 1, 2)
+SUMMER = date(2026, 7, 1)
+YEAR_END = date(2026, 12, 31)
 on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, YEAR_END], ids=str)
 
 

@@ -43,7 +43,8 @@ def progress_in(home: Path) -> float:
 @pytest.fixture(scope="module")
 def interrupted(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of a demo that got Ctrl-C halfway. Its file `output` has what was printed."""
-    home, addresses = tmp_path_factory.mktemp("demo"), free_addresses()
+    home = tmp_path_factory.mktemp("demo")
+    addresses = free_addresses()
     with (home / "output").open("wb") as file:
         demo = subprocess.Popen(
             [sys.executable, "-m", "samtal", *SMALL],
@@ -145,7 +146,8 @@ def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(
 
 
 def test_real_data_cannot_enter_demo(filled: ServiceProcess, tmp_path: Path) -> None:
-    home, members = home_of(filled), ["import", "members", __file__]
+    home = home_of(filled)
+    members = ["import", "members", __file__]
     for command in (["setup"], members):
         result = fork_server.samtal(command, home, filled.env, ok=False)
         assert f"export SAMTAL_HOME={home}-real" in result.stderr

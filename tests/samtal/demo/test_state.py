@@ -16,8 +16,10 @@ from infra.database import Database
 from infra.events.relay import Relay
 from samtal.demo import speed, state
 
-FIRST, LATER = date(2026, 11, 23), date(2027, 2, 1)
-NORMAL, FULL = 1, 2
+FIRST = date(2026, 11, 23)
+LATER = date(2027, 2, 1)
+NORMAL = 1
+FULL = 2
 
 
 def complete_first_run(home: Path) -> None:

@@ -21,7 +21,8 @@ PARENTS = {"SE": None, "blekinge": "SE", "1080": "blekinge", "1082": "blekinge"}
 def test_only_a_visitors_event_excuses_its_unit_and_those_above(
     origin: dict[str, str], changed: set[str]
 ) -> None:
-    client, event = Mock(), {"id": "event", "data": {"unit": "1082"}, **origin}
+    client = Mock()
+    event = {"id": "event", "data": {"unit": "1082"}, **origin}
     client.get.return_value = {"items": [event], "next": 1, "head": 1}
     client.pages.return_value = [{"code": code, "parent": above} for code, above in PARENTS.items()]
     assert find_changed_units(client) == changed

@@ -30,7 +30,10 @@ class Site:
     """A broker virtual host on which only the metrics and campaign services run."""
 
     def __init__(self, home: Path, broker: RabbitServer, api: str, env: dict[str, str]) -> None:
-        self.home, self.broker, self.api, self.env = home, broker, api, env
+        self.home = home
+        self.broker = broker
+        self.api = api
+        self.env = env
         self.uri = env["SAMTAL_AMQP_URI"]
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
         self.running: dict[str, ServiceProcess] = {}
@@ -152,7 +155,8 @@ def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> N
         return in_process.samtal(["doctor"], site.home, env, ok=False).stdout.splitlines()
 
     with virtual_host(site.broker, "unused") as uri:
-        [before], [after] = lines(empty, uri), lines(migrated, uri)
+        [before] = lines(empty, uri)
+        [after] = lines(migrated, uri)
     assert "never run here. Run: samtal migrate && samtal run" in before
     assert "never run here. Run: samtal run" in after
     [stopped] = lines(migrated, site.uri)

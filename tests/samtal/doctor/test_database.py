@@ -127,7 +127,8 @@ def test_outdated_schema_fails_and_newer_schema_passes(site: Site) -> None:
     def says() -> str:
         return site.says("campaign database")
 
-    table, database = "schema_version_service", "aches_campaign"
+    table = "schema_version_service"
+    database = "aches_campaign"
     current = site.server.execute(f"SELECT version_num FROM {table}", database=database)
     site.server.execute(f"DELETE FROM {table}", database=database)
     assert "missing or old. Run: samtal migrate" in says()

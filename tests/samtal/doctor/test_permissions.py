@@ -73,7 +73,8 @@ def test_extra_or_missing_permissions_are_reported(management: ManagementApi) ->
     allow(management, User("campaign", ".*", ".*", ".*"))
     management.delete("permissions", VHOST, "training")
     management.delete("topic-permissions", VHOST, "metrics")
-    names, keys = "configure, write, read", "write by key on nameko-rpc, read by key on nameko-rpc"
+    names = "configure, write, read"
+    keys = "write by key on nameko-rpc, read by key on nameko-rpc"
     assert said(ok=False) == {
         f"{name} permissions": f"{what} of the user {name} differ. Run: {HELP}"
         for name, what in {"campaign": names, "training": names, "metrics": keys}.items()

@@ -34,7 +34,8 @@ def test_long_or_unknown_lag_fails_any_service(seconds: float | None, ok: bool, 
 
 @pytest.mark.parametrize("state", ["failing", "skipping", "stalled"])
 def test_job_with_a_fault_is_named(state: str) -> None:
-    [cause], [row] = list_causes(examine(0, state)), list_rows(examine(0, state))
+    [cause] = list_causes(examine(0, state))
+    [row] = list_rows(examine(0, state))
     assert cause.name == "access job delete_expired"
     assert row.text.endswith(f"jobs 0 of 1 well, delete_expired is {state}")
 

@@ -53,7 +53,8 @@ def test_trusted_user_that_lost_its_topic_permissions_exceeds_its_grant() -> Non
 
 def test_subscriber_without_its_bindings_or_its_user_is_named() -> None:
     events = ["campaign.area_assigned.v1", "membership.member_joined.v2"]
-    default, trusted = [SUBSCRIBER_SCOPE], [SUBSCRIBER_SCOPE, TRUSTED_SCOPE]
+    default = [SUBSCRIBER_SCOPE]
+    trusted = [SUBSCRIBER_SCOPE, TRUSTED_SCOPE]
     scopes = dict.fromkeys(("atlas", "half", "unbound", "queueless", "wiped"), default)
     scopes |= {
         "caller": trusted,
@@ -84,7 +85,8 @@ def test_subscriber_without_its_bindings_or_its_user_is_named() -> None:
 
 
 def test_foreign_queue_that_refuses_events_is_named() -> None:
-    refusing, bound = {"x-overflow": "reject-publish"}, [{"source": "a.events", "routing_key": "#"}]
+    refusing = {"x-overflow": "reject-publish"}
+    bound = [{"source": "a.events", "routing_key": "#"}]
     queues = [{"name": "mail.subscription", "arguments": refusing}, {"name": "atlas"}]
     answers: dict[str, list[dict[str, Any]]] = {"queues /": queues}
     answers |= {f"queues / {name} bindings": bound for name in ("mail.subscription", "atlas", "b")}

@@ -22,7 +22,8 @@ NOTE = "x" * 9000
 
 
 def personal_number(number: int) -> str:
-    born, serial = f"19{50 + number % 50}0101", f"{number // 50:03}"
+    born = f"19{50 + number % 50}0101"
+    serial = f"{number // 50:03}"
     return f"{born}-{serial}{calc_check_digit(born[2:] + serial)}"
 
 
@@ -96,7 +97,8 @@ def test_course_completions_are_matched_by_member_number(
     member = {"unit": "0183", "joined_on": "2025-01-02", "source": "digital", "name": "Cia Ek"}
     response = running.call("POST", "membership", "/members", {**member, "member_number": "M-17"})
     assert response.status_code == 201
-    path, rejects = tmp_path / "deltagare.csv", tmp_path / "rejects.csv"
+    path = tmp_path / "deltagare.csv"
+    rejects = tmp_path / "rejects.csv"
     path.write_text("Medlemsnr;Genomförd\nM-17;2025-02-03\nM-18;2025-02-03\n", encoding="utf-8")
     command = ["import", "completions", str(path), "--session", session, "--rejects", str(rejects)]
 
@@ -143,7 +145,9 @@ def test_options_choose_unit_columns_encoding_and_date_order(
 def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
     running: ServiceProcess, tmp_path: Path
 ) -> None:
-    path, first, second = tmp_path / "samtal.csv", uuid4(), uuid4()
+    path = tmp_path / "samtal.csv"
+    first = uuid4()
+    second = uuid4()
     rows = [f"{first};Lunds kommun", f"{first};1281", f"{second};Solna"]
     path.write_text("\n".join(["arena;Datum;id;Kommun", *(f"door;20250102;{r}" for r in rows)]))
     lines = run_import(running, "conversations", path, "--unit", "Skåne", ok=False)
@@ -245,7 +249,8 @@ def test_import_on_terminal_waits_for_consent(running: ServiceProcess, tmp_path:
 def test_script_stops_at_open_question_and_prints_its_flag(
     running: ServiceProcess, tmp_path: Path
 ) -> None:
-    path, year = tmp_path / "paid.csv", clock.today().year - 1
+    path = tmp_path / "paid.csv"
+    year = clock.today().year - 1
     path.write_text(f"Medlemsnr;Namn;Kommun;Inbetald\nD-1;Dag Betalsson;1275;{year}-12-19\n")
 
     def fees() -> list[str]:
@@ -296,7 +301,8 @@ def test_untidy_register_gets_in_with_printed_answers(running: ServiceProcess) -
 def test_script_ends_no_membership_and_opens_no_role_unasked(
     running: ServiceProcess, tmp_path: Path
 ) -> None:
-    path, header = tmp_path / "month.csv", "Medlemsnr;Namn;Kommun;Status;Uppdrag"
+    path = tmp_path / "month.csv"
+    header = "Medlemsnr;Namn;Kommun;Status;Uppdrag"
     path.write_text("\n".join([header, *(f"U-{n};Bo Ek;1272;;" for n in range(1, 13))]))
     run_import(running, "members", path)
     path.write_text(f"{header}\nU-1;;;avliden;\nU-2;;;;kassör\nU-13;Al Ek;1272;;")
@@ -310,7 +316,8 @@ def test_script_ends_no_membership_and_opens_no_role_unasked(
 
 @pytest.mark.slow
 def test_flags_decide_fields_coverage_and_year(running: ServiceProcess, tmp_path: Path) -> None:
-    path, year = tmp_path / "fees.csv", clock.today().year
+    path = tmp_path / "fees.csv"
+    year = clock.today().year
 
     def send(count: int, name: str, paid: int, *flags: str, ok: bool = True) -> list[str]:
         rows = (f"F-{n};{name};1273;{paid}-12-31" for n in range(1, count + 1))

@@ -16,7 +16,8 @@ from tests.samtal.in_process import samtal
 
 @pytest.mark.slow
 def test_each_command_is_recorded_once(tmp_path: Path) -> None:
-    home, backup = tmp_path / "var", str(tmp_path / "night.backup")
+    home = tmp_path / "var"
+    backup = str(tmp_path / "night.backup")
     samtal(["migrate"], home, {})
     samtal(["backup", backup], home, {})
     with patch("samtal.backup.restore.catch_up"), patch("signal.signal"):

@@ -28,7 +28,8 @@ def running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Service
 def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
     running: ServiceProcess, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    client, year = Client(config.load(), ["campaign:read", "campaign:write"]), clock.today().year
+    client = Client(config.load(), ["campaign:read", "campaign:write"])
+    year = clock.today().year
     eventually(
         lambda: running.call("GET", "campaign", "/annual-plans?unit=1280").ok, "units are known"
     )

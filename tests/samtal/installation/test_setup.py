@@ -55,7 +55,8 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
             "value"
         ]
 
-    email, year = f"{uuid4().hex}@example.org", clock.today().year
+    email = f"{uuid4().hex}@example.org"
+    year = clock.today().year
     result = answer(
         embedded, " ", "Kristina Öberg", "no address", email, "Skåne", "Älvdalne", "älvdalen"
     )
@@ -69,7 +70,8 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
         assert text in result.stderr
     site = embedded.url("access").replace("127.0.0.1", "localhost")
     assert result.stdout.split()[-1].startswith(f"{site}/start#i=")
-    browser, token = Device(embedded), token_in(result.stdout)
+    browser = Device(embedded)
+    token = token_in(result.stdout)
     options = ok(browser.post("/access/invitations/preview", {"token": token}))["options"]
     body = {
         "token": token,

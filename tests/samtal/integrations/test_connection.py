@@ -10,7 +10,8 @@ from tests.support.process import ServiceProcess, eventually
 
 def fetch_token(output: str) -> requests.Response:
     values = dict(line.split("=", 1) for line in output.splitlines())
-    credentials, form = (values["CLIENT_ID"], values["CLIENT_SECRET"]), "client_credentials"
+    credentials = (values["CLIENT_ID"], values["CLIENT_SECRET"])
+    form = "client_credentials"
     return requests.post(values["TOKEN_URL"], {"grant_type": form}, auth=credentials, timeout=90)
 
 

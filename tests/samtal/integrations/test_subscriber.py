@@ -38,7 +38,8 @@ from tests.support.ticker import read_settings, request_token
 
 pytestmark = pytest.mark.slow
 LOGGED = "campaign.conversation_logged"
-PLANNED, HELD = "campaign.activity_planned", "campaign.activity_held"
+PLANNED = "campaign.activity_planned"
+HELD = "campaign.activity_held"
 VHOST = "subscribers"
 
 
@@ -249,7 +250,8 @@ def test_default_user_cannot_bind_or_use_direct_reply_to(attacker: dict[str, str
 def test_default_user_has_no_management_api_or_other_virtual_host(
     attacker: dict[str, str], broker: RabbitServer
 ) -> None:
-    uri, api = urlsplit(attacker["AMQP_URI"]), urlsplit(broker.api).port
+    uri = urlsplit(attacker["AMQP_URI"])
+    api = urlsplit(broker.api).port
     url = f"http://mole:{uri.password}@127.0.0.1:{api}/api/queues"
     assert requests.get(url, timeout=60).status_code == 401
     with pytest.raises(AMQPConnectionError, match="NOT_ALLOWED"):
@@ -309,7 +311,8 @@ def test_narrowing_deletes_what_a_trusted_user_has_declared(
     events = f"{LOGGED},{HELD}" if stays_trusted else LOGGED
     result = operator.says("add", name, "--trusted", "--events", events)
     assert "stop everybody's events" in result.stderr
-    settings, key = read_settings(result.stdout), events.rpartition(".")[2]
+    settings = read_settings(result.stdout)
+    key = events.rpartition(".")[2]
     unowned = f"rpc.reply-standalone_rpc_proxy-{uuid4()}"
     connection = connect(settings)
     channel = connection.channel()
@@ -391,10 +394,12 @@ def test_repeating_the_command_restores_lost_topic_permissions(operator: Operato
 
 
 def test_restore_never_widens_a_subscriber(operator: Operator) -> None:
-    management, names = operator.management, ("pine", "poplar", "privet", "plum")
+    management = operator.management
+    names = ("pine", "poplar", "privet", "plum")
     for name in names:
         operator.add(name, *(["--trusted"] if name == "privet" else []), events=f"{LOGGED},{HELD}")
-    saved, allowed = backup.export(management), rabbitmq_subscribers.load_grants(management)
+    saved = backup.export(management)
+    allowed = rabbitmq_subscribers.load_grants(management)
     operator.add("pine")
     for name in names[1:]:
         rabbitmq_subscribers.remove(management, name)

@@ -33,7 +33,8 @@ REFUSED = {
 
 
 def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None:
-    pem, context = certificate(tmp_path, "localhost"), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    pem = certificate(tmp_path, "localhost")
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(pem)
     site.socket = context.wrap_socket(site.socket, server_side=True)
     url = f"https://localhost:{site.server_port}/"
@@ -56,7 +57,8 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
         eventually(lambda: "stopped" in samtal("webhook", "list"), "delivery stops")
         remedy = "campaign (answered 410). Solve the problem, then run: samtal webhook replay atlas"
         assert remedy in samtal("doctor", ok=False)
-        site.status, site.secret = 204, samtal("webhook", "rotate-secret", "atlas").split()[0]
+        site.status = 204
+        site.secret = samtal("webhook", "rotate-secret", "atlas").split()[0]
         samtal("webhook", "change", "atlas", f"{url}new", *EVENTS)
         eventually(lambda: received(site) == [first, second], "the waiting event arrives")
         assert "samtal webhook replay" not in samtal("doctor", ok=None)

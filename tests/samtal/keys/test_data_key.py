@@ -107,7 +107,8 @@ def test_key_file_inside_folder_is_reported(home: Path, monkeypatch: pytest.Monk
 
 @pytest.mark.slow
 def test_doctor_and_import_warn_until_key_is_moved(home: Path) -> None:
-    file, key = home.with_name("members.csv"), home.with_name("key")
+    file = home.with_name("members.csv")
+    key = home.with_name("key")
     file.write_text("member_number,name,unit,joined_on,source\n7,Ada Prov,1280,2024-05-06,digital")
 
     def warnings(env: dict[str, str]) -> list[bool]:

@@ -72,7 +72,8 @@ def change_members(party: ServiceProcess, unit: str) -> str:
 
 def work(party: ServiceProcess, unit: str) -> None:
     """Change all compared counters in every way, and then move the unit and merge it."""
-    member_id, today = change_members(party, unit), str(clock.today())
+    member_id = change_members(party, unit)
+    today = str(clock.today())
     for day in ("2025-03-03", today, today):
         report_id = post(
             party, "campaign", "/conversations", **REPORT | {"unit": unit, "held_on": day}

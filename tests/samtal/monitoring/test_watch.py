@@ -104,7 +104,8 @@ def test_stopped_backups_reach_operator_page_monitor_and_doctor(
     def states() -> dict[str, str]:
         return {part["name"]: part["state"] for part in get(system, "access", "/status")["parts"]}
 
-    folder, monitor = tmp_path / "backups", f"{settings.site}/health"
+    folder = tmp_path / "backups"
+    monitor = f"{settings.site}/health"
     folder.mkdir()
     watcher = Watcher(settings, folder)
     with samtal.running() as system:

@@ -57,7 +57,8 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
     )
     death: dict[str, Any] = {"left_on": date(2024, 6, 1), "reason": "death"}
     dead = create_member(database, vault, name="Di Ek", country="DE", **death).id
-    prospect, signer = create_prospect(database, vault, name="Cia Lind").id, uuid4()
+    prospect = create_prospect(database, vault, name="Cia Lind").id
+    signer = uuid4()
     with database.transaction() as session:
         hashes = {
             column.name: b"x"
@@ -90,8 +91,10 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
 
 
 def test_period_includes_its_first_and_last_day(database: Database, tmp_path: Path) -> None:
-    vault, first = Vaults(CIPHER).open(database), clock.today() - timedelta(days=9)
-    last, second = first + timedelta(days=1), timedelta(seconds=1)
+    vault = Vaults(CIPHER).open(database)
+    first = clock.today() - timedelta(days=9)
+    last = first + timedelta(days=1)
+    second = timedelta(seconds=1)
     start, end = (
         datetime.combine(day, time(), clock.TIME_ZONE).astimezone(UTC)
         for day in (first, last + timedelta(days=1))

@@ -54,8 +54,10 @@ def test_demo_supports_only_swedish_programme(tmp_path: Path) -> None:
 
 
 def test_replaced_programme_is_refused_whole_or_applied(tmp_path: Path) -> None:
-    home, folder = tmp_path / "var", copy_programme("sweden", tmp_path)
-    services, env = ["membership", "training"], {"SAMTAL_PROGRAMME": str(folder)}
+    home = tmp_path / "var"
+    folder = copy_programme("sweden", tmp_path)
+    services = ["membership", "training"]
+    env = {"SAMTAL_PROGRAMME": str(folder)}
     running = process.start(services, home)
     try:
         course = {"kind": "argument_training", "title": "Argument", "unit": "SE"}

@@ -9,7 +9,8 @@ from infra.transport.api.declaration import Route
 from infra.validation.fields import Text
 from scripts.published import calls
 
-NAME, KIND = ("name", str), ("kind", Literal["a"])
+NAME = ("name", str)
+KIND = ("kind", Literal["a"])
 ITEM = "mail.list.response.items.*"
 
 

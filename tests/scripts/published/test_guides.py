@@ -27,7 +27,9 @@ def test_translation_has_english_section_names_and_links_only_to_guides(project:
     # An element is [tag, children]. A link also has the section that it leads to.
     link = ["a", ["Stäng"], "year#close-it"]
     item = ["li", [link, " <b> ", "regler"]]
-    title, heading, bullets = ["h1", ["Året"]], ["h2", ["Stäng det"]], ["ul", [item]]
+    title = ["h1", ["Året"]]
+    heading = ["h2", ["Stäng det"]]
+    bullets = ["ul", [item]]
     assert json.loads(guides.generate(project)[Path("web/help/sv.json")]) == {
         "year": [title],
         "year#close-it": [heading, bullets],

@@ -44,7 +44,8 @@ def test_ineligible_unit_cannot_create_course(session: Session, tree: Tree, unit
 
 
 def test_course_creation_is_idempotent(session: Session, tree: Tree) -> None:
-    first, second = course(session, tree), course(session, tree)
+    first = course(session, tree)
+    second = course(session, tree)
     fields = {"id": uuid4(), "kind": "academy", "title": "Akademi", "unit": "SE"}
     body = {**fields, "required": [first.id]}
     assert create_course(session, tree, request_of(CourseRequest, body))[1]
@@ -80,7 +81,8 @@ def test_prerequisite_cycle_of_any_length_is_rejected(session: Session, tree: Tr
 
 
 def test_replacing_prerequisites_is_idempotent(session: Session, tree: Tree) -> None:
-    first, second = course(session, tree), course(session, tree)
+    first = course(session, tree)
+    second = course(session, tree)
     last = course(session, tree, first.id)
     for _ in range(2):
         require_courses(session, last, [second.id])

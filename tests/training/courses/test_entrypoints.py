@@ -190,8 +190,10 @@ def test_open_session_accepts_enrolments_from_other_units(client: Client) -> Non
 
 
 def test_member_of_another_unit_is_refused_like_an_unknown_id(client: Client) -> None:
-    held, coming = post_session(client, unit="1281", **all_day_fields()), post_session(client)
-    path, today = f"/sessions/{held}", str(clock.today())
+    held = post_session(client, unit="1281", **all_day_fields())
+    coming = post_session(client)
+    path = f"/sessions/{held}"
+    today = str(clock.today())
 
     def answers(member_id: object) -> list[tuple[int, Any]]:
         member = {"member_id": str(member_id)}
@@ -254,10 +256,8 @@ def test_other_units_cannot_access_restricted_session(client: Client) -> None:
 
 def test_always_open_course_works_end_to_end(client: Client) -> None:
     introduction = post_course(client, kind="digital_introduction", always_open=True)
-    path, completion_body = (
-        f"/sessions/{introduction}",
-        {"member_id": str(CIA), "completed_on": YESTERDAY},
-    )
+    path = f"/sessions/{introduction}"
+    completion_body = {"member_id": str(CIA), "completed_on": YESTERDAY}
 
     def status() -> str:
         owed = client.call("GET", "/obligations?kind=digital_introduction&limit=500", unit="1280")[

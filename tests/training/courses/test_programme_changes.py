@@ -14,7 +14,8 @@ from tests.training.factories import EDUCATION, NOW, deliver, joined, transferre
 
 @pytest.mark.usefixtures("fixed_now")
 def test_successor_gets_courses_and_unfinished_sessions(session: Session, tree: Tree) -> None:
-    course, day = factories.course(session, tree, unit="1280"), NOW.date()
+    course = factories.course(session, tree, unit="1280")
+    day = NOW.date()
     coming = factories.plan_day(session, tree, course, day)
     running = factories.plan(session, tree, course, starts_at=NOW - timedelta(days=20))
     unrecorded, recorded, cancelled = (

@@ -74,7 +74,8 @@ def test_session_requires_existing_course(session: Session, tree: Tree) -> None:
 def test_session_times_are_validated_across_daylight_saving_change(
     session: Session, tree: Tree, basic_course: Course, starts: str, ends: str
 ) -> None:
-    starts_at, ends_at = datetime.fromisoformat(starts), datetime.fromisoformat(ends)
+    starts_at = datetime.fromisoformat(starts)
+    ends_at = datetime.fromisoformat(ends)
     course_session = plan(session, tree, basic_course, starts_at=starts_at, ends_at=ends_at)
     assert course_session.starts_on == starts_at.date()
     assert (course_session.starts_at, course_session.ends_at) == (starts_at, ends_at)

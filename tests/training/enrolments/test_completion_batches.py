@@ -29,8 +29,10 @@ from tests.training.factories import (
 
 pytestmark = pytest.mark.slow
 
-STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
-GONE, ELSEWHERE = uuid4(), uuid4()
+STARTS = date(2026, 2, 10)
+ENDS = date(2026, 2, 20)
+GONE = uuid4()
+ELSEWHERE = uuid4()
 
 
 @pytest.fixture
@@ -113,7 +115,8 @@ def test_completion_without_enrolment_still_requires_prerequisites(
 def test_each_completion_in_batch_sees_the_earlier_ones(
     session: Session, tree: Tree, unbooked_session: CourseSession
 ) -> None:
-    basic, key = unbooked_session, uuid4()
+    basic = unbooked_session
+    key = uuid4()
     advanced = plan_day(session, tree, course(session, tree, basic.course_id), STARTS)
     repeat = plan_day(session, tree, session.get_one(Course, basic.course_id), STARTS)
     cases = [

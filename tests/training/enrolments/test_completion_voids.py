@@ -26,7 +26,8 @@ from tests.training.factories import (
 
 pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
-STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
+STARTS = date(2026, 2, 10)
+ENDS = date(2026, 2, 20)
 
 
 @pytest.fixture

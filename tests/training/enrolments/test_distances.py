@@ -2,7 +2,9 @@
 
 from services.training.enrolments.distances import municipalities_near
 
-MALMO, LUND, STOCKHOLM = "1280", "1281", "0180"
+MALMO = "1280"
+LUND = "1281"
+STOCKHOLM = "0180"
 
 
 def test_only_municipalities_within_the_limit_are_near() -> None:

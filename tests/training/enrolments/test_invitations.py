@@ -21,10 +21,8 @@ ANNA, BO, CILLA = people(3)
 def test_details_agree_with_the_calendar_file(session: Session, tree: Tree) -> None:
     basic = course(session, tree, description="Ta med dator.")
     planned = plan(session, tree, basic, place="1280", address="Folkets hus")
-    details, entry = (
-        invitations.details_of(session, tree, planned),
-        calendar_entry(tree, planned, basic),
-    )
+    details = invitations.details_of(session, tree, planned)
+    entry = calendar_entry(tree, planned, basic)
     assert (details.uid, details.version, details.place) == (entry.uid, entry.sequence, entry.place)
     assert (details.title, details.description) == ("Grundkurs", "Ta med dator.")
 
@@ -57,11 +55,10 @@ def test_day_lists_planned_sessions_with_participants(session: Session, tree: Tr
 
 
 def test_upcoming_sessions_are_own_or_open_in_district(session: Session, tree: Tree) -> None:
-    basic, digital = course(session, tree), course(session, tree, always_open=True)
-    own, neighbours = (
-        plan(session, tree, basic, open=False),
-        plan(session, tree, basic, unit="1281"),
-    )
+    basic = course(session, tree)
+    digital = course(session, tree, always_open=True)
+    own = plan(session, tree, basic, open=False)
+    neighbours = plan(session, tree, basic, unit="1281")
     districts = plan(session, tree, basic, unit="skane", open=False)
     plan(session, tree, basic, unit="1281", open=False)
     plan(session, tree, basic, unit="0180")

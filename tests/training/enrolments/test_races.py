@@ -220,7 +220,8 @@ def test_members_who_take_the_last_seat_themselves_get_one(race_database: Databa
 def test_batch_rejects_only_the_completion_whose_id_is_taken_meanwhile(
     race_database: Database,
 ) -> None:
-    key, day = uuid4(), NOW.date()
+    key = uuid4()
+    day = NOW.date()
     with race_database.transaction() as session:
         tree = units.load_tree(session)
         first, second = (plan_day(session, tree, course(session, tree), day) for _ in range(2))

@@ -33,7 +33,8 @@ pytestmark = pytest.mark.usefixtures("fixed_now", "members")
 
 ANNA, BO, CIA, GUEST = make.people(4)
 TODAY = NOW.date()
-PAST, COMING = TODAY - timedelta(days=5), TODAY + timedelta(days=5)
+PAST = TODAY - timedelta(days=5)
+COMING = TODAY + timedelta(days=5)
 JOINED = date(2026, 1, 10)
 
 

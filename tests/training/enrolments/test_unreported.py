@@ -20,7 +20,9 @@ DAY = timedelta(days=1)
 
 
 def test_only_own_sessions_that_have_ended_are_unreported(session: Session, tree: Tree) -> None:
-    basic, now, today = course(session, tree), clock.now(), clock.today()
+    basic = course(session, tree)
+    now = clock.now()
+    today = clock.today()
     course(session, tree, unit="1280", always_open=True)
     plan_day(session, tree, basic, today)
     plan_day(session, tree, basic, today - DAY, unit="1281")
@@ -65,7 +67,8 @@ def test_early_completion_is_no_report(session: Session, tree: Tree) -> None:
 
 
 def test_session_that_moves_to_the_future_loses_its_report(session: Session, tree: Tree) -> None:
-    held, start = plan_day(session, tree, course(session, tree), clock.today()), clock.now() + DAY
+    held = plan_day(session, tree, course(session, tree), clock.today())
+    start = clock.now() + DAY
     set_nobody_completed(held, True)
 
     change_session(session, tree, held, SessionChange(starts_at=start, ends_at=start + DAY))

@@ -34,7 +34,8 @@ from tests.training.factories import (
     revised,
 )
 
-JOINED, LEFT = date(2026, 1, 31), date(2026, 2, 20)
+JOINED = date(2026, 1, 31)
+LEFT = date(2026, 2, 20)
 OFFICE = UUID("33333333-3333-4333-8333-333333333333")
 OPEN = {INTRODUCTION: "open", EDUCATION: "open"}
 

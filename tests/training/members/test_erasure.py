@@ -27,7 +27,8 @@ from tests.training.factories import (
     published,
 )
 
-JOINED, LEFT = date(2026, 1, 31), date(2026, 3, 1)
+JOINED = date(2026, 1, 31)
+LEFT = date(2026, 3, 1)
 
 
 def offer(session: Session, member_id: UUID = MEMBER) -> Offer:

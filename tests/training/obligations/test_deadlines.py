@@ -76,7 +76,8 @@ def test_imported_member_who_joined_recently_is_owed_introduction(
 
 
 def test_imported_member_is_owed_nothing_after_six_months() -> None:
-    joined_on, last = date(2026, 1, 15), date(2026, 7, 15)
+    joined_on = date(2026, 1, 15)
+    last = date(2026, 7, 15)
     assert (
         deadlines_of_new_membership(joined_on, imported=True, known_on=last)["member_education"]
         == last

@@ -48,7 +48,8 @@ def histories(
     events: list[Event[object]] = []
     expected: dict[tuple[UUID, date, date | None], str] = {}
     for member in (MEMBER, OTHER):
-        day, previous = FIRST, None
+        day = FIRST
+        previous = None
         for _ in range(draw(st.integers(0, 3))):
             # A member may join, leave and rejoin on the same day, but cannot leave twice on one
             # day.
@@ -115,7 +116,8 @@ def member_histories(draw: st.DrawFn) -> list[Event[object]]:
     """Generate membership events for two members, possibly ending in a merge."""
     events: list[Event[object]] = []
     for member in (MEMBER, OTHER):
-        day, previous = FIRST, None
+        day = FIRST
+        previous = None
         for place in range(draw(st.integers(0, 2))):
             day += timedelta(days=draw(st.integers(1, 200)))
             events.append(joined(day, member, previous_left_on=previous))

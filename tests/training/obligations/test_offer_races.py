@@ -50,7 +50,8 @@ def test_obligations_are_cancelled_if_joining_races_with_leaving(
     postgresql: Database, databases: PostgresServer, join_first: bool
 ) -> None:
     member = uuid4()
-    first, second = [joined(JOINED, member)], [left(date(2026, 3, 1), member)]
+    first = [joined(JOINED, member)]
+    second = [left(date(2026, 3, 1), member)]
     if not join_first:
         first, second = second, first
     with ThreadPoolExecutor(1) as second_session:

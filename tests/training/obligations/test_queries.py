@@ -43,7 +43,8 @@ def test_list_is_sorted_by_deadline_across_pages(session: Session, tree: Tree) -
     )
     session.add(no_deadline)
     session.flush()
-    due_days, cursor = [], None
+    due_days = []
+    cursor = None
     for _ in range(5):
         page = list_obligations(
             session, tree, request_of(ObligationsQuery, {**QUERY, "limit": 1, "cursor": cursor})
@@ -99,7 +100,9 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
     session: Session, tree: Tree
 ) -> None:
     today = date(2026, 3, 1)
-    gone, late, elsewhere = uuid4(), uuid4(), uuid4()
+    gone = uuid4()
+    late = uuid4()
+    elsewhere = uuid4()
     deliver(
         session,
         [
@@ -143,7 +146,8 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     parts = summarise_parts(session, tree, SummaryQuery(unit="SE", kind=None))
     by_unit = {part.unit: part for part in parts}
     assert set(by_unit) == {"skane", "stockholms-lan"}
-    skane, north = by_unit["skane"], by_unit["stockholms-lan"]
+    skane = by_unit["skane"]
+    north = by_unit["stockholms-lan"]
     assert (skane.open, skane.overdue, skane.on_time_share) == (1, 1, 0.0)
     assert (north.met, north.overdue, north.on_time_share) == (1, 1, 0.5)
     educations = summarise_parts(session, tree, SummaryQuery(unit="skane", kind=EDUCATION))

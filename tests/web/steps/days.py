@@ -21,7 +21,8 @@ from tests.web.conftest import new_page, share_cookies
 @contextmanager
 def on_day(browser: Browser, system: System, day: date) -> Iterator[Page]:
     """Start the stopped installation again at noon on `day`, and open a page with that clock."""
-    noon, stopped = datetime.combine(day, time(12), clock.TIME_ZONE), system.running["access"]
+    noon = datetime.combine(day, time(12), clock.TIME_ZONE)
+    stopped = system.running["access"]
     offset = offset_seconds() + round((noon - clock.now()).total_seconds())
     with pytest.MonkeyPatch.context() as patch, time_machine.travel(noon.timestamp()):
         patch.setenv(OFFSET_VARIABLE, str(offset))

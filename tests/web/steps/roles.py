@@ -5,7 +5,8 @@ from playwright.sync_api import Locator, Page, expect
 from tests.access.client import Member
 from tests.web.controls import click
 
-OWN, BELOW = "Styrelsen", "Ordförande i enheterna under"
+OWN = "Styrelsen"
+BELOW = "Ordförande i enheterna under"
 
 
 def choose_member(page: Page, name: str) -> Locator:

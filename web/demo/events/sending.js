@@ -153,7 +153,8 @@ async function findCandidates(lane) {
 
 /** Reads from the feed who has completed the course this year, also in another tab or before a reload. @param {Lane} lane */
 async function listCompleted(lane) {
-  const [members, year] = [new Set(), serverDay().slice(0, 4)];
+  const members = new Set();
+  const year = serverDay().slice(0, 4);
   for (let after = 0; ; ) {
     const page = await withRetries(() => readEvents(lane, after));
     for (const { data } of page.items) {

@@ -149,7 +149,8 @@ function uncounted() {
 
 /** Asks metrics which events it has handled. A moving counter proves nothing, since another event may have moved it. */
 async function confirmCounted() {
-  const [waiting, askedAt] = [uncounted(), performance.now()];
+  const waiting = uncounted();
+  const askedAt = performance.now();
   const lag = await withToken((token) => get("/metrics/freshness", { token }));
   const counted = waiting.filter((trace) => isHandled(trace, lag, askedAt));
   for (const trace of waiting) trace.isWaiting = !counted.includes(trace);

@@ -17,7 +17,8 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Membership["CommitmentResponse"]} Commitment */
 
-const [FIRST_YEAR, LAST_YEAR] = [2000, 2100];
+const FIRST_YEAR = 2000;
+const LAST_YEAR = 2100;
 
 /**
  * Records a commitment as done today, or takes back the record.

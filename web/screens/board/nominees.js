@@ -54,21 +54,21 @@ function discard({ id, name }) {
   });
 }
 
-/** @param {Nomination} each */
+/** @param {Nomination} nomination */
 const nameCell = ({ name, nominee_id, contact }) =>
   nominee_id && contact ? personLink(nominee_id, contact.name) : name;
 
-/** @param {Nomination} each */
+/** @param {Nomination} nomination */
 const roleCell = (nomination) => html`${nomination.role}
   ${nomination.reason ? html`<small class="detail anywhere">${nomination.reason}</small>` : nothing}`;
 
-/** @param {Nomination} each */
+/** @param {Nomination} nomination */
 const nominatorCell = (nomination) =>
   html`${shown(nomination.nominator_name)}<small class="detail">${formatDay(nomination.made_on)}</small>`;
 
 /** @param {Context} context */
 export function nominees({ session, unit }) {
-  /** @param {Nomination} each */
+  /** @param {Nomination} nomination */
   function contactOrMatch(nomination) {
     if (nomination.nominee_id)
       return nomination.contact ? contactCell(nomination) : html`<span class="soft">${t("nominees.gone")}</span>`;

@@ -60,7 +60,8 @@ export default function officers({ session, unit, query }) {
   const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((section) => query.get("first") === section);
   const columns = holderColumns(session, states);
   const ownColumns = [{ label: t("roles.role"), cell: seatTitle }, ...columns];
-  const [boardTable, otherTable] = [seatTable(t("roles.own"), ownColumns), seatTable(t("roles.others"), ownColumns)];
+  const boardTable = seatTable(t("roles.own"), ownColumns);
+  const otherTable = seatTable(t("roles.others"), ownColumns);
   const chairTable = seatTable(t("roles.below"), [{ label: t("roles.unit"), cell: unitLink }, ...columns]);
   setInterval(() => {
     const seats = [...(own.value ?? []), ...(chairs.value ?? [])];

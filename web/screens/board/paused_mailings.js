@@ -14,7 +14,8 @@ import { t } from "./texts/index.js";
 
 /** @type {(decision: Decision, mailings: Mailing[], title: string) => unknown} */
 function decide(decision, mailings, title) {
-  const [action, consequence] = [t(`paused.${decision}`), t(`paused.${decision}_about`)];
+  const action = t(`paused.${decision}`);
+  const consequence = t(`paused.${decision}_about`);
   return askAndAct({ title, action, consequence, isDestructive: decision === "stop" }, async () => {
     for (const { id } of mailings) {
       const request = { path: { message_id: id }, body: {} };

@@ -24,7 +24,8 @@ const WISHES = /** @type {const} */ (["tasks", "offices"]);
  * @returns {Column<Willing>[]}
  */
 export function willingColumns(unit, firstButton) {
-  const [interests, competences] = [load(() => readWords("interest")), load(() => readWords("competence"))];
+  const interests = load(() => readWords("interest"));
+  const competences = load(() => readWords("competence"));
   /** @param {Willing} member */
   const change = (member) =>
     button(t("tasks.change"), () => openWishes(member, member.name), {

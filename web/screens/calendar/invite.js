@@ -30,7 +30,8 @@ export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only,
   const selection = board_only ? { member_list: "board" } : {};
   const sent_as = hasRule(kind, "decides") ? "summons" : "invitation";
   const count = () => post("/mail/audience", { body: { unit, sent_as, ...selection } });
-  const [audience, interests] = [loadOnce(count), loadOnce(() => readWords("interest"))];
+  const audience = loadOnce(count);
+  const interests = loadOnce(() => readWords("interest"));
   const summary = (/** @type {Mail["AudienceResponse"]} */ counts) =>
     html`${describeAudience(counts, selection)}<p>${describeLetters(counts, selection)}</p>`;
   const select = (/** @type {Selection} */ changes) => {

@@ -162,7 +162,8 @@ function dayEntries(day, entries) {
         ${day === entry.days[0] ? entry.time : t("month.continues")}</span>
       <b title=${entry.title}>${entry.title}</b> ${entry.note}</a>`,
   );
-  const [count, about] = [entries.length - shown.length, capitalise(formatLongDay(day))];
+  const count = entries.length - shown.length;
+  const about = capitalise(formatLongDay(day));
   const showAll = () => openDialog(about, () => list(entries));
   return html`${links}${count ? button(t("month.more", { count }), showAll, { variant: "tertiary", about }) : nothing}`;
 }

@@ -51,7 +51,8 @@ function activityNote(activity, isOver) {
 
 /** @type {(activity: Activity, unit: string) => Entry} */
 function fromActivity(activity, unit) {
-  const [start, end] = [Date.parse(activity.starts_at), Date.parse(activity.ends_at)];
+  const start = Date.parse(activity.starts_at);
+  const end = Date.parse(activity.ends_at);
   const isOver = activity.status === "held" || end <= Date.now();
   return {
     kind: hasRule(activity.kind, "at_doors") ? "canvass" : "meeting",

@@ -39,7 +39,8 @@ export async function enterPaperList(top) {
     isOptional: true,
     invalid: t(`members.invalid.${name}`, { example: programme.phones.example }),
   });
-  let [id, status] = [newId(), t("paper_list.about")];
+  let id = newId();
+  let status = t("paper_list.about");
   /** @type {(() => unknown) | undefined} */
   let close;
   const form = new Form({

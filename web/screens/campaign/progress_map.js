@@ -48,7 +48,8 @@ function levelOf({ areas }) {
 
 /** @param {Place} place */
 function describe(place) {
-  const [level, share] = [t(`doors.level.${levelOf(place)}`), shareOf(place.areas)];
+  const level = t(`doors.level.${levelOf(place)}`);
+  const share = shareOf(place.areas);
   return share ? `${level} (${formatShare(share)})` : level;
 }
 
@@ -109,7 +110,8 @@ export function progressMap(unit) {
 
 /** Returns the function that draws the places as a map or, if the reader chooses, as a table. */
 function mapCard() {
-  const [map, table] = [new BorderMap(), placeTable()];
+  const map = new BorderMap();
+  const table = placeTable();
   let isTable = false;
   const choice = (/** @type {string} */ label, /** @type {boolean} */ value) => {
     const choose = () => {

@@ -109,7 +109,9 @@ function openCommitments({ goal, request, load }) {
  * @returns {(latest: Goal) => Content}
  */
 export function goalDetail(board, goal) {
-  let [shown, loaded, news] = [goal, goal, ""];
+  let shown = goal;
+  let loaded = goal;
+  let news = "";
   /** @type {(() => Promise<void>)[]} */
   const reloads = [];
   /** @type {Subject} */
@@ -125,7 +127,8 @@ export function goalDetail(board, goal) {
   };
   poll(async () => {
     if (JSON.stringify(shown) === JSON.stringify(loaded)) return;
-    [loaded, news] = [shown, `${nameOf(goal.key)}: ${figureText(shown)}`];
+    loaded = shown;
+    news = `${nameOf(goal.key)}: ${figureText(shown)}`;
     await Promise.all(reloads.map((reload) => reload()));
   }, DETAILS_INTERVAL_MS);
 

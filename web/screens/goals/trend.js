@@ -41,7 +41,8 @@ async function readPoints({ board, goal, request: { path } }, year) {
  * @returns {Plot}
  */
 function plotOf({ board: { year }, goal }, now, before, target) {
-  const [min, max] = [Date.UTC(year, 0, 1), Date.UTC(year, 11, 31)];
+  const min = Date.UTC(year, 0, 1);
+  const max = Date.UTC(year, 11, 31);
   const start = isSum(goal) ? [{ x: min, y: 0 }] : [];
   const due = target ? [start[0] ?? { x: min, y: target }, { x: max, y: target }] : [];
   /** @type {Line[]} */

@@ -20,7 +20,8 @@ import { t } from "./texts/index.js";
  * @returns {Plot}
  */
 function plotOf(goal, shown) {
-  const [min, max] = [-0.5, shown.length - 0.5];
+  const min = -0.5;
+  const max = shown.length - 0.5;
   const point = (/** @type {number} */ x, /** @type {number | null} */ y) => ({ x, y: y ?? Number.NaN });
   const intervals = shown.flatMap(({ low, high }, x) => [point(x, low), point(x, high), point(x, null)]);
   /** @type {Line[]} */
@@ -63,10 +64,8 @@ export function waves({ board, goal, request: { path }, load }) {
     card(
       { title: t("goals.waves") },
       part(all, (response) => {
-        const [shown, list] = [
-          response.waves.filter((wave) => !wave.hidden),
-          table.view([...response.waves].reverse()),
-        ];
+        const shown = response.waves.filter((wave) => !wave.hidden);
+        const list = table.view([...response.waves].reverse());
         return shown.length ? chart(plotOf(goal, shown), list) : list;
       }),
     );

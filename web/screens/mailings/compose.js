@@ -133,7 +133,8 @@ class Composer {
   async #send() {
     const { id, selection } = this.draft;
     const audience = await this.#count();
-    const [count, letters] = [audience.recipients, describeLetters(audience, selection)];
+    const count = audience.recipients;
+    const letters = describeLetters(audience, selection);
     if (!count && !letters) throw new Invalid({ member_list: t("mailings.nobody") });
     const toProspects = selection.member_list === "prospects";
     const isConfirmed = await confirm({

@@ -105,7 +105,8 @@ function cards(mailing) {
 export default function mailingPage({ path }) {
   const read = () =>
     get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName);
-  const [mailing, missed] = [load(read), new MissedCard(read)];
+  const mailing = load(read);
+  const missed = new MissedCard(read);
   const reload = async () => {
     await mailing.reload();
     if (mailing.value?.is_finished) await missed.list.reload();

@@ -34,7 +34,8 @@ const faceOf = (name) => (name ? face(name) : icon("circle-user"));
 
 /** @param {Contact} contact */
 function personRow(contact) {
-  const [{ name, phone, email }, label] = [contact, labelOf(contact)];
+  const { name, phone, email } = contact;
+  const label = labelOf(contact);
   const ways = [phone && phoneLink(phone), email && mailLink(email)].filter(Boolean);
   return {
     lead: faceOf(name),

@@ -17,8 +17,10 @@ import { t } from "./texts/index.js";
 
 /** @param {Report} report */
 function row({ id, count, arena, held_on, can_void }) {
-  const [title, about] = [t("own_conversations.count", { count }), t(`own_conversations.arena.${arena}`)];
-  const [action, name] = [t("own_conversations.take_back"), `${title}, ${formatDay(held_on)}`];
+  const title = t("own_conversations.count", { count });
+  const about = t(`own_conversations.arena.${arena}`);
+  const action = t("own_conversations.take_back");
+  const name = `${title}, ${formatDay(held_on)}`;
   const takeBack = () =>
     askAndAct(
       { title: `${action}?`, consequence: t("own_conversations.take_back_about", { name }), action },

@@ -86,7 +86,8 @@ const completionRow = (completion) => ({
 
 export function coursesCard() {
   const courses = load(read);
-  const [coming, taken] = [shortList(SHOWN_AT_FIRST), shortList(SHOWN_AT_FIRST)];
+  const coming = shortList(SHOWN_AT_FIRST);
+  const taken = shortList(SHOWN_AT_FIRST);
   /** @param {Training["OwnCoursesResponse"]} response */
   const view = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));

@@ -39,7 +39,8 @@ async function save(changes, earlier) {
 /** @type {(me: Me, vocabulary: Vocabulary, transfer: TransferOffer) => unknown} */
 function change(me, vocabulary, transfer) {
   const { street, postal_code, city, country, interests, competences } = me;
-  const [phone, language] = [me.phone && formatPhone(me.phone), knownLanguage(me.language)];
+  const phone = me.phone && formatPhone(me.phone);
+  const language = knownLanguage(me.language);
   const optional = { isOptional: true, maxLength: 200 };
   const phoneLook = {
     type: "tel",

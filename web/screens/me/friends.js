@@ -35,7 +35,8 @@ const loadActivities = () =>
 
 /** Returns the function that gives the first page's row for sharing: the newest petition, or else joining. */
 export function askFriendRow() {
-  const [share, petitions] = [personalLink(), loadPetitions()];
+  const share = personalLink();
+  const petitions = loadPetitions();
   return () => {
     const [petition] = petitions.value ?? [];
     return {
@@ -49,7 +50,8 @@ export function askFriendRow() {
 
 /** Everything to share. @returns {Card} */
 export function friendsCard() {
-  const [share, lists] = [personalLink(), [loadPetitions(), loadActivities()]];
+  const share = personalLink();
+  const lists = [loadPetitions(), loadActivities()];
   return () => {
     const pages = [...lists.flatMap(({ value }) => value?.slice(0, MAX_EACH) ?? []), joining()];
     const list = rows(

@@ -22,7 +22,8 @@ const NOTICE_DAYS = 7;
 
 /** @param {Fields} fields */
 function timeFields(fields) {
-  const [min, max] = [addDays(today(), NOTICE_DAYS), addDays(today(), 365)];
+  const min = addDays(today(), NOTICE_DAYS);
+  const max = addDays(today(), 365);
   const day = { type: "date", min, max, hint: t("hosting.day_hint"), invalid: t("hosting.day_hint") };
   const hours = fields.hours(
     ["from", t("activities.from"), { value: "14:00" }],
@@ -43,7 +44,8 @@ function placeField(fields, isOnline) {
 
 /** @type {Screen} */
 export default function hostPage() {
-  const [id, hosting] = [newId(), loadHosting()];
+  const id = newId();
+  const hosting = loadHosting();
   const chosen = { templateId: "", isOnline: false };
   /** @param {Partial<typeof chosen>} changes */
   const choose = (changes) => {
@@ -71,7 +73,8 @@ export default function hostPage() {
       ${placeField(fields, chosen.isOnline)}
       ${fields.checkbox("leader_is_public", t("leading.public"), { hint: t("hosting.public_about") })}`,
     async save(values) {
-      const [day, isPublic] = [values.text("starts_at"), values.isTicked("leader_is_public")];
+      const day = values.text("starts_at");
+      const isPublic = values.isTicked("leader_is_public");
       const body = {
         id,
         template_id: values.text("template_id"),

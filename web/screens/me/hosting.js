@@ -21,7 +21,8 @@ export const showPlan = (template) => openDialog(template.title, () => materialO
 /** The invitation to host, if the member has anything to choose from. @param {Campaign["OwnHosting"] | undefined} hosting */
 export function hostRows(hosting) {
   if (!hosting?.templates.length) return [];
-  const [lead, end] = [coverTile("host", "users"), button(t("hosting.begin"), "/me/host")];
+  const lead = coverTile("host", "users");
+  const end = button(t("hosting.begin"), "/me/host");
   return [{ lead, title: t("hosting.invitation"), about: t("hosting.invitation_about"), end }];
 }
 
@@ -38,7 +39,8 @@ function waitingRow({ id, title, starts_at, place }) {
 
 /** @returns {Card} */
 export function hostingCard() {
-  const [hosting, offerToLead] = [loadHosting(), leaderOffer()];
+  const hosting = loadHosting();
+  const offerToLead = leaderOffer();
   return () => {
     const entries = [...hostRows(hosting.value), ...(hosting.value?.offers ?? []).map(waitingRow)];
     const offer = offerToLead();

@@ -62,7 +62,8 @@ function publicSwitch(activity) {
       await postAnswer(activity, { accepts: true, is_public: !activity.leader_is_public, series: true });
       return { done: t("me.choice_saved") };
     }, explain);
-  const [label, about] = [t("leading.public"), t("leading.public_about")];
+  const label = t("leading.public");
+  const about = t("leading.public_about");
   return switches([{ id: "is-public", label, about, isOn: activity.leader_is_public, onChange }]);
 }
 
@@ -162,7 +163,8 @@ export default function ledActivityPage({ path }) {
     const content = part(led, (value) => value && cards(value));
     const activity = led.value?.activity;
     if (!activity) return page(heading, content);
-    const [isPlanned, hasAccepted] = [activity.status === "planned", activity.leader_answer === "accepted"];
+    const isPlanned = activity.status === "planned";
+    const hasAccepted = activity.leader_answer === "accepted";
     if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, content);
     const actions =
       isPlanned && !hasAccepted && button(t("leading.answer"), () => answer(activity), { variant: "primary" });

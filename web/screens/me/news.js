@@ -16,7 +16,8 @@ const origin = ({ unit_name, due_at }) => `${unit_name} · ${formatDate(due_at, 
 
 /** @param {Mailing} mailing */
 function read(mailing) {
-  const [text, files] = [elementsOf(mailing.html), mailing.file_names.join(", ")];
+  const text = elementsOf(mailing.html);
+  const files = mailing.file_names.join(", ");
   return openDialog(
     mailing.subject,
     (close) => html`<p class="soft">${origin(mailing)}</p>

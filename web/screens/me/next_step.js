@@ -27,7 +27,8 @@ async function askToEnrol(session) {
 /** Returns the function that gives the row, if any. A step whose service is down is left out. */
 export function nextStepRows() {
   const introduction = programme.obligations.digital_introduction && loadIntroduction();
-  const [course, tasks] = [loadNextCourse(), loadTasks()];
+  const course = loadNextCourse();
+  const tasks = loadTasks();
   return (/** @type {Membership["MeResponse"] | undefined} */ me) => {
     if ([introduction, course, tasks].some((source) => source && source.value === undefined && !source.error))
       return [];

@@ -41,7 +41,8 @@ const questionRow = ({ id, question }) => ({
  * @param {{value: Campaign["LedActivity"][] | undefined}} led These activities have a card of their own.
  */
 function listCard(led) {
-  const [activities, askFriend] = [loadActivities(), askFriendRow()];
+  const activities = loadActivities();
+  const askFriend = askFriendRow();
   const answerRows = newAnswerRows();
   const hosting = loadHosting();
   const consultations = load(() => get("/campaign/me/consultations", {}));
@@ -74,7 +75,10 @@ export default function home({ session }) {
   const week = pastWeek();
   const fee = load(() => get("/membership/joining/fee", {}));
   const led = load(readLedActivities);
-  const [leading, list, nextStep, contact] = [leadingCard(led), listCard(led), nextStepRows(), closestContactCard()];
+  const leading = leadingCard(led);
+  const list = listCard(led);
+  const nextStep = nextStepRows();
+  const contact = closestContactCard();
   /** @type {Card} */
   function actions() {
     const me = own.value;

@@ -83,7 +83,8 @@ function onlineFields(fields, campaigns) {
 
 /** @param {string} unit The name of the unit that the report counts for. */
 function openReport(unit) {
-  const [id, day] = [unansweredId ?? newId(), today()];
+  const id = unansweredId ?? newId();
+  const day = today();
   const topics = loadOnce(async () => {
     const all = await getAll("/campaign/me/conversation-topics", {});
     return topicOptions(

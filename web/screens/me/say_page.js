@@ -63,7 +63,8 @@ function ownProposals() {
 /** @type {Screen} */
 export default function say() {
   const own = load(() => get("/membership/me", {}));
-  const [questions, proposals] = [questionsCard(), ownProposals()];
+  const questions = questionsCard();
+  const proposals = ownProposals();
   return () =>
     page(
       { title: t("me.say") },

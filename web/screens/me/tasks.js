@@ -72,10 +72,12 @@ const openRows = (tasks) =>
   }));
 
 export function tasksCard() {
-  const [tasks, guides] = [load(readWithAddresses), guideLinks()];
+  const tasks = load(readWithAddresses);
+  const guides = guideLinks();
   /** @param {Tasks} own */
   function view(own) {
-    const [held, open] = [heldRows(own), openRows(own)];
+    const held = heldRows(own);
+    const open = openRows(own);
     const none = html`<p class="soft">${t("me.no_tasks")} <a href="/me/details">${t("me.offer_help")}</a></p>`;
     return html`<div class="stack own-tasks">
       ${held.length ? html`<h3>${t("me.held_tasks", { count: held.length })}</h3>${rows(held)}` : nothing}${guides(own.roles)}

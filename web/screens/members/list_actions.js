@@ -43,7 +43,8 @@ function exportList(list, count) {
  * @param {number} count
  */
 function mailButtons(list, unit, selection, count) {
-  const [invited, write] = [{ selection, count }, () => writeTo(list.session, unit, selection)];
+  const invited = { selection, count };
+  const write = () => writeTo(list.session, unit, selection);
   const isList = "member_list" in selection;
   return [
     list.may("mail:send") && button(t("members.write"), write, { icon: "mail", variant: "tertiary" }),

@@ -36,7 +36,8 @@ async function shrink(file) {
   const image = LOGO_TYPES.includes(file.type) && (await createImageBitmap(file).catch(() => null));
   if (!image) return null;
   const scale = Math.min(1, LOGO_PIXELS.width / image.width, LOGO_PIXELS.height / image.height);
-  const [width, height] = [Math.ceil(image.width * scale), Math.ceil(image.height * scale)];
+  const width = Math.ceil(image.width * scale);
+  const height = Math.ceil(image.height * scale);
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
   const context = canvas.getContext("2d");
   if (!context) return null;

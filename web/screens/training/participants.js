@@ -110,7 +110,8 @@ function newTable(state, latest) {
 export function participantCards(first) {
   let session = first;
   const participants = load(() => readParticipants(first.id));
-  const [seats, queue] = [newTable("enrolled", () => session), newTable("waiting", () => session)];
+  const seats = newTable("enrolled", () => session);
+  const queue = newTable("waiting", () => session);
   return (latest) => {
     session = latest;
     return part(participants, (all) => {

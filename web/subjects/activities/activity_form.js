@@ -54,7 +54,8 @@ export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}
     async save(values) {
       const { every, ...chosen } = draft;
       const body = { ...chosen, id, unit: unit.code, ...requestOf(draft, times, values) };
-      const [day, count] = [formatLongDay(body.starts_at), values.number("count")];
+      const day = formatLongDay(body.starts_at);
+      const count = values.number("count");
       if (every) await post("/campaign/activities/series", { body: { ...body, every, count } });
       else await post("/campaign/activities", { body });
       const mistake = { path: { activity_id: id }, body: { reason: /** @type {const} */ ("mistake") } };
@@ -117,7 +118,8 @@ const patchOne = (activity_id, body) => patch("/campaign/activities/{activity_id
  * @param {boolean} hasInvited
  */
 export function changeActivity(activity, hasInvited) {
-  const [draft, times] = [{ ...activity }, new Times(activity)];
+  const draft = { ...activity };
+  const times = new Times(activity);
   const hosts = hostFields(draft, activity.unit);
   return openForm({
     title: t("activities.change_title"),

@@ -106,7 +106,8 @@ export function hostFields(draft, unit) {
   /** @param {{id: string | null, name?: string} | undefined} leader */
   function choose(leader) {
     if (!leader) return;
-    [draft.leader_id, chosenName] = [leader.id, leader.name];
+    draft.leader_id = leader.id;
+    chosenName = leader.name;
     redraw();
     document.querySelector(/** @type {"button"} */ (".leader-field button"))?.focus();
   }

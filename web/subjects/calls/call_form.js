@@ -156,7 +156,10 @@ export class CallForm {
    */
   #entries(values) {
     const { person } = this;
-    const [ids, day, title, mentor] = [this.#ids, today(), values.text("title"), this.#mentor.chosen];
+    const ids = this.#ids;
+    const day = today();
+    const title = values.text("title");
+    const mentor = this.#mentor.chosen;
     /** @type {Map<string, Entry>} */
     const entries = new Map();
     if (title) entries.set(ids.task, taskEntry(person, { unit: person.unit, title, started_on: day }));

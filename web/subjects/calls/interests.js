@@ -44,7 +44,8 @@ export class InterestsField {
       (await this.#readWords()).filter(
         ({ word, label }) => !this.#chosen.has(word) && label.toLowerCase().includes(text.toLowerCase()),
       );
-    const [title, label] = [t("calls.interest_add"), t("calls.interest_search")];
+    const title = t("calls.interest_add");
+    const label = t("calls.interest_search");
     const picked = await pick({ title, label, search, name: (interest) => interest.label });
     if (picked) this.#chosen.add(picked.word);
     redraw();

@@ -37,7 +37,8 @@ export class MentorField {
     const about = (/** @type {Membership["Mentor"]} */ { mentees: count }) =>
       count ? t("calls.mentees", { count }) : t("calls.mentor_free");
     const label = t("calls.mentor_search");
-    const [title, none] = [t("calls.mentor_choose"), t("calls.mentor_not_found")];
+    const title = t("calls.mentor_choose");
+    const none = t("calls.mentor_not_found");
     this.chosen = (await pick({ title, label, none, search, name: nameOf, about })) ?? this.chosen;
     redraw();
   }

@@ -115,7 +115,8 @@ export class Answering {
 
   /** @param {Question} question */
   #state({ has_answered, has_imposed_address, closes_at }) {
-    const [progress, id] = [this.#progress, this.#stateId];
+    const progress = this.#progress;
+    const id = this.#stateId;
     if (progress === "waiting") return state(t("answer.waiting"), "warning", id);
     if (progress === "sending") return state(t("answer.sending"), "info", id);
     if (progress === "late" || progress === "unsure") return state(t(`answer.${progress}`), "warning", id);

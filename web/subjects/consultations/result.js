@@ -20,7 +20,8 @@ import { originLine } from "./statements.js";
 
 const SHOWN_FIRST = 5;
 /** A group's share is published only within these percentages, so that nobody can tell that a group was unanimous. */
-const [LOWEST, HIGHEST] = [5, 95];
+const LOWEST = 5;
+const HIGHEST = 95;
 
 /** @param {number | null} value */
 const percent = (value) => formatShare((value ?? 0) / 100);
@@ -61,7 +62,8 @@ const groupShare = (share) => `${share <= LOWEST ? "≤ " : share >= HIGHEST ? "
 /** Where the two groups stand, on a line from nobody to everybody. @param {Row} row */
 function groups({ agree, group_agree }) {
   if (!group_agree) return agree === null ? nothing : html`<p class="soft">${t("result.few_in_group")}</p>`;
-  const [low, high] = [Math.min(...group_agree), Math.max(...group_agree)];
+  const low = Math.min(...group_agree);
+  const high = Math.max(...group_agree);
   const marks = group_agree.map((share, group) => ({ share, group })).sort((a, b) => a.share - b.share);
   return html`<div class="groups">
     <div aria-hidden="true"><span .style=${`left: ${low}%; width: ${high - low}%`}></span>

@@ -45,7 +45,8 @@ export function offerButtons(offer) {
 export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
   const sessions = loadOnce(read);
   // The ids are made once, so that a second attempt saves nothing twice.
-  const [id, offers] = [newId(), chosen.map((member_id) => ({ id: newId(), member_id }))];
+  const id = newId();
+  const offers = chosen.map((member_id) => ({ id: newId(), member_id }));
   const extras = new Extras(unit);
   /** @type {Record<typeof way, (session_id: string) => Promise<Outcome>>} */
   const ways = {

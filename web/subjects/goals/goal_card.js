@@ -106,7 +106,8 @@ export const stateOf = ({ status, target }) => (status === "no_target" && target
 
 /** A success is not green while the number is provisional. @param {Result} result */
 export function statusTag(result, { hasIcon = false } = {}) {
-  const [text, colour] = [t(`goals.state.${stateOf(result)}`), COLOURS[stateOf(result)]];
+  const text = t(`goals.state.${stateOf(result)}`);
+  const colour = COLOURS[stateOf(result)];
   if (result.provisional && colour === "success") return tag(t("goals.so_far", { status: text }));
   return tag(text, colour, hasIcon ? ICONS[result.status] : undefined);
 }

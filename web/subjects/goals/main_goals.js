@@ -27,7 +27,8 @@ import { t } from "./texts/index.js";
 
 const WEEK_DAYS = 7;
 const MAX_DAILY_POINTS = 60;
-const [WIDTH, HEIGHT] = [280, 64];
+const WIDTH = 280;
+const HEIGHT = 64;
 /** The counters that have a wording of their own. Other goals are called by their names. */
 const WORDED = /** @type {const} */ (["recruited", "conversations", "activities"]);
 
@@ -63,7 +64,8 @@ function weekWords({ key, kind, counts }, points) {
  * @param {Point[]} points
  */
 function placeCurve({ year }, goal, points) {
-  const [first, last] = [Date.UTC(year, 0, 0), Date.UTC(year, 11, 31)];
+  const first = Date.UTC(year, 0, 0);
+  const last = Date.UTC(year, 11, 31);
   // One point a week, ending with today's, gives a calmer curve than one a day.
   const isThinned = points.filter(({ to }) => Date.parse(to) > first).length > MAX_DAILY_POINTS;
   const drawn = points.filter((_, index) => !isThinned || (points.length - 1 - index) % WEEK_DAYS === 0);
@@ -74,7 +76,8 @@ function placeCurve({ year }, goal, points) {
   const values = isSum(goal) ? [{ x: 0, y: 0 }, ...known] : known;
   const all = [...values.map(({ y }) => y), ...(goal.target ? [goal.target] : [])];
   // A number of members changes little, and would be a flat line on a scale from zero.
-  const [low, high] = [goal.kind === "stock" ? 0.95 * Math.min(...all) : 0, Math.max(...all)];
+  const low = goal.kind === "stock" ? 0.95 * Math.min(...all) : 0;
+  const high = Math.max(...all);
   const place = (/** @type {number} */ y) => HEIGHT * (1 - (y - low) / (high - low || 1));
   return {
     corners: values.map(({ x, y }) => ({ x: x * WIDTH, y: place(y) })),
@@ -86,7 +89,8 @@ function placeCurve({ year }, goal, points) {
 function curve(board, goal, points) {
   if (!goal.value) return nothing;
   const { corners, pace } = placeCurve(board, goal, points);
-  const [start, end] = [corners[0], corners.at(-1)];
+  const start = corners[0];
+  const end = corners.at(-1);
   if (!points.length || !start || !end) return null;
   const line = `M${corners.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
   const tone = isBehind(goal) ? "behind" : ["met", "on_pace"].includes(goal.status) ? "good" : "unknown";

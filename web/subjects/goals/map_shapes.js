@@ -9,9 +9,11 @@ const MARGIN = 0.08;
 /** The corners of a path that `scripts/make-map` wrote. @param {string} path */
 const cornersOf = (path) =>
   path.split("M").flatMap((ring) => {
-    let [x, y] = [0, 0];
+    let x = 0;
+    let y = 0;
     return [...ring.matchAll(/(-?\d+) ?(-?\d+)/g)].map(([, right, down]) => {
-      [x, y] = [x + Number(right), y + Number(down)];
+      x = x + Number(right);
+      y = y + Number(down);
       return { x, y };
     });
   });
@@ -19,8 +21,10 @@ const cornersOf = (path) =>
 /** Returns the smallest rectangle around these shapes. @param {string[]} paths */
 export function boundsOf(paths) {
   const corners = paths.flatMap(cornersOf);
-  const [xs, ys] = [corners.map(({ x }) => x), corners.map(({ y }) => y)];
-  const [left, top] = [Math.min(...xs), Math.min(...ys)];
+  const xs = corners.map(({ x }) => x);
+  const ys = corners.map(({ y }) => y);
+  const left = Math.min(...xs);
+  const top = Math.min(...ys);
   return { left, top, width: Math.max(...xs) - left, height: Math.max(...ys) - top };
 }
 

@@ -24,7 +24,9 @@ const describe = (preview) => html`
 /** @param {Unit} unit */
 export const openReminder = (unit) =>
   act(async () => {
-    const [id, title, preview] = [newId(), t("fee_reminder.title"), await previewReminder(unit)];
+    const id = newId();
+    const title = t("fee_reminder.title");
+    const preview = await previewReminder(unit);
     if (!preview.recipients && !preview.letters) {
       openDialog(title, () => describe(preview));
       return;

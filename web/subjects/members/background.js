@@ -38,7 +38,8 @@ export function backgroundFields(fields, { birth_date: born, gender, union }, co
 
 /** An unchanged union keeps the time of its consent. @type {(values: Values, before: Background["union"]) => Background["union"]} */
 function unionIn(values, before) {
-  const [organisation, official] = [values.text("union"), values.isTicked("union_official")];
+  const organisation = values.text("union");
+  const official = values.isTicked("union_official");
   if (!organisation) {
     if (official && !before) throw new Invalid({ union: t("background.no_union") });
     return null;

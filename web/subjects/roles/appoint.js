@@ -51,7 +51,8 @@ async function readPlaces(top, home) {
  * @param {string | undefined} role
  */
 export function openAppointment(member, top, role) {
-  const [id, name] = [newId(), member.contact.name ?? t("roles.hidden_name")];
+  const id = newId();
+  const name = member.contact.name ?? t("roles.hidden_name");
   const address = readAddress(member.id);
   const places = loadOnce(() => readPlaces(top, member.unit));
   let unit = top;
@@ -102,7 +103,8 @@ export function openAppointment(member, top, role) {
  * @param {Place} unit
  */
 function describeRights(name, role, unit) {
-  const [responsibilities, words] = [responsibilitiesOf(role), { name, unit: placeName(unit) }];
+  const responsibilities = responsibilitiesOf(role);
+  const words = { name, unit: placeName(unit) };
   if (!responsibilities.length) return t("roles.rights.none", words);
   if (isLeader(role))
     return t(unit.code === PARTY ? "roles.rights.party_leadership" : "roles.rights.leadership", words);

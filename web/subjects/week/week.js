@@ -92,7 +92,8 @@ function confirmationReason({ day, count = 0, branches = [] }) {
 /** @param {Thing} thing */
 function paceReason({ goal, count = 0 }) {
   if (!goal) return "";
-  const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
+  const value = formatNumber(goal.value);
+  const target = formatNumber(goal.target);
   const behind = t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
   return goal.carried_from ? `${behind} ${t("week.why.carried_over", { year: String(goal.carried_from) })}` : behind;
 }
@@ -125,7 +126,8 @@ const placeOf = ({ branches = [] }) =>
 
 /** The address of the list that a thing has counted. @param {Thing} thing */
 function listOf(thing) {
-  const [{ kind }, place] = [thing, placeOf(thing)];
+  const { kind } = thing;
+  const place = placeOf(thing);
   if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
   // Above the branches, the call list opens with exactly the calls that are passed up.
   if (kind.startsWith("call_")) return addressOf("/calls");
@@ -140,7 +142,8 @@ function listOf(thing) {
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
 function actionOf(thing, unit) {
-  const [{ kind, remedy, role, branches, activity_id, sessions, year }, place] = [thing, placeOf(thing)];
+  const { kind, remedy, role, branches, activity_id, sessions, year } = thing;
+  const place = placeOf(thing);
   if (sessions) return async () => (await import("../courses/completions.js")).openCompletions(sessions.session_id);
   if (kind === "report_activities") return addressOf("/activities", { list: "unreported", own: 1 });
   if (activity_id) return addressOf(`/activities/${activity_id}`);

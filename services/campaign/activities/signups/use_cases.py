@@ -191,8 +191,11 @@ def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
     replaced = session.scalars(theirs.where(is_earlier)).all()
     for earlier in replaced:
         earlier.status = "cancelled"
-    signup.activity_id, signup.number = activity.id, _next_number(session, activity)
-    signup.remote, signup.status, signup.public = activity.mode == "remote", "signed_up", True
+    signup.number = _next_number(session, activity)
+    signup.activity_id = activity.id
+    signup.remote = activity.mode == "remote"
+    signup.status = "signed_up"
+    signup.public = True
     try:
         _check_signup(session, activity, signup)
     except (Conflict, Invalid):

@@ -199,7 +199,8 @@ def report_sheet(
             "You can tick who came once you have accepted, and the activity has begun.",
         )
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
-    entries, present = sheet.entries, set(report.present)
+    entries = sheet.entries
+    present = set(report.present)
     is_same = (present, report.guests) == (
         {entry.id for entry in entries if entry.came},
         sheet.guests,

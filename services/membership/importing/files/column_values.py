@@ -141,7 +141,8 @@ def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) ->
     if field is None:
         has_payments = any(WORDS["paid"].fullmatch(cell) for cell in values)
         return Topic("paid_until", "ask_if_left_out") if has_payments else IRRELEVANT
-    propose, ask = Topic(field, "propose"), Topic(field, "ask_if_left_out")
+    propose = Topic(field, "propose")
+    ask = Topic(field, "ask_if_left_out")
     if field == "paid_until":
         if not any(map(FITS[field], values)):
             return IRRELEVANT

@@ -60,7 +60,8 @@ class Days:
 
     def __init__(self, texts: Iterable[str], answers: Mapping[str, str]) -> None:
         fits: dict[str, Counter[str]] = defaultdict(Counter)
-        counts, digits = Counter[str](), Counter[int]()
+        counts = Counter[str]()
+        digits = Counter[int]()
         for text in texts:
             digits[len(text)] += text.isdecimal()
             if readings := _read_in_each_order(text, 0):

@@ -93,7 +93,9 @@ class FeeCells:
 
         A mark or a day of payment is ignored if an earlier cell has said when the period ends.
         """
-        header_year, words, cell = _year_in(header), fold_header(header), text
+        header_year = _year_in(header)
+        words = fold_header(header)
+        cell = text
         is_amount = bool(WORDS["money"].fullmatch(text))
         is_debt = WORDS["unpaid_header"].search(words)
         if is_debt:

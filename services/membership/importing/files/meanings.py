@@ -50,7 +50,8 @@ REMARK = re.compile(
     )
 )
 
-ANY_DATE, EMPTY = "YYYY-MM-DD", "-"
+ANY_DATE = "YYYY-MM-DD"
+EMPTY = "-"
 """What stands for any date, and for an empty cell, in a question's key."""
 
 MIN_ABBREVIATION = 3
@@ -85,7 +86,8 @@ class Mark(Enum):
 @lru_cache(maxsize=2048)
 def read_header(field: str, header: str) -> tuple[str, Mark]:
     """Return the meaning that a column records, and what a mark in it says about that."""
-    words, meaning = fold_header(header), MEANING_FIELDS[field]
+    words = fold_header(header)
+    meaning = MEANING_FIELDS[field]
     if WORDS["unclear_header"].search(words):
         return meaning, Mark.UNCLEAR
     if field == "reason":

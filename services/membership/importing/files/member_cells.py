@@ -67,7 +67,8 @@ class Cells:
     def __init__(self, days: Days, answers: Mapping[str, str]) -> None:
         self.values: dict[str, Any] = {}
         self.findings: list[Finding] = []
-        self._days, self._ask = days, partial(ask_and_record, answers, self.findings)
+        self._days = days
+        self._ask = partial(ask_and_record, answers, self.findings)
         self.fee = FeeCells(days, self.values, self.findings, self._ask)
         self._consents: dict[str, Reading] = {}
         """The cells, by header, in which a mark means that the person wants mail."""
@@ -78,7 +79,8 @@ class Cells:
             self._read_meaning("reason" if field == "left_on" else field, text, header)
             return
         if field.endswith("name") and WORDS["dead"].search(text):
-            self.values["reason"], text = "death", WORDS["dead"].sub("", text).strip()
+            self.values["reason"] = "death"
+            text = WORDS["dead"].sub("", text).strip()
         if field.endswith("name") and "(" in text:
             self.read_free_text(text.partition("(")[2], header)
         if field.endswith("name") and text.isupper() and re.search(r"\w\w", text):
@@ -161,7 +163,8 @@ class Cells:
     def _add_house_number(self) -> None:
         """Join the street and its number in the order of their columns, which varies by country."""
         parts = [text for name, text in self.values.items() if name in ("street", "house_number")]
-        number, street = self.values.pop("house_number"), self.values.get("street")
+        number = self.values.pop("house_number")
+        street = self.values.get("street")
         if not street:
             self.findings.append(Finding("unreadable", "house_number", number))
         elif f" {fold_words(number)} " not in f" {fold_words(street)} ":
@@ -212,7 +215,8 @@ class Cells:
             return NOTHING
         if reading.certainty != "certain":
             choices = [*dict.fromkeys((meaning, NOTHING, MEANING_FIELDS[field], *EFFECTS))]
-            subject, is_open = f"{header}: {reading.value}", reading.certainty == "doubtful"
+            subject = f"{header}: {reading.value}"
+            is_open = reading.certainty == "doubtful"
             meaning = self._ask(Finding(cause, field, text, subject, choices, is_open=is_open))
         if meaning == "paid":
             self.values.setdefault("paid_until", date(clock.today().year, 12, 31))

@@ -64,7 +64,10 @@ class MemberRows:
         answers: Mapping[str, str],
         left_out: Mapping[str, str | None],
     ) -> None:
-        self._table, self._columns, self._places, self._answers = table, columns, places, answers
+        self._table = table
+        self._columns = columns
+        self._places = places
+        self._answers = answers
         self._left_out = left_out
         headers = sorted(columns, key=lambda header: _reading_order(header, columns[header]))
         self._plain = [(h, columns[h]) for h in headers if columns[h] not in ("", *PLACE_FIELDS)]
@@ -96,17 +99,20 @@ class MemberRows:
             content: dict[str, Any] = {"texts": row.texts, "fields": [], "problem": None}
             try:
                 cells = self._read(row)
-                values, findings = cells.values, cells.findings
+                values = cells.values
+                findings = cells.findings
                 may_store_union = "union" in values
             except Rejected as rejection:
-                values, fields = {}, [] if row.problem else list(rejection.errors)
+                values = {}
+                fields = [] if row.problem else list(rejection.errors)
                 problem = row.problem or describe_errors("", rejection.errors)
                 findings = rejection.findings
                 # An empty extra cell may be a trailing delimiter, but the row may also be shifted.
                 if len(row.texts) > len(self._table.columns):
                     row.texts.clear()
                     if not row.problem:
-                        problem, findings = HAS_MORE_CELLS, [Finding("broken")]
+                        problem = HAS_MORE_CELLS
+                        findings = [Finding("broken")]
                 content |= {"fields": fields, "problem": problem}
                 may_store_union = not row.problem and "union" in self._read_cells(row).values
             if not may_store_union:
@@ -141,7 +147,9 @@ class MemberRows:
     def _survey(self) -> tuple[Days, list[Row]]:
         """Resolve the file's unit names, and return its date parser and the rows with roles."""
         dated = [header for header, field in self._plain if field in (*DATE_FIELDS, "reason")]
-        pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
+        pairs = Counter[tuple[str, str]]()
+        days = set[str]()
+        holders = []
         for row in self._records():
             if not row.problem:
                 if self._headers["left_on"] and (number := self._text(row, "personal_number")):
@@ -217,7 +225,8 @@ class MemberRows:
         cells = self._read_cells(row)
         if "is_outsider" in cells.values:
             raise Rejected.as_no_member([q for q in cells.findings if q.answer == "not_member"])
-        values, place = cells.values, self._places.of(*self._unit_cells(row))
+        values = cells.values
+        place = self._places.of(*self._unit_cells(row))
         details = values.keys() - {"name", "is_name_partial"}
         is_person = "name" in values and (details or any(self._unit_cells(row)))
         if "left_on" in values:

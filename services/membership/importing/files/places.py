@@ -64,7 +64,9 @@ class Places:
         self.names = UnitNames(units, HOME_KINDS)
         self.new: dict[str, dict[str, str]] = {}
         """The name and parent of each association that the import will create, by unit code."""
-        self._top, self._answers, self._may_create = top, answers, may_create
+        self._top = top
+        self._answers = answers
+        self._may_create = may_create
         self._default = top if top and self.names.kind_of(top) in HOME_KINDS else None
         self._new_in: dict[str, list[str]] = defaultdict(list)
         self._places: dict[tuple[str, str], Place | Rejected] = {}
@@ -106,7 +108,8 @@ class Places:
         if not association and self.branch_of(self._default) and names_association(unit):
             with suppress(ValueError):
                 return Place(self._find(unit, self._top, "unit"))
-            unit, association = "", unit
+            association = unit
+            unit = ""
         base = self._look_up(unit, self._top, "unit") if unit else Place(self._default)
         if not association or base.is_lost:
             return base

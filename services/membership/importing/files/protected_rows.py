@@ -60,7 +60,8 @@ def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
 
 
 def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
-    header, marking = find_header(sheet, is_header, None), set[int]()
+    header = find_header(sheet, is_header, None)
+    marking = set[int]()
     is_guess = header.known_columns < MIN_KNOWN_COLUMNS
     usual_width = cache(lambda: max(len(header.texts), _commonest_width(sheet, header.row)))
     for number, cells in enumerate(sheet.read_rows(), start=1):
@@ -110,5 +111,6 @@ def _unpack(packed: dict[str, Any]) -> Sheet:
         with gzip.open(BytesIO(b64decode(packed["rows"]))) as file:
             yield from map(orjson.loads, file)
 
-    problems, hidden = dict(packed["problems"]), set(packed["hidden_columns"])
+    problems = dict(packed["problems"])
+    hidden = set(packed["hidden_columns"])
     return Sheet(packed["name"], read_rows, packed["is_hidden"], problems, hidden, packed["notes"])

@@ -85,7 +85,8 @@ class Task(TypedDict):
 
 def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
     """Read the file, and yield either a description of its table or batches of validated rows."""
-    reader, step = FileReader(task, content), task["step"]
+    reader = FileReader(task, content)
+    step = task["step"]
     if step["name"] == "describe":
         yield reader.describe(step)
     else:
@@ -96,8 +97,10 @@ class FileReader:
     """Reads one file, and keeps what it has learnt so far for the message about a failure."""
 
     def __init__(self, task: Task, content: bytes) -> None:
-        self._task, self._content = task, content
-        self._file, self._layout = MemoryFile("The file", content), Layout(**task["layout"])
+        self._task = task
+        self._content = content
+        self._file = MemoryFile("The file", content)
+        self._layout = Layout(**task["layout"])
         self._is_header = header_test(task["fields"], {})
         self._outline = NO_TABLE | {"sheet": self._layout.sheet}
         self._sheets: list[Sheet] = []
@@ -152,7 +155,8 @@ class FileReader:
 
 
 def _describe(table: Table, fields: list[str], remembered: Columns) -> dict[str, Any]:
-    count, totals = 0, []
+    count = 0
+    totals = []
     values: dict[str, dict[str, None]] = {name: {} for name in table.columns if name}
     for row in table.rows():
         for name, text in row.cells.items():

@@ -46,7 +46,8 @@ def run_reader(
         cwd=PACKAGES,
         env=env,
     )
-    source, sink = cast("IO[bytes]", process.stdout), cast("IO[bytes]", process.stdin)
+    source = cast("IO[bytes]", process.stdout)
+    sink = cast("IO[bytes]", process.stdin)
     try:
         with suppress(BrokenPipeError), sink:
             sink.write(orjson.dumps(task) + b"\n")

@@ -75,7 +75,8 @@ def _read_role(
     if role := ROLES.get(" ".join(words)):
         return {"role": role}
     for cut in range(len(words) - 1, 0, -1):
-        start, end = " ".join(words[:cut]), " ".join(words[cut:])
+        start = " ".join(words[:cut])
+        end = " ".join(words[cut:])
         for name, rest in ((start, end), (end, start)):
             if name in ROLES and (where := _read_where(rest, place, places)):
                 return {"role": ROLES[name], **where}

@@ -31,7 +31,8 @@ CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
 
 REMARK = re.compile(r" \(.*\)$")
 
-MIN_LIKENESS, SURE_LIKENESS = 65, 80
+MIN_LIKENESS = 65
+SURE_LIKENESS = 80
 MAX_SIMILAR = 3
 MIN_MISSPELT_LETTERS = 5
 
@@ -118,7 +119,8 @@ class UnitNames:
             return [coded]
         folded = _fold(text)
         if match := CODE_WITH_NAME.fullmatch(folded):
-            code, name = (match[1] or match[4]).zfill(4), match[2] or match[3]
+            code = (match[1] or match[4]).zfill(4)
+            name = match[2] or match[3]
             if units := [unit for unit in self._named(name) if unit["code"] == code]:
                 return units
         coded = coded or self._units.get(text.lower())
@@ -193,7 +195,8 @@ def may_mean(text: str, name: str) -> bool:
 
 def is_part(text: str, name: str) -> bool:
     """Return whether the words of one name are a proper subset of the other name's words."""
-    one, other = set(stem_of(text).split()), set(stem_of(name).split())
+    one = set(stem_of(text).split())
+    other = set(stem_of(name).split())
     return one < other or other < one
 
 

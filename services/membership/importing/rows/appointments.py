@@ -22,7 +22,8 @@ from services.membership.roles.held_roles import RoleRequest, single_role_of, st
 from services.membership.roles.holders import APPOINT_SCOPE
 from services.membership.roles.models import HeldRole
 
-ADD, INVITE = "add", "invite"
+ADD = "add"
+INVITE = "invite"
 ROLE_QUESTIONS = ("roles", "more_roles", "doubtful_roles")
 NEW_ROLE_MONTHS = 6
 
@@ -31,7 +32,8 @@ def start_roles(run: Run, row: WorkingRow) -> None:
     """Give the member the row's roles that they lack, and add a finding about each such role."""
     if not row.values.roles or row.status == "rejected" or row.member.has_code_name:
         return
-    member, caller = row.member, context.current()
+    member = row.member
+    caller = context.current()
     earlier = run.session.scalars(select(HeldRole).filter_by(member_id=member.id)).all()
     for row_role in dict.fromkeys(row.values.roles):
         unit = _unit_of(run.tree, member, row_role)
@@ -100,7 +102,8 @@ def _question(
 def _start(run: Run, row: WorkingRow, row_role: RowRole, unit: str, question: Finding) -> Finding:
     if question.answer == SKIP:
         return question
-    is_invited, since = question.answer == INVITE, row.values.role_started_on
+    is_invited = question.answer == INVITE
+    since = row.values.role_started_on
     # The access service sends an invitation only for a role that has just started.
     day = clock.today() if is_invited else since or clock.today()
     request = RoleRequest(member_id=row.member.id, unit=unit, role=row_role.role, started_on=day)

@@ -105,7 +105,8 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
     A matching member number is not proof, because two source registers can assign the same number
     to different people.
     """
-    name, stored_name = fold_name(row.name or ""), fold_name(personal["name"])
+    name = fold_name(row.name or "")
+    stored_name = fold_name(personal["name"])
     if row.is_name_partial and set(name.split()) <= set(stored_name.split()):
         name = stored_name
     is_other_start = not agree(row.joined_on, member.joined)
@@ -148,7 +149,8 @@ def apply_row(run: Run, member: Member, row: RegisterRow) -> None:
     caller must then roll back the transaction.
     """
     if row.joined_on and is_rejoin(member, row):
-        unit, source = row.unit or member.unit, row.source or "import"
+        unit = row.unit or member.unit
+        source = row.source or "import"
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
         rejoin_member(run.session, run.tree, member, request, imported=True)
     else:

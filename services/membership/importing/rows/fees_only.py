@@ -76,9 +76,11 @@ def _find_by_name(run: Run, row: RegisterRow) -> Member | None:
 
 def _keep_only_fee(run: Run, row: WorkingRow) -> None:
     """Reduce the row to its fee. Its name only verifies the member, and renames nobody."""
-    member, values = row.member, row.values
+    member = row.member
+    values = row.values
     personal = run.vault.decrypt(member.personal)
-    number, words = personal.get("member_number"), fold_name(personal["name"]).split()
+    number = personal.get("member_number")
+    words = fold_name(personal["name"]).split()
     is_other_number = number and values.member_number and values.member_number != number
     is_other_name = values.name and set(fold_name(values.name).split()).isdisjoint(words)
     if is_other_number or is_other_name or values.id not in (None, member.id):

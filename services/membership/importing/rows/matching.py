@@ -42,7 +42,8 @@ def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
     for row in rows:
         row.indexes = identity_indexes_of(run.vault, personal_part(row.values))
     indexes = [row.indexes for row in rows]
-    matches, renamed = Matches(run.session, indexes), _find_renamed(run.session, indexes)
+    matches = Matches(run.session, indexes)
+    renamed = _find_renamed(run.session, indexes)
     chairs = [
         awaiting_chair
         for awaiting_chair in find_awaiting(run.session, indexes)

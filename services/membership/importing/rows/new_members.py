@@ -39,7 +39,8 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
     indexes = [row.indexes for row in rows]
     memberships = prepare_new_memberships(run.session, run.vault, requests, indexes)
     rules = NewMembershipRules(run.session, run.tree, memberships, caller_unit(), matches=matches)
-    refused, linked = [], dict[UUID, Member]()
+    refused = []
+    linked = dict[UUID, Member]()
     for row, new in zip(rows, memberships, strict=True):
         # Rows with only a name can derive the same id. The pipeline then rejects the repeat.
         if new.member.id in linked:
@@ -54,7 +55,9 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
             continue
         row.link(linked.setdefault(member.id, member))
         if is_new:
-            row.status, row.new_membership, member.imported_on = "created", new, clock.today()
+            row.status = "created"
+            row.new_membership = new
+            member.imported_on = clock.today()
             if not row.values.joined_on:
                 row.findings.append(Finding("no_joining_day", "joined_on"))
     return refused

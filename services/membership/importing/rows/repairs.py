@@ -23,11 +23,13 @@ def complete_departure(run: Run, row: WorkingRow, member: Member | None) -> None
 
     The uploader is asked before an existing member leaves, and can have the departure ignored.
     """
-    left_on, reason = row.values.left_on, row.values.reason
+    left_on = row.values.left_on
+    reason = row.values.reason
     if not (left_on or reason or row.values.has_left):
         return
     if member and member.left_on and not is_rejoin(member, row.values):
-        left_on, reason = left_on or member.left_on, reason or member.departure_reason
+        left_on = left_on or member.left_on
+        reason = reason or member.departure_reason
     elif member and row.ask(run, Finding("departures", "left_on", choices=["end", SKIP])) == SKIP:
         row.values = row.values.without(*DEPARTURE_FIELDS)
         return
@@ -39,7 +41,8 @@ def complete_departure(run: Run, row: WorkingRow, member: Member | None) -> None
 
 def drop_faulty_cells(row: WorkingRow, problem: Problem, fields: Iterable[str]) -> None:
     """Leave out the cells in `fields`, which caused `problem`. If that cannot help, reject."""
-    values, named = row.values, {name.partition(".")[0] for name in fields}
+    values = row.values
+    named = {name.partition(".")[0] for name in fields}
     if "left_on" in named and values.left_on and values.left_on < first_day(values.joined_on):
         named = {"joined_on"}
     faults = sorted(named & values.member_fields.keys())

@@ -25,7 +25,8 @@ from services.membership.register.merges import POSTAL_ADDRESS
 
 def drop_stale_cells(run: Run, row: WorkingRow, replaced: Replaced) -> None:
     """Drop the row's values that are older than the register's, and warn about each of them."""
-    member, values = row.member, row.values
+    member = row.member
+    values = row.values
     # Files from the party's national register name only branches, not the associations inside
     # them. Such a row must therefore not move the member out of their association.
     unit = run.tree.get(values.unit or "")
@@ -46,7 +47,8 @@ def drop_stale_cells(run: Run, row: WorkingRow, replaced: Replaced) -> None:
 
 
 def _drop_stale_fee(run: Run, row: WorkingRow, formers: Collection[str]) -> None:
-    member, day = row.member, last_day(row.values.paid_until)
+    member = row.member
+    day = last_day(row.values.paid_until)
     # The file may repeat a corrected mistake, or the member may have paid since.
     was_corrected = day > (member.paid_until or date.min) and str(day) in formers
     question = Finding("corrected_fee", "paid_until", str(day), "", [SKIP, "until"], is_open=True)

@@ -60,7 +60,8 @@ def write_row(run: Run, row: WorkingRow) -> None:
     if row.status == "created":
         return
     member = row.member
-    had_number, was_confirmed = member.member_number_index is not None, member.confirmed_at
+    had_number = member.member_number_index is not None
+    was_confirmed = member.confirmed_at
     if row.fields:
         _write_changes(run, row)
     if row.status == "rejected":
@@ -95,7 +96,8 @@ def _write_changes(run: Run, row: WorkingRow) -> None:
 
 
 def _write_under_lock(run: Run, row: WorkingRow) -> None:
-    member, mailed = row.member, set[UUID]()
+    member = row.member
+    mailed = set[UUID]()
     with run.session.begin_nested():
         # Another request may have changed the member since the comparison.
         run.session.refresh(member, with_for_update=True)

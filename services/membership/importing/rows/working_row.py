@@ -76,7 +76,9 @@ class WorkingRow:
             self.status = "changed"
 
     def reject(self, problem: Problem) -> None:
-        self.status, self.problem, self.fields = "rejected", problem, list(problem.errors)
+        self.status = "rejected"
+        self.problem = problem
+        self.fields = list(problem.errors)
         if isinstance(problem, Rejected):
             self.findings = problem.findings
         else:

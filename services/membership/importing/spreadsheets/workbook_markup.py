@@ -76,7 +76,8 @@ def _read_xlsx(file: IO[bytes]) -> Markup:
             markup.error_cells += [(row, column) for column in _xlsx_errors(element)]
             element.clear()
         elif tag == "col" and element.get("hidden") in TRUE:
-            first, last = int(element.attrib["min"]), int(element.attrib["max"])
+            first = int(element.attrib["min"])
+            last = int(element.attrib["max"])
             markup.hidden_columns.append(range(first - 1, last))
         elif tag == "legacyDrawing":
             markup.has_comments = True
@@ -100,7 +101,9 @@ def _column_index(reference: str) -> int:
 
 
 def _read_ods(file: IO[bytes]) -> Iterator[tuple[str, Markup]]:
-    markup, rows, columns = Markup(), range(0), range(0)
+    markup = Markup()
+    rows = range(0)
+    columns = range(0)
     for _, element in iterparse(file):
         if element.tag == f"{TABLE}table-column":
             columns = _following(columns, element, "columns")
@@ -116,7 +119,9 @@ def _read_ods(file: IO[bytes]) -> Iterator[tuple[str, Markup]]:
             markup.has_comments = True
         elif element.tag == f"{TABLE}table":
             yield element.attrib[f"{TABLE}name"], markup
-            markup, rows, columns = Markup(), range(0), range(0)
+            markup = Markup()
+            rows = range(0)
+            columns = range(0)
 
 
 def _read_ods_cells(element: Element, row: int, markup: Markup) -> None:

@@ -263,7 +263,8 @@ def try_joining_code(
             return None
         if state is BrowserForm.ALREADY_CONFIRMED:
             return AcceptedCode(browser_form.id, confirmed=None)
-    where, code = AWAITS_CODE & (Application.email_index == email_index), request.code
+    where = AWAITS_CODE & (Application.email_index == email_index)
+    code = request.code
     form_with_code = (
         try_link(session, Application, request.form_id, code, vault.index, where=where)
         if request.form_id
@@ -272,7 +273,8 @@ def try_joining_code(
     if form_with_code is None:
         return None
     form = browser_form or form_with_code
-    name, email = details_of(vault, form)["name"], details_of(vault, form_with_code)["email"]
+    name = details_of(vault, form)["name"]
+    email = details_of(vault, form_with_code)["email"]
     return AcceptedCode(form.id, create_proof(vault, name, email))
 
 
@@ -283,7 +285,8 @@ def preview_form(
     form = try_link(session, Application, link.form_id, link.code, vault.index, where=AWAITS_CODE)
     if form is None:
         return None
-    details, unit = details_of(vault, form), tree.check_known(form.unit)
+    details = details_of(vault, form)
+    unit = tree.check_known(form.unit)
     return JoiningPreview(
         name=details["name"], email=details["email"], unit=unit.code, unit_name=unit.name
     )
@@ -302,7 +305,8 @@ def redeem_sign_in_token(session: Session, token: str) -> UUID:
     """Exchange a joining form's token for the new member's id, to sign them in. Works only once."""
     application = lock_by_token(session, token)
     if application and application.sign_in_index:
-        blind_index, application.sign_in_index = application.sign_in_index, None
+        blind_index = application.sign_in_index
+        application.sign_in_index = None
         member = session.get_one(Member, application.id)
         is_in_time = clock.now() < application.sent_at + LIFETIME + SIGN_IN_GRACE
         is_as_joined = member.email_index == blind_index and member.confirmed_at is None

@@ -158,7 +158,8 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
     born = birth_date_of(known.get("birth_date"), known.get("personal_number"))
     if not includes(born, details["birth_date"]):
         return []
-    typed, stored = details["name"], known["name"]
+    typed = details["name"]
+    stored = known["name"]
     is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
     shares_word = words_of_name(typed) & words_of_name(stored)
     street = typed_words(details["street"] or "")

@@ -80,7 +80,8 @@ class Application(MailedCode):
         lock_identities(session)
 
     def set_status(self, status: Status) -> None:
-        self.status, self.expires_at = status, clock.now() + RETENTION_BY_STATUS[status]
+        self.status = status
+        self.expires_at = clock.now() + RETENTION_BY_STATUS[status]
         if status == "joined" and not self.used_proof:
             self.personal = self.email_index = self.first_name_index = None
 

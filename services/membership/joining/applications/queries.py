@@ -131,7 +131,8 @@ def export_applications(
     Forms match by id, or by e-mail address and first name where `is_trusted_in` allows it. Unless
     the person exports their own data (`is_own`), only forms in the caller's units are returned.
     """
-    tree, callers_unit = load_tree(session), None if is_own else caller_unit()
+    tree = load_tree(session)
+    callers_unit = None if is_own else caller_unit()
     entering_unit = person.identified_by if isinstance(person, Member) else None
     forms = select(Application).where((Application.id == person.id) | has_sender(vault, person))
     rows: list[Mapping[str, object]] = []

@@ -122,7 +122,8 @@ def export_signatures(
     If a unit's officer entered the member's details, only petitions within that unit are searched.
     Unless the person exports their own data (`is_own`), the caller's units limit the search too.
     """
-    tree, callers_unit = load_tree(session), None if is_own else caller_unit()
+    tree = load_tree(session)
+    callers_unit = None if is_own else caller_unit()
     entering_unit = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(has_sender(vault, person, Signature), IS_SIGNED).order_by(Signature.id)

@@ -173,7 +173,8 @@ def try_signature_code(
 def _find_form_with_code(
     session: Session, vault: Vault, request: SignatureCodeRequest, browser_form: Signature | None
 ) -> Signature | None:
-    linked_id, code = request.form_id, request.code
+    linked_id = request.form_id
+    code = request.code
     if linked_id:
         if browser_form and browser_form.id != linked_id:
             return None
@@ -229,12 +230,14 @@ def confirm_form(
     if signature is form:
         _turn_into_signature(session, petition, form)
     # After a link, the token of the tab that sent the form must not show that it was confirmed.
-    signature.token_digest, signature.email_index = digest(token), form.email_index
+    signature.token_digest = digest(token)
+    signature.email_index = form.email_index
     signature.personal = vault.encrypt(details)
     session.flush()
     session.execute(delete(Signature).where(same_signer, ~IS_SIGNED))
     if details["may_contact"]:
-        name, email = details["name"], details["email"]
+        name = details["name"]
+        email = details["email"]
         register_confirmed_prospect(
             session,
             tree,
@@ -257,7 +260,8 @@ def _turn_into_signature(session: Session, petition: Petition, form: Signature) 
             f"{MAX_SIGNERS_PER_MAILBOX} people have signed from this mailbox. "
             "Sign with another e-mail address.",
         )
-    form.signed_on, form.counted_in = clock.today(), petition.unit
+    form.signed_on = clock.today()
+    form.counted_in = petition.unit
     count_signature(session, petition, form, 1)
     if not form.is_mailed:
         # The code came in the mail for another form, whose link may be another signer's.

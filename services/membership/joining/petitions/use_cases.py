@@ -92,7 +92,8 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
 
 def close_petition(petition: Petition) -> None:
     if petition.last_day >= clock.today():
-        petition.last_day, petition.is_closed_early = clock.today(), True
+        petition.last_day = clock.today()
+        petition.is_closed_early = True
 
 
 def take_down_petition(session: Session, petition: Petition, part: str) -> None:

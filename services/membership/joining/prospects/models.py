@@ -126,11 +126,13 @@ class Prospect(Base):
             raise Conflict("prospect_joined_or_declined", "The prospect has joined or declined.")
         check_not_future("asked_on", asked_on)
         check_not_before("asked_on", asked_on, self.registered_on, "the consent")
-        self.status, self.asks = "asked", self.asks + 1
+        self.status = "asked"
+        self.asks = self.asks + 1
         self.asked_on = min(self.asked_on or asked_on, asked_on)
         self.heard_on = max(self.heard_on, asked_on)
         if self.last_asked_on is None or asked_on >= self.last_asked_on:
-            self.last_asked_on, self.answer = asked_on, answer
+            self.last_asked_on = asked_on
+            self.answer = answer
             if answer == "declined":
                 self.decline(asked_on)
 
@@ -159,7 +161,8 @@ class Prospect(Base):
         check_not_future("declined_on", declined_on)
         first_day = self.last_asked_on or self.registered_on
         check_not_before("declined_on", declined_on, first_day, "the consent or the latest ask")
-        self.status, self.declined_on = "declined", declined_on
+        self.status = "declined"
+        self.declined_on = declined_on
         return True
 
 

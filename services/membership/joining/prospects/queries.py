@@ -133,7 +133,8 @@ def _is_known_member() -> ColumnElement[bool]:
     Only membership in the prospect's unit or its sub-units counts. Hiding a prospect who is a
     member elsewhere would reveal that membership to the unit.
     """
-    home, parent = aliased(Unit), aliased(Unit)
+    home = aliased(Unit)
+    parent = aliased(Unit)
     return shares_contact_details(
         home.code == Member.unit,
         parent.code == home.parent,

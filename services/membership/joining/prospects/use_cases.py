@@ -71,7 +71,8 @@ def register_prospect(
     `language` is that of the page that the person used, and becomes the language of their mail.
     """
     requested = _new_prospect(request, vault, language)
-    requested.wish, requested.invited_by = wish, recruiter
+    requested.wish = wish
+    requested.invited_by = recruiter
     requested.has_unverified_email = requested.from_public_form
     requested.notice_version = notice_version
     if may_reuse and not requested.from_public_form and session.get(Prospect, request.id) is None:
@@ -132,7 +133,8 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
 
 
 def _set_personal(vault: Vault, prospect: Prospect, personal: ProspectData) -> None:
-    email, phone = personal.get("email"), personal.get("phone")
+    email = personal.get("email")
+    phone = personal.get("phone")
     prospect.personal = vault.encrypt(personal)
     prospect.email_index = vault.index("email", email.casefold()) if email else None
     prospect.phone_index = vault.index("phone", phone) if phone else None
@@ -313,11 +315,9 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
     """Mark as joined a new member's prospect records beyond the first. The caller locks them."""
     _hand_over_to_members(session, {prospect.id: member.id for prospect in prospects})
     for prospect in prospects:
-        prospect.status, prospect.member_id, prospect.joined_on = (
-            "joined",
-            member.id,
-            member.joined_on,
-        )
+        prospect.status = "joined"
+        prospect.member_id = member.id
+        prospect.joined_on = member.joined_on
         for name, value in CLEARED_ON_JOINING.items():
             setattr(prospect, name, value)
         outbox.append(session, ProspectLinked(prospect_id=prospect.id, member_id=member.id))

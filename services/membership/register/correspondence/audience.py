@@ -166,7 +166,8 @@ def _was_in_units(session: Session, units: list[str], since: date) -> ColumnElem
         later.version > UnitVersion.version,
         later.valid_from < since,
     )
-    codes, new = set(units), set(units)
+    codes = set(units)
+    new = set(units)
     while new:
         children = select(UnitVersion.unit).where(UnitVersion.parent.in_(new), ~was_replaced)
         new = set(session.scalars(children)) - codes

@@ -148,7 +148,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     @internal_rpc(GET_NOTICE_LETTERS, "membership:mail")
     def internal_get_notice_letters(self, body: NoticesRequest) -> NoticeLetters:
         """Read the mails that tell members of changes to their memberships."""
-        vault, who = self.open_vault(), self.caller.subject
+        vault = self.open_vault()
+        who = self.caller.subject
         with self.database.transaction() as session:
             tree = self.authorise_unit(session, ROOT)
             contacts = cache(partial(describe_contacts, session, tree, vault))

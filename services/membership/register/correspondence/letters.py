@@ -74,7 +74,9 @@ def address_letters(
     households: dict[tuple[str, ...], list[PersonalData]] = defaultdict(list)
     without_address = []
     for person in sorted(people, key=lambda addressee: name_key(addressee["name"])):
-        street, code, city = person.get("street"), person.get("postal_code"), person.get("city")
+        street = person.get("street")
+        code = person.get("postal_code")
+        city = person.get("city")
         if street and (code or city):
             # "Main Street 1, 2nd floor" is not "Main Street 12".
             street = BETWEEN_DIGITS.sub("/", street)

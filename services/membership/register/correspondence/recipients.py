@@ -139,7 +139,8 @@ def get_recipients(
     opt_outs = mail_opt_out_times(session, current_ids, request.choice)
     asked = select(Member.id).where(Member.id.in_(current_ids), is_asked_to_pay())
     fees = dict.fromkeys(session.scalars(asked), get_fee(session))
-    recipients, unreachable = [], []
+    recipients = []
+    unreachable = []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
         if isinstance(outcome, Recipient):

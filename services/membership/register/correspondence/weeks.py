@@ -65,7 +65,8 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     expired = _by_unit(session, _expired_terms(tree, request.unit))
     items = []
     for unit in units:
-        below, vacant = tree.subtree(unit), vacancies.get(unit, [])
+        below = tree.subtree(unit)
+        vacant = vacancies.get(unit, [])
         sums = {kind: _sum(map(by_unit.get, below)) for kind, by_unit in chores.items()}
         vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
         items.append(
@@ -115,7 +116,8 @@ def _count_nominations(session: Session, unit: str) -> int:
 
 def _with_year_turn(session: Session, tree: Tree, items: list[PeopleFacts]) -> PeopleOfUnits:
     """Add what the first unit's yearly steps depend on, if it is the turn of the year."""
-    unit, today = items[0].unit, clock.today()
+    unit = items[0].unit
+    today = clock.today()
     if today > year_turn_ends_on(today):
         return PeopleOfUnits(items=items)
     first_end = select(func.min(HeldRole.mandate_until)).where(HeldRole.unit == unit, IS_PARTY_ROLE)
@@ -163,7 +165,8 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
 
     A request for child units is about what is overdue, so it gets only the chores that can be.
     """
-    unit, today = request.unit, clock.today()
+    unit = request.unit
+    today = clock.today()
 
     def is_on(name: ListName) -> ColumnElement[bool]:
         return Member.id.in_(select(list_statement(tree, unit, name).subquery().c.id))

@@ -77,12 +77,15 @@ def publish_lapses(session: Session) -> None:
     stored = session.execute(select(*PublishedLapses.__table__.c))
     published = {(row[0], row[1]): (row[2], row[3]) for row in stored}
     current = count_by_month(session, true())
-    rows, events = [], []
+    rows = []
+    events = []
     for unit, month in sorted(published.keys() | current.keys()):
-        old, new = published.get((unit, month), (0, 0)), current.get((unit, month), (0, 0))
+        old = published.get((unit, month), (0, 0))
+        new = current.get((unit, month), (0, 0))
         if old != new:
             rows.append(PublishedLapses(unit=unit, month=month, unrenewed=new[0], lapsed=new[1]))
-            unrenewed, lapsed = new[0] - old[0], new[1] - old[1]
+            unrenewed = new[0] - old[0]
+            lapsed = new[1] - old[1]
             events.append(LapsesCounted(unit=unit, month=month, unrenewed=unrenewed, lapsed=lapsed))
     upsert_all(session, PublishedLapses, rows, "unrenewed", "lapsed")
     outbox.append(session, *events)

@@ -156,7 +156,8 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     """Describe what ending the lapsed memberships in the unit and below it would do."""
     years = _count_to_end(session, _may_end(tree, unit))
     never_paid = _count_to_end(session, _may_end(tree, unit) & ~has_payment())
-    fees, recorded_on = count_fees(session, tree, unit, ()), fees_recorded_on(session, tree, unit)
+    fees = count_fees(session, tree, unit, ())
+    recorded_on = fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
     left_on = departure_day(last_paid_day(), Member.moved_on)
     is_mailed = HAS_ADDRESS & ~is_old_lapse(left_on)

@@ -145,7 +145,8 @@ class ListEntrypoints(EntrypointsBase):
         An officer must have just used their passkey. The export is audited, and a chair is
         notified.
         """
-        caller, request = self.caller, PaperRequest(message_id=message_id)
+        caller = self.caller
+        request = PaperRequest(message_id=message_id)
         copy = self.rpc.ask(GET_PAPER_COPY, request).copy
         if copy is None or (copy.board_only and copy.unit not in boards_of_caller(caller)):
             raise NotFound("There is no such message, or its occasion is over or cancelled.")

@@ -326,7 +326,8 @@ def export_rows(
     rows = []
     for chunk in in_chunks(members, NAMES_PER_CHUNK):
         for member in chunk:
-            personal, unit = vault.decrypt(member.personal), tree.check_known(member.unit)
+            personal = vault.decrypt(member.personal)
+            unit = tree.check_known(member.unit)
             row = [*(personal.get(name) for name in PERSONAL_COLUMNS), unit.name, *member[2:]]
             rows.append((name_key(personal["name"]), member.id, row))
     return {member_id: row for _, member_id, row in sorted(rows)}

@@ -61,7 +61,8 @@ def read_roll(
     session: Session, tree: Tree, vault: Vault, query: RollQuery, can_access: UnitAccessCheck
 ) -> VotingRoll:
     """Return the voting roll of a unit and its descendants. The caller must audit the export."""
-    day, today = query.day, clock.today()
+    day = query.day
+    today = clock.today()
     first, last = (clock.add_months(today, sign * MAX_MONTHS_AWAY) for sign in (-1, 1))
     if not first <= day <= last:
         raise invalid("day", f"Use a day within {MAX_MONTHS_AWAY} months of today.")

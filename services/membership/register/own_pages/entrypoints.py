@@ -209,10 +209,8 @@ class LeaderEntrypoints(EntrypointsBase):
         items = self.rpc.ask(LIST_LEADERS, request).items
         is_logged = not all(leader.has_accepted for leader in items)
         with (self.database.transaction if is_logged else self.database.read_only)() as session:
-            view, can_access = (
-                self._view(session, vault, leaders.FINDING),
-                partial(self.caller.can_access, tree),
-            )
+            view = self._view(session, vault, leaders.FINDING)
+            can_access = partial(self.caller.can_access, tree)
             return Page(leaders.name_leaders(view, vault, can_access, items), None)
 
     @http("GET", "/leader-offers", NAMES_SCOPE)

@@ -96,9 +96,12 @@ def name_leaders(
     view: MemberView, vault: Vault, can_access: UnitAccessCheck, leaders: Collection[Leader]
 ) -> list[NamedLeader]:
     """Return activity leaders' names, and log the access to those who have yet to accept."""
-    session, named, asked = view.session, [], set()
+    session = view.session
+    named = []
+    asked = set()
     for leader in leaders:
-        member, titles = session.get(Member, leader.member_id), _titles(session, leader.member_id)
+        member = session.get(Member, leader.member_id)
+        titles = _titles(session, leader.member_id)
         # Campaign may not yet know that the member has left.
         if member is None or member.status != "member":
             continue
@@ -131,7 +134,8 @@ def get_byline(session: Session, vault: Vault, member_id: UUID) -> Byline:
 def name_offers(
     view: MemberView, tree: Tree, offers: Collection[Offer], query: OffersQuery
 ) -> Page[NamedOffer]:
-    session, by_member = view.session, {offer.member_id: offer for offer in offers}
+    session = view.session
+    by_member = {offer.member_id: offer for offer in offers}
     statement = select(Member).where(
         Member.id.in_(by_member),
         Member.id.in_(select(HeldRole.member_id).where(_is_public_office())),

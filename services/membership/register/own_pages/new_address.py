@@ -73,7 +73,8 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
     request = try_code(session, AddressRequest, code, vault.index, where=where, is_own=true())
     if request is None:
         return False
-    email, request.wanted = vault.decrypt_as(EmailData, request.wanted or b"")["email"], None
+    email = vault.decrypt_as(EmailData, request.wanted or b"")["email"]
+    request.wanted = None
     if not _is_present(vault, member, email):
         update_own_member(session, member, MemberPatch(email=email), vault)
     remove_bounces_of_address(session, vault.index("email", email.casefold()), member.unit)

@@ -128,7 +128,8 @@ class Tally:
     def _is_recruited(self, member: MemberRow) -> bool:
         # As in the recruitment goal, members who left and rejoined in the same year do not count as
         # recruited.
-        left_on, joined_on = member.previous_left_on, member.joined_on
+        left_on = member.previous_left_on
+        joined_on = member.joined_on
         rejoined = left_on is not None and left_on.year == joined_on.year
         return joined_on.year == self.today.year and not rejoined
 
@@ -162,7 +163,8 @@ def begin_run(session: Session, today: date, now: datetime) -> int | None:
         return None
     if not session.scalar(select(exists().where(Member.status == "member"))):
         return None
-    state.run, state.begun_at = state.run + 1, now
+    state.run = state.run + 1
+    state.begun_at = now
     return state.run
 
 
@@ -199,7 +201,8 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
     publication.update(numbers)
     session.execute(delete(PublishedNumbers))
     insert_all(session, PublishedNumbers, publication.rows())
-    state.counted_on, state.begun_at = today, None
+    state.counted_on = today
+    state.begun_at = None
     counts = publication.counts()
     outbox.append(
         session, *(SegmentCounted(unit=u, on=today, segment=s, count=n) for u, s, n in counts)

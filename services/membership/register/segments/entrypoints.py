@@ -50,7 +50,8 @@ class StableCountProvider(DependencyProvider):
         return self.is_count_stable
 
     def is_count_stable(self, members: int | None) -> bool:
-        previous, self._previous = self._previous, members
+        previous = self._previous
+        self._previous = members
         return members is not None and members == previous
 
 

@@ -199,7 +199,8 @@ class Publication:
         splits = [cell for cell in current if cell.base == base]
         for cell in (base, *splits):
             published = self._numbers[cell]
-            old, new = self._of_group(group, published), self._of_group(group, current[cell])
+            old = self._of_group(group, published)
+            new = self._of_group(group, current[cell])
             if cell == base or can_replace(old.values(), total(new.values()), moves):
                 self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 

@@ -93,7 +93,8 @@ class Resolved(NamedTuple):
     origin: str
 
 
-ASSIGNED, LOCAL = False, True
+ASSIGNED = False
+LOCAL = True
 """The values of `Target.local`."""
 
 StoredTargets = dict[tuple[str, str, bool], StoredTarget]
@@ -210,7 +211,8 @@ class EffectiveTargets:
 
         A target that is the first wave's result has a margin of error too.
         """
-        target, result = self._resolve(goal, unit), share_interval(good, answers)
+        target = self._resolve(goal, unit)
+        result = share_interval(good, answers)
         if target and target.origin == "baseline" and (goal.key, unit) not in self._baselines:
             first = self._first_waves.get((unit, goal.part))
             if first and (unit != ROOT or goal.baseline is None):
@@ -236,7 +238,8 @@ def effective_targets(
     period: Period,
     goals: Collection[Goal] = GOALS.values(),
 ) -> EffectiveTargets:
-    year, merges = period.year, unit_merges(session, period.as_of)
+    year = period.year
+    merges = unit_merges(session, period.as_of)
     merged = {code for merge in merges for code in (merge.unit, merge.successor)}
     targets = latest_targets(session, goals, {*units, *merged}, year)
     for goal in goals:
@@ -263,7 +266,8 @@ def effective_targets(
     panel_units = []
     if any(goal.kind is Kind.PANEL for goal in goals):
         panel_units = [unit for unit in units if tree.check_known(unit).kind in PANEL_UNITS]
-    first_waves, last_wave_on = {}, None
+    first_waves = {}
+    last_wave_on = None
     if panel_units:
         first_waves = first_answers(session, panel_units, period.as_of)
         last_wave_on = last_wave_day(session, period.as_of)

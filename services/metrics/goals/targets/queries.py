@@ -103,7 +103,8 @@ def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None
     A target counts as divided once any open child unit has had a target set for that very year.
     Returns None for a unit that has nothing to divide, such as a district without its own part.
     """
-    today, tree = reader.period.day, reader.tree
+    today = reader.period.day
+    tree = reader.tree
     kind = tree.check_known(unit).kind
     if kind not in ("party", "district"):
         return None

@@ -57,7 +57,9 @@ def set_targets(
         # Confirming a target that carried over is recorded as setting it.
         previous = carried if value is None and unit not in stored else target.value
         if value is not None or carried is not None:
-            target.value, target.set_by, target.set_at = value, by, now
+            target.value = value
+            target.set_by = by
+            target.set_at = now
             session.add(target)
         elif unit in stored:
             session.delete(target)
@@ -84,7 +86,8 @@ def set_baseline(
 ) -> None:
     """Set a unit's baseline (starting value) for a goal. None restores the default baseline."""
     lock_targets(session)
-    now, stored = clock.now(), session.get(Baseline, (goal.key, unit))
+    now = clock.now()
+    stored = session.get(Baseline, (goal.key, unit))
     previous, previous_source = (stored.value, stored.source) if stored else (None, None)
     value, source = (request.value, request.source) if request else (None, None)
     if (value, source) == (previous, previous_source):

@@ -61,11 +61,14 @@ def _handovers(
     history = UNIT_HISTORY.get(session)
     handovers = []
     for merge in merges:
-        day, unit = merge.merged_on, merge.unit
+        day = merge.merged_on
+        unit = merge.unit
         if day >= first:
-            old, new = history.path(unit, day)[1:], history.path(merge.successor, day)
+            old = history.path(unit, day)[1:]
+            new = history.path(merge.successor, day)
             handovers.append(Handover(day, unit, old, new))
     for day, unit in history.moves(first, last):
-        old, new = history.path(unit, day - ONE_DAY)[1:], history.path(unit, day)[1:]
+        old = history.path(unit, day - ONE_DAY)[1:]
+        new = history.path(unit, day)[1:]
         handovers.append(Handover(day - ONE_DAY, unit, old, new))
     return sorted(handovers, key=lambda handover: handover.last_day)

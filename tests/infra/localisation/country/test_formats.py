@@ -46,7 +46,8 @@ def test_names_lose_direction_characters_but_keep_joiners() -> None:
 
 
 def test_arabic_keyboard_finds_persian_name() -> None:
-    persian, arabic = "\u06a9\u0631\u06cc\u0645\u06cc", "\u0643\u0631\u064a\u0645\u064a"
+    persian = "\u06a9\u0631\u06cc\u0645\u06cc"
+    arabic = "\u0643\u0631\u064a\u0645\u064a"
     assert matches_name(persian, typed_words(arabic))
 
 

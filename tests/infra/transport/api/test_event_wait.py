@@ -19,7 +19,9 @@ from infra.transport.api.event_wait import EventWait, with_event_wait
 from infra.transport.http.batch import PART_ITEMS, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 
-KNOWN, LATE, WRONG = 1, 2, 3
+KNOWN = 1
+LATE = 2
+WRONG = 3
 """Members: one who is known at once, one whose event arrives during the wait, and none at all."""
 
 
@@ -33,7 +35,8 @@ class Service:
     """A service during one request. `is_current` is what its wait for membership finds."""
 
     def __init__(self, *, is_current: bool, pause: Pause | None = None) -> None:
-        self.known, self.stored = {KNOWN}, list[int]()
+        self.known = {KNOWN}
+        self.stored = list[int]()
         self.wait = Mock(return_value=is_current)
         progress: dict[str, Any] = {"membership": Mock(wait=self.wait)}
         self.event_wait = EventWait(progress.get, pause, lambda: self.known.add(LATE))
@@ -91,7 +94,8 @@ def test_unknown_id_is_refused_only_if_the_service_is_not_behind() -> None:
 
 
 def test_other_requests_neither_wait_nor_run_twice() -> None:
-    service, work = Service(is_current=False), Mock(side_effect=invalid("day", "Too late."))
+    service = Service(is_current=False)
+    work = Mock(side_effect=invalid("day", "Too late."))
     service.store_one(KNOWN)
     with pytest.raises(Invalid):
         service.run(work)
@@ -136,7 +140,8 @@ def test_heavy_request_releases_its_slot_only_while_it_waits(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
-    gate, route = Admission(), Route("POST", "/batch", scope="any", max_body=MAX_BODY)
+    gate = Admission()
+    route = Route("POST", "/batch", scope="any", max_body=MAX_BODY)
 
     def run_another(*_: object) -> bool:
         with gate.admit(route, HEAVY_BODY + 1):
@@ -160,7 +165,8 @@ def test_batch_that_has_begun_finishes_although_its_slot_was_taken(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
-    gate, route = Admission(), Route("POST", "/batch", scope="any", max_body=MAX_BODY)
+    gate = Admission()
+    route = Route("POST", "/batch", scope="any", max_body=MAX_BODY)
 
     with ExitStack() as running:
 
@@ -182,7 +188,8 @@ def test_waiting_requests_cannot_keep_unlimited_parsed_bodies_in_memory(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
-    gate, route = Admission(), Route("POST", "/batch", scope="any", max_body=MAX_BODY)
+    gate = Admission()
+    route = Route("POST", "/batch", scope="any", max_body=MAX_BODY)
 
     with ExitStack() as waiting:
         for _ in range(MAX_PAUSED + MAX_HEAVY):

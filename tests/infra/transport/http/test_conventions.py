@@ -60,9 +60,11 @@ def test_library_that_accepts_html_gets_a_problem_document(embedded: System) -> 
 
 
 def test_client_credentials_may_be_percent_encoded(embedded: System) -> None:
-    name, secret = f"fees_{uuid4().hex}", f"a-{uuid4().hex}"
+    name = f"fees_{uuid4().hex}"
+    secret = f"a-{uuid4().hex}"
     body = {"name": name, "scopes": [], "unit": "SE", "secret": secret}
     assert embedded.call("POST", "access", "/connections", body).ok
     client = (name.replace("_", "%5F"), secret.replace("-", "%2D"))
-    url, grant = embedded.url("access") + "/oauth/token", {"grant_type": "client_credentials"}
+    url = embedded.url("access") + "/oauth/token"
+    grant = {"grant_type": "client_credentials"}
     assert requests.post(url, grant, auth=client, timeout=90).ok

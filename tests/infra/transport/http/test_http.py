@@ -64,7 +64,8 @@ def test_docs_page_assets_are_served(embedded: System, service: str) -> None:
 def test_long_response_does_not_wait_for_delayed_tcp_ack(
     embedded: System,
 ) -> None:
-    url, times = embedded.url("membership") + "/openapi.json", []
+    url = embedded.url("membership") + "/openapi.json"
+    times = []
     with requests.Session() as session:
         for _ in range(60):
             began = time.perf_counter()

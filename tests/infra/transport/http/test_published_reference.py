@@ -107,7 +107,8 @@ def test_reference_begins_with_its_purpose_and_core_operation(service: str) -> N
 
 @EACH_SERVICE
 def test_every_stable_field_has_a_description(service: str) -> None:
-    document, fields = reference(service), {}
+    document = reference(service)
+    fields = {}
     for name, operation in operations(document).items():
         fields |= {
             f"{name}({parameter['name']})": parameter for parameter in operation["parameters"]

@@ -61,7 +61,8 @@ def start(port: int) -> ServiceContainer:
 @pytest.fixture
 def port(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[int]:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
-    Porter.entered, Porter.may_answer = eventlet.Event(), eventlet.Event()
+    Porter.entered = eventlet.Event()
+    Porter.may_answer = eventlet.Event()
     Porter.batches = []
     with eventlet.Timeout(60):
         yield free_ports(1)[0]
@@ -75,7 +76,8 @@ def test_second_server_on_one_port_is_refused(port: int) -> None:
 
 
 def test_stop_answers_the_running_request_and_refuses_others(port: int) -> None:
-    container, client = start(port), HTTPConnection("127.0.0.1", port)
+    container = start(port)
+    client = HTTPConnection("127.0.0.1", port)
     client.request("GET", "/door")
     Porter.entered.wait()
     stopping = eventlet.spawn(container.stop)

@@ -98,7 +98,8 @@ def test_batch_grows_only_during_a_backlog(
     monkeypatch: pytest.MonkeyPatch, read: Mock, arrivals: list[int], size: int, seconds: float
 ) -> None:
     """`arrivals` has the number of messages that have come by the end of each wait."""
-    connection, waits = Mock(), []
+    connection = Mock()
+    waits = []
     deliveries = Deliveries(connection, "queue", read, Mock())
     deliveries.start()
     receive = connection.ask.call_args.args[2]

@@ -58,7 +58,8 @@ def callee(
     allowed = [user for user in everyone if user.name in passwords]
     definitions = users.definitions(VHOST, allowed, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()
-    home, env = tmp_path_factory.mktemp("calls"), own_databases(databases, "calls")
+    home = tmp_path_factory.mktemp("calls")
+    env = own_databases(databases, "calls")
     migrate(home, {**env, "SAMTAL_AMQP_URI": broker.uri})
     with closing(Network()) as network:
         found = Callee(home, env, broker, network, network.proxy(broker.nodes[0].port))

@@ -32,7 +32,8 @@ UNAVAILABLE = {"error": "Unavailable", "code": "unavailable", "fields": {}}
 @contextmanager
 def started(home: Path, services: list[str], env: Mapping[str, str]) -> Iterator[ServiceProcess]:
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-    full, log = process.environment(home, ports, env), home / "calling.log"
+    full = process.environment(home, ports, env)
+    log = home / "calling.log"
     with log.open("ab") as output:
         forked = fork_server.fork([str(SCRIPT)], full, output.fileno(), output.fileno())
     running = ServiceProcess(forked, services, ports, full, log)  # type: ignore[arg-type]

@@ -50,7 +50,8 @@ def test_only_the_first_sender_gets_a_replay(callee: Callee, membership: Any) ->
 
 
 def test_personal_data_needs_a_purpose_and_is_logged(membership: Any, callee: Callee) -> None:
-    member_id, why = membership.join(**joining())["id"], {"X-Purpose": "Välkomstsamtal"}
+    member_id = membership.join(**joining())["id"]
+    why = {"X-Purpose": "Välkomstsamtal"}
     assert NAME not in str(membership.get_member(member_id))
     assert NAME in str(membership.get_member(member_id, headers=why))
     assert "X-Purpose: " in refusal(membership.export_member, member_id=member_id).value
@@ -59,7 +60,8 @@ def test_personal_data_needs_a_purpose_and_is_logged(membership: Any, callee: Ca
 
 
 def test_uuids_dates_and_times_may_be_objects(membership: Any) -> None:
-    member_id, union = uuid4(), {"organisation": "Kommunal", "consent_at": datetime.now(UTC)}
+    member_id = uuid4()
+    union = {"organisation": "Kommunal", "consent_at": datetime.now(UTC)}
     membership.join(**joining(id=member_id, joined_on=date(2026, 5, 4), union=union))
     assert membership.get_member(member_id)["joined_on"] == "2026-05-04"
     assert "Send only JSON" in refusal(membership.join, **joining(name=Decimal(1))).value

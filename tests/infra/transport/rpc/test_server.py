@@ -17,7 +17,8 @@ from tests.support.poison import RawHeader, nested_header
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload
 
-GET_UNIT, MALMO = "membership.get_unit", payload(code="1280")
+GET_UNIT = "membership.get_unit"
+MALMO = payload(code="1280")
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'member'::regclass AND NOT granted"
 
 
@@ -99,7 +100,8 @@ def test_unreadable_calls_are_dropped_and_others_answered(
 def test_reply_that_the_broker_refuses_is_given_up(
     callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
-    key, full = str(uuid4()), {"x-max-length": 0, "x-overflow": "reject-publish"}
+    key = str(uuid4())
+    full = {"x-max-length": 0, "x-overflow": "reject-publish"}
     plain_caller.channel.queue_declare(f"rpc.reply-ombud-{key}", exclusive=True, arguments=full)
     plain_caller.channel.queue_bind(f"rpc.reply-ombud-{key}", EXCHANGE, key)
     plain_caller.send(GET_UNIT, MALMO, reply_to=key)
@@ -153,11 +155,13 @@ def test_calls_are_answered_again_after_an_outage(
 def test_spare_queue_takes_calls_only_while_main_queue_is_unusable(
     callee: Callee, plain_caller: PlainCaller, token: str
 ) -> None:
-    main, spare = "rpc-membership", "rpc-membership.spare"
+    main = "rpc-membership"
+    spare = "rpc-membership.spare"
     login = pika.URLParameters(callee.uri("membership"))
     # One node cannot be lost, but another connection's exclusive queue is just as unusable.
     with pika.BlockingConnection(login) as connection:
-        channel, lost = connection.channel(), len(callee.logged("rpc_queue_lost"))
+        channel = connection.channel()
+        lost = len(callee.logged("rpc_queue_lost"))
 
         def status(queue: str) -> Any:
             return channel.queue_declare(queue, passive=True).method

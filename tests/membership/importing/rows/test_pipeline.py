@@ -275,7 +275,8 @@ def test_newcomer_in_two_rows_is_created_once(register: Register, number: str | 
 def test_erased_person_can_return_only_with_new_join_date(
     any_database: Database, vault: Vault, key: Row
 ) -> None:
-    register, row = Register(any_database, vault), person(member_number=None) | key
+    register = Register(any_database, vault)
+    row = person(member_number=None) | key
     member = register.add(row)
     register.store({**row, "left_on": TODAY, "reason": "own_request"})
     register.erase(member)

@@ -68,7 +68,8 @@ def test_contacting_prospect_restarts_retention_period(database: Database, vault
 def test_prospects_who_declined_expire_unlike_those_who_joined(
     database: Database, vault: Vault
 ) -> None:
-    declined, joined = create_prospect(database, vault), create_prospect(database, vault)
+    declined = create_prospect(database, vault)
+    joined = create_prospect(database, vault)
     decline_prospect(database, declined.id, SPRING)
     create_member(database, vault, prospect_id=joined.id)
 
@@ -162,10 +163,8 @@ def test_erasing_member_removes_personal_data_from_linked_prospect(
 def test_prospects_matching_member_are_deleted_only_in_permitted_units(
     database: Database, vault: Vault
 ) -> None:
-    same, other = (
-        create_prospect(database, vault, phone=None),
-        create_prospect(database, vault, email=None),
-    )
+    same = create_prospect(database, vault, phone=None)
+    other = create_prospect(database, vault, email=None)
     elsewhere = create_prospect(database, vault, unit="0114", phone=None)
     member = create_member(database, vault)
     values = {"blind_index": vault.index("email", "nyfiken@example.se")}
@@ -182,10 +181,8 @@ def test_prospects_matching_member_are_deleted_only_in_permitted_units(
 
 def test_merge_reassigns_prospect_to_target_member(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault)
-    mistake, kept = (
-        create_member(database, vault, prospect_id=prospect.id),
-        create_member(database, vault),
-    )
+    mistake = create_member(database, vault, prospect_id=prospect.id)
+    kept = create_member(database, vault)
 
     with database.transaction() as session:
         reassign_prospect(session, mistake.id, kept.id)

@@ -63,7 +63,8 @@ def former(
 def test_list_shows_open_prospects_oldest_consent_first(database: Database, vault: Vault) -> None:
     late = create_prospect(database, vault, consent_at=datetime(2024, 5, 1, tzinfo=UTC))
     early = create_prospect(database, vault, consent_at=datetime(2024, 4, 1, tzinfo=UTC))
-    declined, joined = create_prospect(database, vault), create_prospect(database, vault)
+    declined = create_prospect(database, vault)
+    joined = create_prospect(database, vault)
     decline_prospect(database, declined.id, DAY)
     with database.transaction() as session:
         tree = lock_tree(session)
@@ -78,7 +79,8 @@ def test_list_shows_open_prospects_oldest_consent_first(database: Database, vaul
 
 
 def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) -> None:
-    here, there = create_prospect(database, vault), create_prospect(database, vault, unit="0114")
+    here = create_prospect(database, vault)
+    there = create_prospect(database, vault, unit="0114")
 
     assert listed_ids(database, "skane") == [here.id]
     assert listed_ids(database, "0114") == [there.id]

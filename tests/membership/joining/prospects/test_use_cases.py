@@ -37,7 +37,9 @@ from tests.membership.factories.prospects import (
 
 TOMORROW = clock.today() + timedelta(days=1)
 NEXT = clock.now() + timedelta(days=2)
-SPRING, SUMMER, AUTUMN = date(2024, 4, 1), date(2024, 7, 1), date(2024, 10, 1)
+SPRING = date(2024, 4, 1)
+SUMMER = date(2024, 7, 1)
+AUTUMN = date(2024, 10, 1)
 
 
 def register_again(database: Database, vault: Vault, request: ProspectRequest) -> tuple[Any, bool]:
@@ -187,7 +189,8 @@ def test_prospect_keeps_earliest_contact_date_and_latest_answer(
 def test_recruitment_contact_is_idempotent_only_for_identical_request(
     database: Database, vault: Vault
 ) -> None:
-    prospect, other = create_prospect(database, vault), create_prospect(database, vault)
+    prospect = create_prospect(database, vault)
+    other = create_prospect(database, vault)
     key = uuid4()
     ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
 
@@ -320,7 +323,8 @@ def test_prospect_can_become_only_one_member(database: Database, vault: Vault) -
 def test_prospect_id_cannot_be_added_by_replaying_registration(
     database: Database, vault: Vault
 ) -> None:
-    prospect, request = create_prospect(database, vault), join_request()
+    prospect = create_prospect(database, vault)
+    request = join_request()
     register_members(database, vault, [request])
 
     (outcome,) = register_members(database, vault, [replace(request, prospect_id=prospect.id)])

@@ -88,7 +88,8 @@ def test_connection_opts_out_of_only_mailings_and_calls(database: Database, vaul
 
 
 def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
-    member_id, prospect_id = seed_member(database, vault), create_prospect(database, vault).id
+    member_id = seed_member(database, vault)
+    prospect_id = create_prospect(database, vault).id
     report(database, member_id, "off")
     assert report(database, prospect_id, "off") == (True, 0)
     leave(database, member_id, clock.today())
@@ -103,8 +104,10 @@ def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) 
 
 
 def test_only_systems_get_the_flag_and_cannot_clear_it(membership: Client) -> None:
-    member, email = membership.post_member(), {"email": f"{uuid4().hex}@example.se"}
-    path, system = f"/members/{member['id']}", membership.token(f"connection {SCOPES}")
+    member = membership.post_member()
+    email = {"email": f"{uuid4().hex}@example.se"}
+    path = f"/members/{member['id']}"
+    system = membership.token(f"connection {SCOPES}")
     for method, suffix, body in (
         ("POST", "/opt-out", {"mail": True}),
         ("POST", "/opt-out", {"mail": False}),

@@ -142,11 +142,14 @@ def test_board_and_holders_are_selected_by_role(database: Database, vault: Vault
         create_role(database, role_request(member_id, role=role, unit=unit))
         return member_id
 
-    chair, guest = holder("chair", "1280"), holder("treasurer", "1280")
-    district_chair, former = holder("chair", "skane"), holder("secretary", "1280")
+    chair = holder("chair", "1280")
+    guest = holder("treasurer", "1280")
+    district_chair = holder("chair", "skane")
+    former = holder("secretary", "1280")
     holder("nominating_committee", "1280")
     holder("chair", "0180", "0180")
-    elected, councillor = seed_member(database, vault), seed_member(database, vault)
+    elected = seed_member(database, vault)
+    councillor = seed_member(database, vault)
     for member_id, sphere in ((elected, "party"), (councillor, "public")):
         create_role(database, elected_office_request(member_id, unit="1280", sphere=sphere))
     with database.transaction() as session:

@@ -83,7 +83,8 @@ def test_bounced_address_is_flagged_and_gets_no_mail(any_database: Database, vau
 
 
 def test_new_address_is_not_flagged_in_either_order(database: Database, vault: Vault) -> None:
-    early, late = seed_member(database, vault), seed_member(database, vault)
+    early = seed_member(database, vault)
+    late = seed_member(database, vault)
     bounce(database, vault, early)
     late_bounce = bounce_of(database, vault, late)
 
@@ -186,7 +187,8 @@ def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) 
 
 
 def test_flags_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
-    member_id, prospect_id = seed_member(database, vault), create_prospect(database, vault).id
+    member_id = seed_member(database, vault)
+    prospect_id = create_prospect(database, vault).id
     bounces = [bounce_of(database, vault, person_id) for person_id in (member_id, prospect_id)]
 
     def report() -> None:

@@ -29,7 +29,9 @@ from tests.support.job_runs import run_job
 
 pytestmark = pytest.mark.slow
 
-TODAY, JOINED, LAST_PAID = date(2027, 1, 2), date(2024, 5, 6), date(2024, 12, 31)
+TODAY = date(2027, 1, 2)
+JOINED = date(2024, 5, 6)
+LAST_PAID = date(2024, 12, 31)
 
 
 class Register(Changes):
@@ -94,9 +96,11 @@ def do(database: Database, vault: Vault) -> Register:
 def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
     any_database: Database, vault: Vault
 ) -> None:
-    do, filed_on = Register(any_database, vault), date(2025, 6, 1)
+    do = Register(any_database, vault)
+    filed_on = date(2025, 6, 1)
     stopped, moved, returned, officer = (do.add(LAST_PAID) for _ in range(4))
-    never_paid, just_lapsed = do.add(None), do.add(date(2026, 1, 1))
+    never_paid = do.add(None)
+    just_lapsed = do.add(date(2026, 1, 1))
     filed, _ = (do.add(None, source="import") for _ in range(2))
     do.add(date(2026, 1, 2))
     do.set(filed, filed_on=filed_on)
@@ -239,7 +243,8 @@ def test_preview_warns_after_sixty_days_without_a_new_payment(do: Register) -> N
 
 
 def test_published_changes_add_up_to_the_register(any_database: Database, vault: Vault) -> None:
-    do, sums = Register(any_database, vault), Counter[tuple[str, str]]()
+    do = Register(any_database, vault)
+    sums = Counter[tuple[str, str]]()
 
     def publish() -> int:
         clear_outbox(any_database)
@@ -250,7 +255,9 @@ def test_published_changes_add_up_to_the_register(any_database: Database, vault:
             sums.update({(data["month"], name): data[name] for name in ("unrenewed", "lapsed")})
         return len(events)
 
-    lapsed, _, late = do.add(LAST_PAID), do.add(LAST_PAID), do.add(date(2026, 12, 31))
+    lapsed = do.add(LAST_PAID)
+    _ = do.add(LAST_PAID)
+    late = do.add(date(2026, 12, 31))
     assert [publish(), publish()] == [2, 0]
     assert +sums == {
         ("2024-12-01", "unrenewed"): 2,
@@ -285,7 +292,8 @@ def test_bad_member_keeps_ending_open_but_stops_nobody_else(
 
 
 def test_each_member_is_recorded_under_whoever_gave_the_order(do: Register) -> None:
-    member_id, request = do.add(LAST_PAID), EndingRequest(unit="SE", count=1)
+    member_id = do.add(LAST_PAID)
+    request = EndingRequest(unit="SE", count=1)
     record = str(request.id)
     with recording(Action("end_lapses", "ender", "SE", is_person=False, record=record)):
         do.start(request)

@@ -12,8 +12,10 @@ from tests.membership.client import Client
 
 
 def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) -> None:
-    number, fee = {"member_number": "880417"}, {"paid_until": "2027-12-31"}
-    member_id, scopes = membership.post_member(**number)["id"], f"membership:fees {STABLE_ONLY}"
+    number = {"member_number": "880417"}
+    fee = {"paid_until": "2027-12-31"}
+    member_id = membership.post_member(**number)["id"]
+    scopes = f"membership:fees {STABLE_ONLY}"
     token = membership.token(scopes, "1280", subject="fees")
 
     paid = membership.send("PUT", f"/members/{member_id}/fee", fee, token, "A payment")
@@ -30,7 +32,8 @@ def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) 
 
 
 def test_only_a_payments_response_reveals_a_departure_as_unpaid(membership: Client) -> None:
-    path, today = f"/members/{membership.post_member()['id']}", str(clock.today())
+    path = f"/members/{membership.post_member()['id']}"
+    today = str(clock.today())
     assert membership.with_purpose(f"{path}/leave", {"left_on": today, "reason": "unpaid"}).ok
     token = membership.token("membership:read membership:write membership:fees")
 

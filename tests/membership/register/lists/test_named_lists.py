@@ -62,7 +62,8 @@ def test_imported_veteran_is_not_listed_as_never_came(any_database: Database, va
 
 
 def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) -> None:
-    database, today = any_database, clock.today()
+    database = any_database
+    today = clock.today()
     new = seed_member(database, vault, joined_on=today, paid_until=today, interests=["vård"])
     unpaid = seed_member(database, vault, paid_until=today - timedelta(days=1), email=None)
     came = seed_member(database, vault, source="import")
@@ -97,7 +98,8 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
         assert vars(counts) == {name: len(ids) for name, ids in expected.items()}
         for name in get_args(MemberList):
             request = AudienceRequest(units=[BRANCH], member_list=name)
-            reachable, without = expected[name] - {unpaid}, expected[name] & {unpaid}
+            reachable = expected[name] - {unpaid}
+            without = expected[name] & {unpaid}
             assert set(list_audience(session, tree, request).reachable) == reachable, name
             assert count_audience(session, tree, request) == AudienceCounts(
                 reachable=len(reachable), no_address=len(without), bounced_before=0

@@ -13,7 +13,8 @@ from tests.membership.factories.members import Row, personal_number_of
 from tests.support.process import TIMEOUT_SECONDS
 from tests.support.workbooks import cells
 
-NAMES, CONTACTS = "membership:read membership:names", "membership:read membership:contacts"
+NAMES = "membership:read membership:names"
+CONTACTS = "membership:read membership:contacts"
 PHONE = "+46701740627"
 
 

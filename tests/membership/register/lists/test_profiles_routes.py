@@ -77,7 +77,8 @@ def test_profile_shows_recorded_opt_out_only_with_contact_details(membership: Cl
 
 
 def test_profile_shows_roles_and_mentor(membership: Client) -> None:
-    mentee, mentor = membership.post_member(), membership.post_member(name="Moa Persson")
+    mentee = membership.post_member()
+    mentor = membership.post_member(name="Moa Persson")
     period = {"unit": "1280", "started_on": "2025-01-02"}
     role = {**period, "member_id": mentor["id"], "role": "mentor"}
     assert membership.post("/roles", role)[0] == 201

@@ -73,7 +73,8 @@ def test_prospect_is_removed_from_name_index_after_joining_or_expiring(
         with database.read_only() as session:
             return set(session.scalars(select(ProspectNameWord.prospect_id)))
 
-    joins, expires = create_prospect(database, vault), create_prospect(database, vault)
+    joins = create_prospect(database, vault)
+    expires = create_prospect(database, vault)
     create_member(database, vault, prospect_id=joins.id)
     assert indexed() == {expires.id}
 

@@ -30,7 +30,8 @@ def day(offset: int) -> date:
 
 def roll(database: Database, vault: Vault, offset: int, reach: str = "SE") -> VotingRoll:
     with database.read_only() as session:
-        tree, query = load_tree(session), RollQuery(unit="1280", day=day(offset))
+        tree = load_tree(session)
+        query = RollQuery(unit="1280", day=day(offset))
         return read_roll(session, tree, vault, query, lambda unit: tree.within(unit, reach))
 
 
@@ -47,8 +48,11 @@ def test_roll_has_the_members_of_its_day(
     member("Joined", joined_on=day(-5))
     transfer(database, member("In", unit="1281"), "1280", day(-5))
     transfer(database, member("Out"), "1281", day(-5))
-    erased, rejoined, stays = member("Erased"), member("Rejoined"), member("Stays")
-    left, left_on = member("Left"), day(-5)
+    erased = member("Erased")
+    rejoined = member("Rejoined")
+    stays = member("Stays")
+    left = member("Left")
+    left_on = day(-5)
     with monkeypatch.context() as patch:
         patch.setattr(clock, "today", lambda: left_on)
         for member_id in (left, erased, rejoined):

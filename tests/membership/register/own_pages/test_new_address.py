@@ -18,7 +18,8 @@ class Mover:
 
     def __init__(self, system: System, role: str = "member", **details: object) -> None:
         self.member = signed_in(system, role, BRANCH, None, **details)
-        self.system, self.token = system, self.member.session()["token"]
+        self.system = system
+        self.token = self.member.session()["token"]
 
     def post(self, path: str, **body: str) -> requests.Response:
         return self.system.call("POST", "membership", f"/me/address{path}", body, self.token)
@@ -33,8 +34,11 @@ def new_address() -> str:
 
 
 def test_earlier_code_changes_to_its_own_address(embedded: System) -> None:
-    mover, other, email = Mover(embedded), Mover(embedded), new_address()
-    code, later = mover.ask(email), mover.ask(new_address())
+    mover = Mover(embedded)
+    other = Mover(embedded)
+    email = new_address()
+    code = mover.ask(email)
+    later = mover.ask(new_address())
 
     assert other.post("/confirm", code=code).status_code == 422
     assert ok(mover.post("/confirm", code=code))["email"] == email
@@ -65,7 +69,8 @@ def test_guesses_and_requests_are_limited(embedded: System) -> None:
 
 
 def test_limit_of_a_mailbox_is_reported(embedded: System) -> None:
-    movers, email = [Mover(embedded) for _ in range(3)], new_address()
+    movers = [Mover(embedded) for _ in range(3)]
+    email = new_address()
     statuses = [mover.post("", email=email).status_code for mover in movers for _ in range(4)]
     assert statuses == [200] * 10 + [429] * 2
 

@@ -8,7 +8,9 @@ from infra.localisation import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 
-BRANCH, DISTRICT, OTHER_BRANCH = "2481", "vasterbotten", "2482"
+BRANCH = "2481"
+DISTRICT = "vasterbotten"
+OTHER_BRANCH = "2482"
 
 
 class Own:
@@ -47,13 +49,15 @@ def test_member_changes_own_details_but_not_name(membership: Client) -> None:
 
 
 def test_own_change_reveals_no_namesake_in_another_unit(membership: Client) -> None:
-    name, phone = f"Namne {uuid4().hex[:6]}", "070-174 06 12"
+    name = f"Namne {uuid4().hex[:6]}"
+    phone = "070-174 06 12"
     membership.post_member(unit=OTHER_BRANCH, name=name, phone=phone)
     assert Own(membership, name=name).call("PATCH", "", {"phone": phone})[0] == 200
 
 
 def test_member_takes_only_tasks_of_own_units(membership: Client) -> None:
-    local, other = add_task(membership), add_task(membership, OTHER_BRANCH)
+    local = add_task(membership)
+    other = add_task(membership, OTHER_BRANCH)
     above = add_task(membership, DISTRICT, interests=["vård"])
     own = Own(membership, interests=["vård"])
 
@@ -65,7 +69,8 @@ def test_member_takes_only_tasks_of_own_units(membership: Client) -> None:
 
 
 def test_task_goes_to_one_member_until_handed_back(membership: Client) -> None:
-    task, members = add_task(membership), [Own(membership), Own(membership)]
+    task = add_task(membership)
+    members = [Own(membership), Own(membership)]
     with ThreadPoolExecutor() as pool:
         statuses = list(pool.map(lambda member: member.take(task)[0], members))
     assert sorted(statuses) == [200, 409]
@@ -106,7 +111,8 @@ def test_willingness_reaches_the_officers_list(membership: Client) -> None:
 
 
 def test_leaver_can_do_nothing_more(membership: Client) -> None:
-    own, task = Own(membership), add_task(membership)
+    own = Own(membership)
+    task = add_task(membership)
     assert own.call("POST", "/leave", {}) == (200, {"left_on": str(clock.today())})
 
     member = membership.get(f"/members/{own.member['id']}", token=membership.token(unit=BRANCH))

@@ -78,7 +78,9 @@ def is_learned(members: Sequence[Member], index: int) -> bool:
 
 def has_distant_world(members: Sequence[Member], index: int) -> bool:
     """Search beyond `other_worlds`, by a random walk among lists that publish the same counts."""
-    published, world, random = publish(members), list(members), Random(0)
+    published = publish(members)
+    world = list(members)
+    random = Random(0)
     for _ in range(20_000):
         step = list(world)
         changed = random.sample(range(len(step)), random.randint(1, 2))

@@ -35,12 +35,11 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
     """The service with its dependencies and 45 members, 15 of them young."""
     monkeypatch.setattr("services.membership.register.segments.entrypoints.PAGE_MEMBERS", 10)
     instance: Any = MembershipService()
-    instance.database, instance.tree, instance.settings = (
-        database,
-        VersionCache(load_tree),
-        Settings(),
-    )
-    instance.open_vault, instance.stopping = lambda: vault, lambda: False
+    instance.database = database
+    instance.tree = VersionCache(load_tree)
+    instance.settings = Settings()
+    instance.open_vault = lambda: vault
+    instance.stopping = lambda: False
     with database.transaction() as session:
         born = [date(1950, 1, 1), date(1960, 1, 1), clock.today().replace(day=1)] * 15
         units = ("1280", "1281", "1282", "1283", "0114") * 9

@@ -18,7 +18,8 @@ from services.membership.register.segments.published_numbers import (
 )
 from services.membership.roles.nominations import Holders
 
-EARLIER, RECRUITED = Cell("earlier", "union_active"), Cell("recruited", "union_active")
+EARLIER = Cell("earlier", "union_active")
+RECRUITED = Cell("recruited", "union_active")
 NumbersByDistrict = dict[str, Numbers]
 
 

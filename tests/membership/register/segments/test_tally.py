@@ -69,7 +69,8 @@ def create_alike(database: Database, vault: Vault, times: int, **changes: Any) -
 def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
     """Return a Tally of all members. `limit` is the page size for members."""
     with database.read_only() as session:
-        tally, after = Tally(today, 30, holders_of_offices(session)), UUID(int=0)
+        tally = Tally(today, 30, holders_of_offices(session))
+        after = UUID(int=0)
         while result := next_members(session, after, limit):
             tally.count(result, vault)
             after = result[-1].id
@@ -91,7 +92,8 @@ def complete(database: Database, vault: Vault, run: int | None, today: date = TO
     """Complete a run that has been started."""
     assert run is not None
     with database.transaction() as session:
-        tree, tally = load_tree(session), tallied(database, vault, today)
+        tree = load_tree(session)
+        tally = tallied(database, vault, today)
         return finish_run(session, run, today, tally.numbers(tree))
 
 

@@ -286,7 +286,8 @@ def test_history_includes_author_and_values_of_each_change(any_database: Databas
 
 
 def test_change_sets_withdraws_or_keeps_each_value(database: Database) -> None:
-    key, baseline = RECRUITED.key, BaselineRequest(value=90, source="årsmötet")
+    key = RECRUITED.key
+    baseline = BaselineRequest(value=90, source="årsmötet")
     first = GoalChange(key=key, target=20_000, local_target=150, baseline=baseline)
     second = GoalChange(key=key, local_target=None, baseline=BaselineRequest(value=9, source="x"))
     with database.transaction() as session:

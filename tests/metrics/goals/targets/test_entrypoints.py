@@ -15,7 +15,8 @@ def put_target(client: Client, unit: str, body: dict[str, Any], token_unit: str 
 
 
 def test_unit_can_set_only_its_local_target(client: Client) -> None:
-    assigned, own = {"target": 40}, {"target": 60, "local": True}
+    assigned = {"target": 40}
+    own = {"target": 60, "local": True}
     for unit, above in (("1280", "skane"), ("skane", "SE")):
         assert put_target(client, unit, assigned, token_unit=unit) == 403
         assert put_target(client, unit, own, token_unit=unit) == 200

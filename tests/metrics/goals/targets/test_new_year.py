@@ -35,7 +35,8 @@ from tests.metrics.feeds import Metrics
 pytestmark = pytest.mark.slow
 
 RECRUITED = "members_recruited"
-NEW_YEAR, SUMMER = date(2027, 1, 2), date(2027, 7, 1)
+NEW_YEAR = date(2027, 1, 2)
+SUMMER = date(2027, 7, 1)
 MORE_MEMBERS = new_goal("members", "more_members", must_grow=True)
 
 
@@ -196,7 +197,8 @@ def test_party_and_then_districts_are_asked_for_targets_from_november(metrics: M
             reader = reader_on(session, today)
             return [year_to_set_targets(reader, unit) for unit in ("SE", "north", "1001")]
 
-    november, nobody = date(2026, 11, 1), [None] * 3
+    november = date(2026, 11, 1)
+    nobody = [None] * 3
     for unit in ("SE", "north", "1001"):
         give(metrics, RECRUITED, 2026, unit, 20)
     assert asked(date(2026, 10, 31)) == asked(date(2027, 2, 1)) == nobody

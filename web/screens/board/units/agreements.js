@@ -35,7 +35,8 @@ const discard = (id) =>
 
 /** @param {Unit} unit */
 export function addAgreement(unit) {
-  const [id, day] = [newId(), today()];
+  const id = newId();
+  const day = today();
   return openForm({
     title: t("units.agree_with", { unit: unit.name }),
     fields: (fields) => html`
@@ -108,7 +109,7 @@ export function agreementList(unit, session) {
     const all = await getAll("/membership/support-agreements", { query: { unit } });
     return all.sort((first, second) => urgency(first) - urgency(second));
   });
-  /** @param {Agreement} each */
+  /** @param {Agreement} agreement */
   const what = (agreement) => html`
     ${agreement.unit === unit ? nothing : html`<a href=${unitAddress(agreement.unit)}>${agreement.unit_name}</a>`}
     <span class="prose">${agreement.text ?? "–"}</span>`;

@@ -127,7 +127,8 @@ function attendanceCard(list) {
 
 /** @type {Screen} */
 export default function conferenceScreen(context) {
-  const [{ unit, query }, year] = [context, yearOf(context)];
+  const { unit, query } = context;
+  const year = yearOf(context);
   const conference = load(() => getConference(unit, year));
   const attendance = attendanceCard(query.get("list") === "present" ? "present" : "absent");
   const isInvited = ["party", ...INVITED_KINDS].includes(unit.kind);

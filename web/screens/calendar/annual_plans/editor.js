@@ -135,7 +135,8 @@ function row(annualPlan, year, entry) {
  */
 function annualPlanCard(annualPlan, year) {
   const entries = annualPlan.entries.filter((entry) => touchesYear(entry.from, entry.to, year)).sort(byStart);
-  const [active, withdrawn] = [entries.filter((entry) => !entry.withdrawn_at), entries.filter((e) => e.withdrawn_at)];
+  const active = entries.filter((entry) => !entry.withdrawn_at);
+  const withdrawn = entries.filter((e) => e.withdrawn_at);
   const canPublish = !annualPlan.published_at && active.length > 0;
   const variant = canPublish ? "secondary" : "primary";
   const undo =
@@ -161,7 +162,8 @@ function annualPlanCard(annualPlan, year) {
 
 /** @type {Screen} */
 export default function editor(context) {
-  const [{ unit }, year] = [context, yearOf(context)];
+  const { unit } = context;
+  const year = yearOf(context);
   const back = { label: t("plan.title"), address: addressInYear("/plan", year) };
   if (!canOwnAnnualPlan(unit))
     return () => deadEnd(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.address));

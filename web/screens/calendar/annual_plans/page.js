@@ -12,7 +12,8 @@ import { addressInYear, yearOf, yearSteps } from "./years.js";
 
 /** @type {Screen} */
 export default function plan(context) {
-  const [{ unit }, year] = [context, yearOf(context)];
+  const { unit } = context;
+  const year = yearOf(context);
   const activities = annualPlan(unit, year);
   const adoption = canOwnAnnualPlan(unit) ? adoptionCards(unit, year) : undefined;
   const label = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");

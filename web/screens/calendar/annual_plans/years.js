@@ -9,7 +9,8 @@ import { thisYear } from "../../../texts/formats.js";
 
 await loadStyles(new URL("plan.css", import.meta.url));
 
-const [FIRST_YEAR, LAST_YEAR] = [2000, 2100];
+const FIRST_YEAR = 2000;
+const LAST_YEAR = 2100;
 
 /** @param {number} year */
 const isKnown = (year) => Number.isInteger(year) && year >= FIRST_YEAR && year <= LAST_YEAR;

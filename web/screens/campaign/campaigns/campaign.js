@@ -49,7 +49,8 @@ async function readCampaign(campaign_id, chosen, top) {
 /** @type {Screen} */
 export default function campaignScreen({ path, unit, session }) {
   const shown = load(() => readCampaign(path.id ?? "", unit.code, session.unit.code));
-  const [children, silent] = [childTable(), silentTable()];
+  const children = childTable();
+  const silent = silentTable();
   /** @param {Shown} campaign */
   function view(campaign) {
     const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));

@@ -69,7 +69,8 @@ export const deleteCampaign = (campaign_id) => remove("/campaign/campaigns/{camp
 /** @param {string} unit */
 export const createCampaign = (unit) =>
   act(async () => {
-    const [id, words] = [newId(), await readTopics()];
+    const id = newId();
+    const words = await readTopics();
     openForm({
       title: t("campaigns.new"),
       fields: (fields) => campaignFields(fields, words),

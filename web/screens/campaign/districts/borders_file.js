@@ -55,7 +55,8 @@ export function readBorders(table, branch) {
   const cell = cellReader(table, BORDERS, ["code", "name"]);
   const districts = [];
   for (const [index, row] of table.rows.entries()) {
-    const [code, name] = [cell(row, "code"), cell(row, "name")];
+    const code = cell(row, "code");
+    const name = cell(row, "name");
     const { type, coordinates } = table.features?.[index]?.geometry ?? {};
     if (code && name && coordinates) districts.push({ code, name, geometry: { type, coordinates } });
   }

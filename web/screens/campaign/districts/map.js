@@ -8,7 +8,8 @@ import { BorderMap } from "../border_map.js";
 import { t } from "../texts/index.js";
 import { formatMeasure, MEASURES, measureLabel } from "./forms.js";
 
-const [LIGHTEST, DARKEST] = [0.08, 0.85];
+const LIGHTEST = 0.08;
+const DARKEST = 0.85;
 
 export class DistrictMap {
   /** @type {Measure} */
@@ -26,7 +27,8 @@ export class DistrictMap {
    */
   view(districts, suggested) {
     const values = districts.flatMap((district) => district[this.#measure] ?? []);
-    const [low, high] = [Math.min(...values), Math.max(...values)];
+    const low = Math.min(...values);
+    const high = Math.max(...values);
     /** @type {(district: District, path: string) => unknown} */
     const shape = (district, path) => {
       const value = district[this.#measure];

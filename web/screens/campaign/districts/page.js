@@ -25,7 +25,8 @@ export default function districtsPage({ unit }) {
   if (unit.kind !== "branch") return () => page(heading, card({}, empty(t("districts.choose_branch"))));
   const resource = load(() => get("/campaign/election-districts", { query: { unit: unit.code } }));
   const map = new DistrictMap((district) => openDistrict(unit.code, district));
-  const [plainTable, resultsTable] = [districtTable(unit, false), districtTable(unit, true)];
+  const plainTable = districtTable(unit, false);
+  const resultsTable = districtTable(unit, true);
 
   /** @param {Campaign["DistrictsResponse"]} response */
   function content({ election, districts }) {

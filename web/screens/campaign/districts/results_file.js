@@ -76,7 +76,8 @@ export function readResults(table, branch) {
   /** @type {Map<string, Row>} */
   const districts = new Map();
   const seen = new Set();
-  let [unplaced, duplicates] = [0, 0];
+  let unplaced = 0;
+  let duplicates = 0;
   for (const { code, name, figures } of rows) {
     const key = JSON.stringify([code, name, figures]);
     if (!withVoters.has(code) && !seen.has(key)) unplaced += figures.voted ?? 0;

@@ -116,7 +116,8 @@ export function listAddresses(table, borders) {
   const entrances = groupEntrances(inside);
   if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
   const lines = writeLines(entrances, Boolean(table.features));
-  const [streetless, duplicates] = [near.length - inside.length, inside.length - lines.length];
+  const streetless = near.length - inside.length;
+  const duplicates = inside.length - lines.length;
   const differing = table.columns.filter(({ field }, index) => !field && entrances.some((rows) => differ(rows, index)));
   return { list: lines.join("\n"), streetless, duplicates, differing: differing.map(({ name }) => name) };
 }

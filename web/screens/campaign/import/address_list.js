@@ -127,14 +127,16 @@ export function divide(listed, size) {
       last.push(...street);
       continue;
     }
-    let [left, target] = [weigh(street), 0];
+    let left = weigh(street);
+    let target = 0;
     for (const address of street) {
       if (target <= 0 || !fits([...areas[areas.length - 1], address])) {
         areas.push([]);
         target = left / Math.ceil(left / capacity);
       }
       areas[areas.length - 1].push(address);
-      [left, target] = [left - weigh([address]), target - weigh([address])];
+      left = left - weigh([address]);
+      target = target - weigh([address]);
     }
   }
   return areas;

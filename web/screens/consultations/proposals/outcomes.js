@@ -67,7 +67,8 @@ export function passUp(proposals, unit) {
 
 /** @type {(proposals: Proposal[], unit: Unit) => unknown} */
 export function include(proposals, unit) {
-  const [id, only] = [newId(), proposals.length === 1 ? proposals[0] : undefined];
+  const id = newId();
+  const only = proposals.length === 1 ? proposals[0] : undefined;
   const drafts = loadOnce(async () => {
     const all = await getAll("/campaign/consultations", { query: { unit: unit.code, status: "draft" } });
     return all.filter((draft) => draft.unit === unit.code).map((draft) => ({ value: draft.id, label: draft.question }));

@@ -177,7 +177,8 @@ const body = (report) => html`
 
 /** @type {(report: AnnualReport, unreported: Content) => Content} */
 export function reportDocument(report, unreported) {
-  const [unit, year] = [report.name, report.year];
+  const unit = report.name;
+  const year = report.year;
   return html`<article class="card report">
     <header>
       <p class="brand">${logoImage()}${organisation.name ?? "Samtal"}</p>

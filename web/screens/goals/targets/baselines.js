@@ -35,7 +35,8 @@ function editBaseline(view, goal) {
       }),
     ],
     save(values) {
-      const [value, source] = [fromField(values, "baseline", goal, before), values.text("source")];
+      const value = fromField(values, "baseline", goal, before);
+      const source = values.text("source");
       if (value !== null && !source) throw new Invalid({ source: t("targets.source_missing") });
       return saveGoals(view, [[goal, { baseline: value === null ? null : { value, source } }]]);
     },

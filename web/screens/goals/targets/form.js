@@ -120,7 +120,8 @@ export class TargetForm {
   /** @type {(goal: Target, column: Column, fields: Fields | null) => Content} */
   #cell(goal, column, fields) {
     if (!fields || !this.#isEditable(column)) return formatValue(goal, goal[column]);
-    const [name, label] = [fieldName(goal, column), `${this.#heading(column)}: ${labelOf(goal)}`];
+    const name = fieldName(goal, column);
+    const label = `${this.#heading(column)}: ${labelOf(goal)}`;
     const field = fields.declare(name, label, { apiNames: [`goals.${this.#goals.indexOf(goal)}.${column}`] });
     const noteChange = () => {
       this.#isChanged = true;

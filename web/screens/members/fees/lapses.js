@@ -72,11 +72,10 @@ function describe({ to_end, mailed, never_paid, years, are_fees_stale, fees_reco
  * @param {() => Preview} latest It is read again if more have lapsed meanwhile.
  */
 function openEnding(unit, first, latest) {
-  const [id, reminded] = [newId(), lastReminder(unit)];
-  const [officers, unknown] = [
-    skipped(unit, "lapsed_officers", first.officers),
-    skipped(unit, "unknown", first.unknown),
-  ];
+  const id = newId();
+  const reminded = lastReminder(unit);
+  const officers = skipped(unit, "lapsed_officers", first.officers);
+  const unknown = skipped(unit, "unknown", first.unknown);
   return openForm({
     title: t("lapses.ask"),
     submit: t("lapses.submit"),

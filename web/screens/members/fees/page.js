@@ -138,7 +138,7 @@ const dayField = () => html`<label class="buttons"><span class="soft">${t("fees.
  * @returns {Column<Fee>[]}
  */
 function columnsOf(name, unit, mayEnd) {
-  /** @param {Fee} each */
+  /** @param {Fee} fee */
   const nameCell = (fee) =>
     withUnit(
       html`${mayEnd ? html`<a href=${addressOf(`/members/${fee.id}`)}>${fee.name}</a>` : fee.name}
@@ -146,7 +146,7 @@ function columnsOf(name, unit, mayEnd) {
       fee.unit,
       unit,
     );
-  /** @param {Fee} each */
+  /** @param {Fee} fee */
   function action(fee) {
     const about = fee.name;
     if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(fee)), { about });
@@ -199,7 +199,7 @@ export default function fees({ session, unit, query }) {
     empty: empty(t(`fees.empty.${name}`)),
     ...(mayEnd && { selectAs: (fee) => fee.name }),
   });
-  /** A registrar keeps an empty list of the lapsed, where an ending is undone. @param {(typeof LISTS)[number]} each */
+  /** A registrar keeps an empty list of the lapsed, where an ending is undone. @param {(typeof LISTS)[number]} listName */
   const isShown = (listName) =>
     !HIDDEN_IF_EMPTY.includes(listName) ||
     listName === name ||

@@ -45,7 +45,8 @@ const manyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="
 
 /** Asks first. To end many memberships, the user must type how many. @param {Import} upload */
 async function apply(upload) {
-  const [title, action] = [t("import.apply_title"), t("import.apply")];
+  const title = t("import.apply_title");
+  const action = t("import.apply");
   const consequence = `${forecast(upload)} ${t("import.final")}`;
   await openForm({
     title,
@@ -65,7 +66,8 @@ async function apply(upload) {
 export function previewHeading(upload) {
   const { created, changed, ended, rejected } = upload.counts;
   const count = created + changed + ended;
-  const [good, all] = [formatNumber(upload.rows - rejected), formatNumber(upload.rows)];
+  const good = formatNumber(upload.rows - rejected);
+  const all = formatNumber(upload.rows);
   const title = rejected ? t("import.some_fit", { good, all }) : t("import.all_fit", { count: upload.rows });
   const label = t(count === created ? "import.apply_members" : "import.apply_rows", { count });
   // A file that changes nothing still says who is missing, and what the fee system has got.
@@ -86,7 +88,8 @@ export function previewHeading(upload) {
  * @param {() => void} back Returns to the columns.
  */
 export function previewStep(upload, show, back) {
-  const [findings, rows] = [findingCards(upload, { show, back }), rowsCard(upload)];
+  const findings = findingCards(upload, { show, back });
+  const rows = rowsCard(upload);
   const columns = upload.is_mine ? button(t("import.change_columns"), back) : html`<p>${t("import.not_mine")}</p>`;
   const count = upload.open_questions;
   const open = html`<p class="ds-alert" data-color="warning">${t("import.open_questions", { count })}</p>`;
@@ -97,7 +100,8 @@ export function previewStep(upload, show, back) {
 
 /** Returns the function that draws what an import did, also one that stopped halfway. @param {Import} upload */
 export function resultStep(upload) {
-  const [findings, rows] = [findingCards(upload), rowsCard(upload)];
+  const findings = findingCards(upload);
+  const rows = rowsCard(upload);
   const isWhole = upload.status === "applied";
   const partly = t("import.partly", { done: formatNumber(upload.rows_done), count: upload.rows });
   return () =>

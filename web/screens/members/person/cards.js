@@ -46,7 +46,8 @@ export function journeySteps(journey, member, scopes, unit) {
     ...base,
     action: invite ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
   });
-  const [call, owed] = [journey.welcome_call, programme.obligations];
+  const call = journey.welcome_call;
+  const owed = programme.obligations;
   const steps = [
     { ...step(t("person.joined"), journey.joined_on, t("person.unknown_day")), isDone: true },
     call &&

@@ -81,7 +81,8 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
     if (member.status === "merged") return mergedPage(member, canWrite);
     if (member.status === "erased") return deadEnd(t("person.gone"), t("person.gone_about"));
     if (member.has_code_name) {
-      const [unit, year] = [unitName(member.unit), member.joined_on];
+      const unit = unitName(member.unit);
+      const year = member.joined_on;
       const subtitle = year ? t("person.joined_in_year", { unit, year }) : unit;
       return page({ ...heading({ ...member, to_call: null }, session), subtitle }, banners(member, canWrite));
     }

@@ -52,7 +52,8 @@ function changeDetails(prospect, contact, vocabulary) {
 /** @type {(prospect: Prospect, vocabulary: Vocabulary, canChange: boolean) => Content} */
 function detailsCard(prospect, vocabulary, canChange) {
   const { to_call: person } = prospect;
-  const [title, contact] = [t("person.details"), canChange && person?.contact];
+  const title = t("person.details");
+  const contact = canChange && person?.contact;
   const actions = contact && textButton(t("person.change"), () => changeDetails(prospect, contact, vocabulary), title);
   const list = facts([
     ...contactFacts(person),

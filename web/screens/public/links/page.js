@@ -13,7 +13,8 @@ import { withdrawal } from "./withdrawal.js";
 export default function personalLink({ path }) {
   addEventListener("hashchange", () => location.reload());
   const onward = button(t("meet.to_activities"), path.unit ? `${addresses.meet}/${path.unit}` : addresses.meet);
-  const [guestToken, subscriptionToken] = [linkValue("s"), linkValue("m")];
+  const guestToken = linkValue("s");
+  const subscriptionToken = linkValue("m");
   if (guestToken !== null) return withdrawal(guestToken, onward);
   return subscriptionToken === null ? removal(onward) : subscription(subscriptionToken, onward);
 }

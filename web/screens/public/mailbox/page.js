@@ -53,7 +53,9 @@ const subjectCell = (
 /** @type {Screen<PublicContext>} */
 export default function mailbox() {
   if (!IS_DEMO) return () => deadEnd(t("frame.not_found"), t("frame.not_found_about"));
-  let [search, total, timer] = ["", 0, 0];
+  let search = "";
+  let total = 0;
+  let timer = 0;
   const list = loadPages(async (cursor) => {
     const messages = await get("/mail/mailbox", { query: { search, limit: 25, cursor }, token: null });
     total = messages.total;

@@ -93,7 +93,8 @@ def sign_petition(site: Site, person: Person) -> list[str]:
     # Only the first confirmation returns the signer's own details, for the browser's next form.
     confirmation = ("POST", "membership", "/signatures/confirm", {"token": token, "code": code})
     confirmed = site.ask(*confirmation).json()["confirmed"]
-    assert (confirmed["name"], confirmed["email"]) == (person.name, person.email)
+    assert confirmed["name"] == person.name
+    assert confirmed["email"] == person.email
     assert site.tell(*confirmation).ok
     assert site.tell("GET", "membership", path).json()["online"] == 1
     assert person.name in site.ask("GET", "membership", f"{path}/signatures", **WHY).text

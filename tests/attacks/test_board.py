@@ -63,7 +63,9 @@ def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Offic
         request = f"POST /nominees/{nomination_id}/match"
         return int(ask(committee, request, {"member_id": member.member_id}).status_code)
 
-    assert [match(theirs, nominee), match(theirs, helper), match(own, helper)] == [200, 409, 403]
+    assert match(theirs, nominee) == 200
+    assert match(theirs, helper) == 409
+    assert match(own, helper) == 403
     reads = ("/nominees", "/willing-members", "/roles", "/member-list", "/nominations")
     text = str([ok(ask(committee, f"GET {read}")) for read in reads])
     people = (nominee, candidate, helper, nominator, committee)
@@ -96,7 +98,8 @@ def test_download_for_the_fee_system_is_audited_and_logged(officer: Officers) ->
     download = ask(treasurer, "GET /fee-system/changes.xlsx")
 
     rows = str(cells(download.content))
-    assert (joiner.member_id in rows, "@" in rows) == (True, False)
+    assert joiner.member_id in rows
+    assert "@" not in rows
     assert ask(treasurer, "GET /fee-system/changes").status_code == 403
     assert "list_exported" in [entry["kind"] for entry in ok(ask(chair, "GET /audit"))["items"]]
     log = ok(joiner.call("GET", "membership", "/me/export"))["access_log"]

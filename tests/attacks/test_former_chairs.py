@@ -55,4 +55,5 @@ def test_secret_and_token_stop_working_with_the_role(embedded: System, name: str
     [connection] = [
         listed_connection for listed_connection in listed if listed_connection["name"] == name
     ]
-    assert (connection["owner_id"], bool(connection["suspended_at"])) == (chair.member_id, True)
+    assert connection["owner_id"] == chair.member_id
+    assert connection["suspended_at"]

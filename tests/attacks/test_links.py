@@ -37,7 +37,8 @@ def test_guessing_pairing_codes_is_stopped_after_thirty_attempts(system: System)
     guesser = Device(system)
     assert {guesser.open(f"{number:08}").status_code for number in range(30)} == {404}
     refusal = guesser.open(code)
-    assert (refusal.status_code, int(refusal.headers["Retry-After"]) > 0) == (429, True)
+    assert refusal.status_code == 429
+    assert int(refusal.headers["Retry-After"]) > 0
     ok(Device(system).open(code))
 
 

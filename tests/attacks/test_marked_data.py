@@ -82,7 +82,8 @@ def join_in_every_way(site: Site, person: Person, other: Person) -> str:
     items = [other.joining(site.unit), {**body, "source": "union"}, *wrong_bodies(site, person)]
     batch = [item for item in items if not isinstance(item, bytes)]
     answer = site.tell("POST", "membership", "/members/batch", {"items": batch}).json()
-    assert (answer["created"], answer["rejected"]) == (1, len(batch) - 1)
+    assert answer["created"] == 1
+    assert answer["rejected"] == len(batch) - 1
     return str(body["id"])
 
 

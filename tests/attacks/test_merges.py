@@ -137,7 +137,8 @@ def test_registrar_cannot_destroy_member_in_one_sitting(
 
     first, again = (call(registrar, f"POST {path}/erase", {}) for _ in "12")
 
-    assert (first["status"], first) == ("left", again)
+    assert first["status"] == "left"
+    assert first == again
     assert first["erases_on"] == call(chair, f"GET {path}/profile")["erases_on"] > left["left_on"]
     entries = call(chair, f"GET /audit?unit={BRANCH}")["items"]
     [entry] = [
@@ -146,7 +147,8 @@ def test_registrar_cannot_destroy_member_in_one_sitting(
         if (audit_entry["kind"], audit_entry["member_id"])
         == ("erasure_requested", victim.member_id)
     ]
-    assert (entry["member_name"], entry["who"]) == (victim.name, registrar.member_id)
+    assert entry["member_name"] == victim.name
+    assert entry["who"] == registrar.member_id
 
 
 def test_exported_list_is_mailed_to_the_chair(embedded: System, registrar: Member) -> None:

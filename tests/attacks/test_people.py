@@ -198,4 +198,5 @@ def test_own_pages_reach_nothing_of_another_member(seeded: SeededData, api: Api,
             public = {hosted} if str(op) == "campaign GET /me/activities" else set()
             assert {secret for secret in secrets if secret in answer.text} <= public, str(op)
     own = api.send(api.operation("membership GET /me"), token=token).json()
-    assert (own["id"], own["email"]) == (member.member_id, member.email)
+    assert own["id"] == member.member_id
+    assert own["email"] == member.email

@@ -52,7 +52,8 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     new = ok(send(system, registrar.session()["token"], f"membership POST {path}/pseudonymise", {}))
 
     assert goals(system) == before
-    assert (listing(old_id), listing(new["id"])) == ([False] * 3, [True, False, False])
+    assert listing(old_id) == [False] * 3
+    assert listing(new["id"]) == [True, False, False]
     assert UUID(new["id"]).version == 4
     token = above.session()["token"]
     for part in ("", "/profile", "/journey", "/history", "/export"):
@@ -64,7 +65,8 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     assert send(system, token, withdraw, {"kind": "member_education"}).status_code == 404
     assert send(system, token, f"training GET {path}/courses").status_code == 404
     entry = ok(send(system, token, f"membership GET /audit?unit={BRANCH}"))["items"][0]
-    assert (entry["kind"], entry["who"]) == ("member_pseudonymised", registrar.member_id)
+    assert entry["kind"] == "member_pseudonymised"
+    assert entry["who"] == registrar.member_id
 
     for method, part, body in (
         ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
@@ -81,7 +83,8 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     ok(system.call("POST", "membership", f"/members/{new['id']}/leave", DEPARTURE))
     assert goals(system) != before
     ok(system.call("POST", "membership", f"/members/{new['id']}/leave/void", {"left_on": TODAY}))
-    assert (goals(system), listing(new["id"])) == (before, [True, False, False])
+    assert goals(system) == before
+    assert listing(new["id"]) == [True, False, False]
 
 
 @pytest.mark.parametrize("way", ["rename", "pseudonymise", "erase", "merge"])

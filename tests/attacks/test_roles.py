@@ -137,7 +137,8 @@ def test_passkey_planted_by_branch_chair_opens_no_later_role(
     ok(planted.accept())
 
     address = ok(send(system, token_of(higher), f"membership GET {path}/address"))
-    assert (address["set_by"], address["set_by_name"]) == ("person", chair.name)
+    assert address["set_by"] == "person"
+    assert address["set_by_name"] == chair.name
     ok(send(system, token_of(higher), f"membership PATCH {path}", {"email": victim.email}))
     victim.appoint(CHAIR, DISTRICT, token_of(higher))
     token = invitation_sent_to(system, victim.email)
@@ -199,7 +200,8 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
     code = code_sent_to(system, member.email)
     for guess in [code_other_than(code)] * 5 + [code]:
         first, second = (browser.verify_code(guess) for browser in (member, stranger))
-        assert (first.status_code, first.text) == (422, second.text)
+        assert first.status_code == 422
+        assert first.text == second.text
 
 
 def test_former_chair_cannot_create_links_or_tokens_or_change_roles(
@@ -264,7 +266,8 @@ def test_member_sees_who_read_their_details(system: System, officer: Officers) -
     search = ("membership POST /members/search", {"email": member.email})
     assert member.email in send(system, token_of(reader), *search).text
     entry = ok(member.call("GET", "membership", "/me/access-log"))["items"][0]
-    assert (entry["who"], entry["reader"]["name"]) == (reader.member_id, reader.name)
+    assert entry["who"] == reader.member_id
+    assert entry["reader"]["name"] == reader.name
     ok(reader.post("/access/sign-out"))
     assert reader.post("/access/me/token").status_code == 401
     ok(reader.use_code())

@@ -83,4 +83,5 @@ def test_token_for_one_consultation_opens_no_other(seeded: SeededData, api: RpcA
     for op in answering:
         token = answer_token(seeded.member_id, seeded.member_id)
         answer = api.send(op, *seeded.unsent(op), token=token)
-        assert (answer.status_code, "something else" in answer.text) == (403, True)
+        assert answer.status_code == 403
+        assert "something else" in answer.text

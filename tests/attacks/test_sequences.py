@@ -217,7 +217,8 @@ class HostileBranch(RuleBasedStateMachine):
             ok(browser.request_code(email))
             ok(browser.verify_code(code_sent_to(self.system, email)))
             session = ok(browser.post("/access/me/token"))
-            assert (session["roles"], session["unit"]) == ([], None)
+            assert session["roles"] == []
+            assert session["unit"] is None
             export = ok(send(self.system, session["token"], "membership GET /me/export"))
             assert SECRET not in str(export)
 
@@ -344,7 +345,8 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         branch.author_stays_secret()
         branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()
-    assert (len(branch.accounts), branch.owed.total()) == (6, 8)
+    assert len(branch.accounts) == 6
+    assert branch.owed.total() == 8
 
 
 def test_sequences_fail_without_the_audit_of_merges(embedded: System, cast: Cast) -> None:

@@ -104,7 +104,8 @@ def test_joining_signs_in_once_to_own_pages_only(seeded: SeededData, system: Sys
     ok(system.call("POST", "membership", "/joining/confirm", confirmation))
     ok(phone.post("/access/sign-in/joining", token))
     grant = ok(phone.post("/access/me/token"))
-    assert (grant["method"], grant["roles"]) == ("code", [])
+    assert grant["method"] == "code"
+    assert grant["roles"] == []
     assert ok(send(system, grant["token"], "membership GET /me"))["confirmed_at"] is None
     assert send(system, grant["token"], f"membership GET /members?unit={BRANCH}").status_code == 403
     assert Device(system).post("/access/sign-in/joining", token).status_code == 422

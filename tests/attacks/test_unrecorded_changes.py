@@ -93,9 +93,12 @@ def test_move_names_the_member_only_to_the_new_chair(branch: Branch, embedded: S
 
     [left] = branch.changes()
     [came] = other.changes()
-    assert (left["effect"], left["unit"], left["member_name"]) == ("moved_out", branch.unit, None)
+    assert left["effect"] == "moved_out"
+    assert left["unit"] == branch.unit
+    assert left["member_name"] is None
     assert branch.member["id"] not in str(branch.changes("true"))
-    assert (came["effect"], came["member_name"]) == ("moved_in", "Vera Ek")
+    assert came["effect"] == "moved_in"
+    assert came["member_name"] == "Vera Ek"
 
 
 def test_union_consent_and_pseudonymising_leave_no_trace_of_the_member(branch: Branch) -> None:

@@ -45,7 +45,8 @@ def test_setting_in_env_file_reaches_running_service(stack: Stack) -> None:
 
 def test_first_start_leaves_one_private_file_in_clone(stack: Stack) -> None:
     [file] = (stack.folder / "secrets").iterdir()
-    assert (file.name, file.stat().st_mode & 0o777) == ("samtal.env", 0o600)
+    assert file.name == "samtal.env"
+    assert file.stat().st_mode & 0o777 == 0o600
     assert file.stat().st_uid == stack.folder.stat().st_uid
 
 

@@ -140,7 +140,8 @@ def upgrade_and_roll_back(stack: Stack) -> None:
     stack.publish({MIGRATION_FILE: FAILING_MIGRATION})
     with pytest.raises(Failed, match=r"(?s)division by zero.*Samtal is running.*is unfinished"):
         stack.run(*UPGRADE)
-    assert (stack.containers("campaign"), has_new_column(stack)) == (containers, False)
+    assert stack.containers("campaign") == containers
+    assert has_new_column(stack) is False
 
     new = stack.publish({MIGRATION_FILE: MIGRATION})
     assert "Samtal is stopped" in interrupt_restart(stack)
@@ -148,11 +149,13 @@ def upgrade_and_roll_back(stack: Stack) -> None:
     assert "All is well" in output
     assert f"To go back to {old}" in output
     assert "off-site copy" in output
-    assert (running_commit(stack), has_new_column(stack)) == (new, True)
+    assert running_commit(stack) == new
+    assert has_new_column(stack) is True
     assert len(stack.containers("training")) == 2
 
     assert "All is well" in stack.run("scripts/upgrade", "--rollback")
-    assert (inspect(stack, "{{.Image}}", "campaign"), has_new_column(stack)) == (image, True)
+    assert inspect(stack, "{{.Image}}", "campaign") == image
+    assert has_new_column(stack) is True
     assert len(stack.containers("training")) == 2
     assert inspect(stack, "{{.State.StartedAt}}", *SERVERS) == servers_started_at
 

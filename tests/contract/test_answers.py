@@ -204,7 +204,8 @@ def test_request_can_be_replayed_only_with_same_body(
     first = api.send(op, path, body)
     again = api.send(op, path, body)
     assert first.status_code == (201 if 201 in op.answers else 200), first.text
-    assert (again.status_code, without_progress(again)) == (200, without_progress(first))
+    assert again.status_code == 200
+    assert without_progress(again) == without_progress(first)
     other = api.send(op, path, {**body, **CONFLICTS[name]})
     assert other.status_code == 409, other.text
     assert other.headers["Content-Type"] == "application/problem+json"

@@ -117,9 +117,11 @@ def test_oversized_or_malformed_batch_is_rejected_entirely(
             assert response.status_code == 422
             assert set(response.json()["errors"]) == {"items"}
         response = batch.api.send(batch.many, body=[batch.item()])
-        assert (response.status_code, set(response.json()["errors"])) == (422, {"body"})
+        assert response.status_code == 422
+        assert set(response.json()["errors"]) == {"body"}
         response = batch.api.send(batch.many, body={"items": [], "more": 1})
-        assert (response.status_code, set(response.json()["errors"])) == (422, {"more"})
+        assert response.status_code == 422
+        assert set(response.json()["errors"]) == {"more"}
 
 
 @pytest.mark.extended
@@ -197,7 +199,8 @@ def test_invalid_id_is_not_echoed_in_result(batch: Batch) -> None:
 def test_item_without_id_gets_generated_id(batch: Batch) -> None:
     items = [{k: v for k, v in batch.item().items() if k != "id"} for _ in range(2)]
     first, second = batch.results(items)
-    assert (first["status"], second["status"]) == ("created", "created")
+    assert first["status"] == "created"
+    assert second["status"] == "created"
     assert first["id"] != second["id"]
 
 
@@ -231,7 +234,8 @@ def test_existing_id_with_different_body_is_rejected(batch: Batch, unchanged: Un
     assert batch.status_alone(item) == "created"
     with unchanged():
         (result,) = batch.results([batch.other(item)])
-    assert (result["id"], result["status"]) == (item["id"], "rejected")
+    assert result["id"] == item["id"]
+    assert result["status"] == "rejected"
     assert set(result["errors"]) == {"id"}
     assert batch.statuses([batch.other(item), new, item]) == ["rejected", "created", "exists"]
     assert batch.status_alone(new) == "exists"

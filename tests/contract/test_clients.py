@@ -176,7 +176,8 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     board = clients.call("metrics.goals.get_goals", unit=unit)
 
     values = {goal.key: goal.value for goal in board.goals}
-    assert (values["members_recruited"], values["conversations"]) == (1, 6)
+    assert values["members_recruited"] == 1
+    assert values["conversations"] == 6
     obligations = clients.call("training.obligations.list_obligations", unit=unit).items
     assert [obligation.kind for obligation in obligations if obligation.status == "met"] == [
         "member_education"
@@ -193,7 +194,8 @@ def test_python_client_plans_changes_and_lists_activities(clients: Clients, unit
 
     [listed] = clients.call("campaign.activities.list_activities", unit=unit).items
 
-    assert (listed.place, listed.starts_at) == ("Örtagården", request.starts_at)
+    assert listed.place == "Örtagården"
+    assert listed.starts_at == request.starts_at
 
 
 def test_python_client_returns_exports_and_feed(clients: Clients, unit: str) -> None:

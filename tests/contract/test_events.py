@@ -866,10 +866,12 @@ def test_feed_is_paginated_by_after_and_limit(seeded: SeededData, api: Api, serv
     for _ in range(min(first["head"], 3)):
         payload = page(after=after, limit=1)
         assert [event["position"] for event in payload["items"]] == [after + 1]
-        assert (payload["next"], payload["epoch"]) == (after + 1, epoch)
+        assert payload["next"] == after + 1
+        assert payload["epoch"] == epoch
         after = payload["next"]
     behind = page(after=10**9)
-    assert (behind["items"], behind["next"]) == ([], 10**9)
+    assert behind["items"] == []
+    assert behind["next"] == 10**9
     for query in ("limit=5001", "limit=0", "after=-1", "after=9007199254740992", "after=x"):
         assert api.send(op, query=query).status_code == 422, query
 

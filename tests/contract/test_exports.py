@@ -123,10 +123,8 @@ def test_guide_examples_download_and_sum_correctly(
     header, *sheet = cells((tmp_path / "goals.xlsx").read_bytes())
     goals = [dict(zip(header, row, strict=True)) for row in sheet]
     rows = {goal["unit"]: goal for goal in goals if goal["key"] == "conversations"}
-    assert (rows["0180"]["kind"], rows["SE"]["kind"], rows["SE"]["parent"]) == (
-        "branch",
-        "party",
-        "",
-    )
+    assert rows["0180"]["kind"] == "branch"
+    assert rows["SE"]["kind"] == "party"
+    assert rows["SE"]["parent"] == ""
     assert rows["0180"]["parent"] in [unit for unit, _, _ in districts]
     assert 3 <= sum(value for _, _, value in districts) <= total == rows["SE"]["value"]

@@ -121,7 +121,8 @@ def test_form_limit_does_not_apply_to_unsubscribing(tmp_path: Path) -> None:
             for path in ("/membership/interest", "/membership/joining", "/mail/unsubscribe?token=k")
         ]
     assert 429 in statuses[1]
-    assert (statuses[0], statuses[2]) == ({503, 429}, {503})
+    assert statuses[0] == {503, 429}
+    assert statuses[2] == {503}
 
 
 def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> None:

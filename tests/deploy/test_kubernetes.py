@@ -53,10 +53,8 @@ def test_each_service_is_selected_by_its_own_labels(name: str) -> None:
     assert deployment["template"]["metadata"]["labels"] == {"app": name, "tier": "service"}
     assert deployment["selector"] == {"matchLabels": {"app": name}}
     assert RESOURCES[f"PodDisruptionBudget {name}"]["spec"]["selector"] == deployment["selector"]
-    assert (service["selector"], service["ports"][0]["port"]) == (
-        {"app": name},
-        DEFAULT_PORTS[name],
-    )
+    assert service["selector"] == {"app": name}
+    assert service["ports"][0]["port"] == DEFAULT_PORTS[name]
 
 
 @pytest.mark.parametrize("name", OURS)
@@ -113,7 +111,8 @@ def test_replicas_must_be_spread_over_the_usable_nodes(name: str) -> None:
         for constraint in pod_of(name)["topologySpreadConstraints"]
     }
     rule = rules["kubernetes.io/hostname"]
-    assert (rule["whenUnsatisfiable"], rule["nodeTaintsPolicy"]) == ("DoNotSchedule", "Honor")
+    assert rule["whenUnsatisfiable"] == "DoNotSchedule"
+    assert rule["nodeTaintsPolicy"] == "Honor"
     assert rule["labelSelector"]["matchLabels"].items() <= labels.items()
     assert "app" in {*rule["labelSelector"]["matchLabels"], *rule["matchLabelKeys"]}
 

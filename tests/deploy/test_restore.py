@@ -172,7 +172,9 @@ def live(
         system.running["metrics"].process.send_signal(signal.SIGCONT)
         report_and_register(system, 40, members[2], "lost")
         system.settle()
-        assert (talked(system), units(system), owing(system)) == (70, {known + 2}, set(members))
+        assert talked(system) == 70
+        assert units(system) == {known + 2}
+        assert owing(system) == set(members)
         archive(server)
     return moment, known
 
@@ -193,11 +195,13 @@ def test_backup_can_be_restored_consistently_after_broker_is_lost(
             installation.samtal("finish-restore")
             with installation.running(server) as system:
                 system.settle()
-                assert (talked(system), units(system)) == (30, {known + 1})
+                assert talked(system) == 30
+                assert units(system) == {known + 1}
                 assert owing(system) == set(members[:2])
                 shown = branch_goals(system)
                 installation.samtal("rebuild")
                 assert branch_goals(system) == shown
                 report_and_register(system, 5, members[2], "lost")
                 system.settle()
-                assert (talked(system), owing(system)) == (35, set(members))
+                assert talked(system) == 35
+                assert owing(system) == set(members)

@@ -129,8 +129,10 @@ def test_second_run_changes_no_secret(folder: Path, key_file: Path) -> None:
     first = contents(folder)
     keys = key_file.read_text("utf-8")
     make(folder)
-    assert (contents(folder), key_file.read_text("utf-8")) == (first, keys)
-    assert (folder.stat().st_mode & 0o777, key_file.stat().st_mode & 0o777) == (0o700, 0o600)
+    assert contents(folder) == first
+    assert key_file.read_text("utf-8") == keys
+    assert folder.stat().st_mode & 0o777 == 0o700
+    assert key_file.stat().st_mode & 0o777 == 0o600
 
 
 def test_key_file_alone_gives_nothing_that_opens_the_site(folder: Path) -> None:
@@ -197,7 +199,8 @@ def test_wrong_key_file_is_refused_and_replaces_nothing(
     key_file.write_text(wrong, "utf-8")
     with pytest.raises(ConfigError, match=remedy):
         make(folder)
-    assert (contents(folder), key_file.read_text("utf-8")) == (first, wrong)
+    assert contents(folder) == first
+    assert key_file.read_text("utf-8") == wrong
 
 
 def test_data_key_is_rotated_in_two_steps(folder: Path, key_file: Path) -> None:
@@ -214,7 +217,8 @@ def test_setting_that_compose_owns_is_refused_in_env(name: str) -> None:
     script = PROJECT / "infra/deploy/prepare"
     env = {"PATH": os.defpath, name: "x"}
     result = subprocess.run([script], env=env, capture_output=True, text=True, check=False)
-    assert (result.returncode, f"Remove {name} from .env" in result.stderr) == (2, True)
+    assert result.returncode == 2
+    assert f"Remove {name} from .env" in result.stderr
 
 
 @pytest.mark.servers("postgresql")
@@ -268,7 +272,8 @@ def test_each_service_signs_its_own_token(folder: Path, monkeypatch: pytest.Monk
         tokens = Tokens(load(name, folder, monkeypatch).secrets)
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")
         scopes = frozenset({"events:read", *CALLING_SCOPES.get(name, "").split()})
-        assert (caller.subject, caller.scopes) == (f"service:{name}", scopes)
+        assert caller.subject == f"service:{name}"
+        assert caller.scopes == scopes
         assert caller.unit == "SE"
 
 

@@ -101,6 +101,8 @@ def test_unknown_unit_is_retryable_only_while_membership_is_silent(
             membership.send_signal(signal.SIGCONT)
     real.settle()
 
-    assert (late.status_code, late.headers["Retry-After"]) == (503, "1")
-    assert (without_token.status_code, ordinary.status_code) == (422, 200)
+    assert late.status_code == 503
+    assert late.headers["Retry-After"] == "1"
+    assert without_token.status_code == 422
+    assert ordinary.status_code == 200
     assert real.call("POST", "campaign", "/conversations", report).json()["type"] == "unknown_unit"

@@ -194,7 +194,8 @@ def test_subscriber_with_restricted_permissions_receives_events(
         event = json.loads(subscriber.next_line())
     finally:
         subscriber.stop()
-    assert (event["type"], event["source"]) == ("campaign.conversation_logged.v1", "/campaign")
+    assert event["type"] == "campaign.conversation_logged.v1"
+    assert event["source"] == "/campaign"
     assert event["subject"] == f"conversation/{reported}"
     assert event["data"] == {
         "conversation_id": reported,

@@ -140,7 +140,8 @@ def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     assert match
     assert counted <= int(match[1]) <= counted_heads(real)
     payload = rebuild_status(real)
-    assert (payload["state"], payload["error"]) == ("done", None)
+    assert payload["state"] == "done"
+    assert payload["error"] is None
     for source in payload["sources"]:
         assert source["position"] >= published[source["source"]]
     assert boards(real) == before
@@ -207,7 +208,8 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
     )
     assert system.call("POST", "metrics", "/rebuild", {}).status_code == 409
     replayed = system.call("POST", "metrics", "/rebuild", {"id": begun["id"]})
-    assert (replayed.status_code, replayed.json()["id"]) == (200, begun["id"])
+    assert replayed.status_code == 200
+    assert replayed.json()["id"] == begun["id"]
     assert rebuild_status(running)["state"] == "running"
     running.kill()
     env = {name: value for name, value in running.env.items() if name.startswith("SAMTAL_")}
@@ -216,10 +218,8 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
         if system.mode == "embedded":
             system.running = dict.fromkeys(SERVICES, again)
         payload = ended(again)
-        assert (payload["state"], payload["error"]) == (
-            "failed",
-            "The process that ran it has ended. Nothing was changed.",
-        )
+        assert payload["state"] == "failed"
+        assert payload["error"] == "The process that ran it has ended. Nothing was changed."
         assert boards(system) == before
         begin(again)
         assert ended(again)["state"] == "done"

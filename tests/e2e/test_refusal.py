@@ -99,7 +99,8 @@ def test_service_refuses_to_start_with_conflicting_queue_or_exchange(
         started.kill()
         started.wait()
     (refused,) = vhost.refusals()
-    assert (refused["service"], refused["level"]) == ("metrics", "error")
+    assert refused["service"] == "metrics"
+    assert refused["level"] == "error"
     assert named in refused["reason"]
     assert "delete it" in refused["reason"]
     assert vhost.said()[-1] == f"samtal: {refused['reason']}"

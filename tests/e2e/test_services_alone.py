@@ -111,4 +111,5 @@ def test_lone_metrics_counts_events_of_other_lone_services(alone: System) -> Non
 
     board = alone.call("GET", "metrics", f"/goals?unit={BRANCH}").json()
     values = {goal["key"]: goal["value"] for goal in board["goals"]}
-    assert (values["members_recruited"], values["conversations"]) == (1, 3)
+    assert values["members_recruited"] == 1
+    assert values["conversations"] == 3

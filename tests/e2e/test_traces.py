@@ -113,7 +113,8 @@ def test_one_request_produces_one_trace_across_all_services(
     spans = traced.stop()
     assert {span["service"] for span in spans} == {f"samtal-{name}" for name in SERVICES}
     [first] = [span for span in spans if span["parent"] == CALLER]
-    assert (first["name"], first["kind"]) == ("POST /units", "SERVER")
+    assert first["name"] == "POST /units"
+    assert first["kind"] == "SERVER"
     assert first["attributes"] == {"http.response.status_code": 201}
     below = {(span["service"], span["name"]) for span in spans if span["parent"] == first["id"]}
     handled = {(f"samtal-{n}", "handle membership.unit_registered.v1") for n in SERVICES[1:]}

@@ -153,7 +153,8 @@ def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
     join_through(hosted, "HttpEntrypoint")
 
     methods = [call_id.split(".")[1] for call_id in hosted.hooks]
-    assert (methods.count("submit_door_proposal"), methods.count("answer_panel")) == (1, 1)
+    assert methods.count("submit_door_proposal") == 1
+    assert methods.count("answer_panel") == 1
     traced = {trace["entrypoint_name"] for trace in hosted.traces()}
     assert traced & {"join", "submit_door_proposal", "answer_panel"} == {"join"}
 

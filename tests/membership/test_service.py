@@ -115,10 +115,13 @@ def test_unit_can_be_registered_changed_and_closed(membership: Client) -> None:
     patch = {"on": TODAY.isoformat(), "name": "Söders S-förening", "open": False}
     closed, repeated = (membership.send("PATCH", "/units/0180-soder", patch) for _ in range(2))
 
-    assert (first[0], again[0], conflict[0]) == (201, 200, 409)
+    assert first[0] == 201
+    assert again[0] == 200
+    assert conflict[0] == 409
     assert first[1] == again[1]
     assert closed.json() == repeated.json()
-    assert (closed.json()["open"], closed.json()["version"]) == (False, 2)
+    assert closed.json()["open"] is False
+    assert closed.json()["version"] == 2
 
 
 @pytest.mark.parametrize("code", ["1280-ssu", "norra-skane"])
@@ -128,7 +131,8 @@ def test_branch_cannot_register_unit_code_outside_its_own_prefix(
     token = membership.token("membership:appoint", "1281")
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
     response = membership.send("POST", "/units", body, token)
-    assert (response.status_code, set(response.json()["errors"])) == (422, {"code"})
+    assert response.status_code == 422
+    assert set(response.json()["errors"]) == {"code"}
 
 
 def test_member_can_join_newly_registered_unit_immediately(membership: Client) -> None:
@@ -141,7 +145,9 @@ def test_member_can_join_newly_registered_unit_immediately(membership: Client) -
     closing = {"on": TODAY.isoformat(), "open": False}
     closed = membership.send("PATCH", f"/units/{code}", closing, token)
 
-    assert (created.status_code, member.status_code, closed.status_code) == (201, 201, 409)
+    assert created.status_code == 201
+    assert member.status_code == 201
+    assert closed.status_code == 409
     assert "1 members" in closed.json()["detail"]
 
 
@@ -159,7 +165,10 @@ def test_member_can_join_transfer_and_leave(membership: Client) -> None:
     ]
     other = membership.post(f"{path}/leave", {"left_on": "2024-09-02", "reason": "unpaid"})
 
-    assert (first[0], again[0], conflict[0], other[0]) == (201, 200, 409, 409)
+    assert first[0] == 201
+    assert again[0] == 200
+    assert conflict[0] == 409
+    assert other[0] == 409
     assert [status for status, _ in moved + gone] == [200] * 4
     assert membership.send("GET", path).json() == {
         "id": body["id"],
@@ -295,7 +304,8 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 def test_invalid_fields_are_reported_in_single_and_batch_registration(membership: Client) -> None:
     for field, value in BAD_MEMBERS:
         status, problem = membership.post("/members", join_body(**{field: value}))
-        assert (field, status) == (field, 422)
+        assert field == field
+        assert status == 422
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
     items = [join_body(**{field: value}) for field, value in BAD_MEMBERS]
@@ -336,7 +346,8 @@ def test_invalid_leave_or_transfer_request_returns_422(
 
     status, problem = membership.post(f"/members/{member['id']}/{path}", body)
 
-    assert (status, set(problem["errors"])) == (422, fields)
+    assert status == 422
+    assert set(problem["errors"]) == fields
     stored = membership.send("GET", f"/members/{member['id']}").json()
     assert stored == member
 
@@ -378,7 +389,8 @@ def test_registering_invalid_unit_returns_field_errors(
 
     status, problem = membership.post("/units", {**good, **changes} if changes else {})
 
-    assert (status, set(problem["errors"])) == (422, fields)
+    assert status == 422
+    assert set(problem["errors"]) == fields
 
 
 @pytest.mark.parametrize(
@@ -401,7 +413,8 @@ def test_invalid_change_to_unit_returns_field_errors(
 ) -> None:
     answer = membership.send("PATCH", "/units/1280", body)
 
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, fields)
+    assert answer.status_code == 422
+    assert set(answer.json()["errors"]) == fields
 
 
 @pytest.mark.slow

@@ -90,13 +90,15 @@ def test_command_selects_its_kind_and_the_tests_that_it_names(
     tmp_path: Path, arguments: str, expected: set[str]
 ) -> None:
     result = run_pytest(tmp_path, arguments)
-    assert (result.returncode, passed(result.stdout)) == (0, expected), result.stdout
+    assert result.returncode == 0, result.stdout
+    assert passed(result.stdout) == expected, result.stdout
 
 
 @pytest.mark.parametrize("workers", [0, 2])
 def test_missing_server_fails_the_run_with_one_message(tmp_path: Path, workers: int) -> None:
     result = run_pytest(tmp_path, f"-n {workers} tests/infra/test_server.py")
-    assert (result.returncode, passed(result.stdout)) == (1, {"installed"})
+    assert result.returncode == 1
+    assert passed(result.stdout) == {"installed"}
     assert result.stdout.count("scripts/servers-install") == 1
     assert "2 of the selected tests could not run without no-such-server" in result.stdout
 

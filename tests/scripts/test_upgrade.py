@@ -259,7 +259,8 @@ def test_local_changes_are_never_lost(clone: Clone) -> None:
     assert "Your local changes are kept: units.csv" in clone.upgrade()
     clone.publish({"units.csv": "theirs"})
     assert "units.csv" in clone.upgrade(ok=False)
-    assert (clone.commit, units.read_text()) == (kept, "ours")
+    assert clone.commit == kept
+    assert units.read_text() == "ours"
     clone.run(*GIT, "commit", "--all", "--message", "Our units")
     assert "git merge origin/main" in clone.upgrade(ok=False)
     clone.run(*GIT, "merge", "--strategy-option", "ours", "origin/main")

@@ -263,7 +263,8 @@ def check_seats_and_offers(history: History) -> None:
     for held in history.sessions:
         seats = make.enrolment_states(history.session, held.row)
         seats.pop(None, None)
-        assert (list(seats.items()), held.row.unit) == (list(held.seats.items()), held.unit)
+        assert list(seats.items()) == list(held.seats.items())
+        assert held.row.unit == held.unit
     for member in history.members:
         status = make.get_obligation(history.session, make.EDUCATION, member).status
         assert status == ("met" if member in history.offered_members() else "open")

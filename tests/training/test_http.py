@@ -73,7 +73,8 @@ def test_invalid_offer_returns_field_error(
         "offered_on": str(TODAY),
     }
     result, answer = client.call("POST", "/offers", {**offer, **change})
-    assert (result, list(answer["errors"])) == (status, [field])
+    assert result == status
+    assert list(answer["errors"]) == [field]
 
 
 def test_offer_to_former_member_returns_409(client: Client, members: dict[str, UUID]) -> None:
@@ -111,8 +112,10 @@ def test_obligation_response_has_expected_fields(client: Client, members: dict[s
         "version",
         "completed_in",
     }
-    assert (item["member_id"], item["unit"]) == (str(members["north"]), "0180")
-    assert (item["kind"], item["opened_on"]) == (INTRODUCTION, str(JOINED))
+    assert item["member_id"] == str(members["north"])
+    assert item["unit"] == "0180"
+    assert item["kind"] == INTRODUCTION
+    assert item["opened_on"] == str(JOINED)
 
 
 def test_summary_counts_all_obligations_in_district(client: Client) -> None:
@@ -127,7 +130,8 @@ def test_summary_counts_all_obligations_in_district(client: Client) -> None:
 def test_completing_course_fulfils_obligation(client: Client, members: dict[str, UUID]) -> None:
     course = {"id": str(uuid4()), "kind": INTRODUCTION, "title": "Välkommen"}
     status, created = client.call("POST", "/courses", course)
-    assert (status, created["unit"]) == (201, "SE")
+    assert status == 201
+    assert created["unit"] == "SE"
     assert client.call("POST", "/courses", course)[0] == 200
     body = {
         "id": str(uuid4()),
@@ -170,7 +174,8 @@ def test_withdrawing_offer_reopens_obligation(client: Client, members: dict[str,
     assert client.call("POST", "/offers", offer)[0] == 201
     path = f"/offers/{offer['id']}/withdraw"
     status, answer = client.call("POST", path, {})
-    assert (status, answer["id"]) == (200, offer["id"])
+    assert status == 200
+    assert answer["id"] == offer["id"]
     assert answer["withdrawn_at"]
     assert client.call("POST", path, {}) == (200, answer)
     assert client.call("POST", path, {"why": "x"})[0] == 422

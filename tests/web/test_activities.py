@@ -175,7 +175,8 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     expect(page.get_by_text("2 medlemmar får mejlet")).to_be_visible()
     save(page, "på väg", "Skicka inbjudan")
     [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={unit}"))["items"]
-    assert (sent["about_id"], sent["interest"]) == (dates[2]["id"], "skola")
+    assert sent["about_id"] == dates[2]["id"]
+    assert sent["interest"] == "skola"
     for date_of_series, links in ((dates[2], 1), (dates[3], 0)):
         with page.expect_response("**/mail/messages?*"):
             page.goto(f"/activities/{date_of_series['id']}")

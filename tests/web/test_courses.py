@@ -117,7 +117,8 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
         for listed_goal in board["goals"]
         if listed_goal["key"] == "member_education_offered"
     )
-    assert (goal["split"]["due"], goal["split"]["took_part"]) == (4, 1)
+    assert goal["split"]["due"] == 4
+    assert goal["split"]["took_part"] == 1
     assert board["counters"]["courses_completed"] == 1
     page.goto("/goals?goal=member_education_offered")
     shown = page.locator("[data-goal=member_education_offered]")

@@ -66,11 +66,9 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     with page.expect_download() as download:
         click(page.get_by_role("dialog"), "Hämta fil till avgiftssystemet")
     header, new = cells(download.value.path().read_bytes())
-    assert (new[0], new[header.index("Namn")], new[-1]) == (
-        "Ny medlem",
-        "Nour Ny",
-        joiner.member_id,
-    )
+    assert new[0] == "Ny medlem"
+    assert new[header.index("Namn")] == "Nour Ny"
+    assert new[-1] == joiner.member_id
     assert "E-post" not in header
 
     preview(page, file, [row.replace(f";{year};", f";{year - 1};") for row in rows[:3]])

@@ -63,7 +63,8 @@ def invite_people(phone: Page, system: System, host: Member) -> str:
     """Read both answers, and return the link that the host shares."""
     system.settle_mail()
     mail = "".join(texts_sent_to(system, host.email))
-    assert (mail.count("Svaret är ja"), mail.count("mötet blir inte av")) == (1, 1)
+    assert mail.count("Svaret är ja") == 1
+    assert mail.count("mötet blir inte av") == 1
     phone.goto("/me")
     wait_until_loaded(phone)
     expect(phone.get_by_text(COFFEE)).to_have_count(1)

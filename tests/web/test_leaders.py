@@ -98,4 +98,6 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         expect(phone.locator("h1")).to_have_text("Aktivitetsledare")
 
     held = ok(embedded.call("GET", "campaign", path))
-    assert (held["status"], held["members"], held["guests"]) == ("held", 2, 4)
+    assert held["status"] == "held"
+    assert held["members"] == 2
+    assert held["guests"] == 4

@@ -100,7 +100,8 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     expect(page.get_by_text("Klart", exact=True)).to_be_visible()
     assert addresses(embedded, "Styrelsen i Grästorp") == sorted([chair.email, secretary.email])
     (attached,) = mailed(embedded, "Styrelsen i Grästorp")[0].iter_attachments()
-    assert (attached.get_filename(), attached.get_content()) == (agenda.name, AGENDA)
+    assert attached.get_filename() == agenda.name
+    assert attached.get_content() == AGENDA
 
     plan(page, "Årsmöte", "Årsmöte i Grästorp")
     press(page, "Bjud in")

@@ -64,7 +64,9 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
         press_last(page, "Avstår")
         page.go_back()
         expect(page.get_by_text("Dina svar är inte skickade.")).to_be_visible()
-        assert (page.evaluate(STORED), page.url, sent) == ("", link, [])
+        assert page.evaluate(STORED) == ""
+        assert page.url == link
+        assert sent == []
 
         for label in ("Fortsätt svara", "Sluta här", "Skicka mina svar"):
             press_last(page, label)

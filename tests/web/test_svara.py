@@ -76,7 +76,8 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
         assert sent == [sent[0], sent[0]]
         assert '"option":0' in str(sent[0])
         assert asked.read()["has_answered"] is True
-        assert (page.evaluate(STORED), page.context.cookies()) == ("", [])
+        assert page.evaluate(STORED) == ""
+        assert page.context.cookies() == []
 
 
 def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: System) -> None:

@@ -157,7 +157,8 @@ def test_doors_count_once_while_phones_go_offline_in_turns(
     [current] = ok(embedded.call("GET", "campaign", f"/areas/progress?unit={CANVASS_UNIT}"))[
         "rounds"
     ]
-    assert (current["doors"], phones[0].moved()) == (12, 4)
+    assert current["doors"] == 12
+    assert phones[0].moved() == 4
 
 
 def test_two_tabs_send_each_report_once(phone: Phone) -> None:
@@ -222,7 +223,8 @@ def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
     phone.wait_until_sent()
     path = f"/areas/{area['id']}"
     (current,) = phone.system.call("GET", "campaign", path).json()["rounds"]
-    assert (current["doors"], phone.moved()) == (2, 1)
+    assert current["doors"] == 2
+    assert phone.moved() == 1
     # A campaign that has ended, for example.
     refusal = {"status": 422, "body": '{"type": "invalid", "status": 422}'}
     phone.page.route("**/tallies", lambda route: route.fulfill(**refusal))

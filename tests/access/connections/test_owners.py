@@ -99,7 +99,8 @@ def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
 
     owner.step_down()
     owner.elect("1280")
-    assert (ask(session, client_secret=secret)["status"], count_suspended(session)) == (401, 2)
+    assert ask(session, client_secret=secret)["status"] == 401
+    assert count_suspended(session) == 2
     for _ in range(2):
         pass_grace_period(session)
     owner.elect()
@@ -195,4 +196,5 @@ def test_former_owners_secret_stops_signing_at_the_takeover(session: Session) ->
     secret = use_cases.rotate_secret(session, other.caller, CIPHER, "fees", 86400)
     stored = CIPHER.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
     assert signing_secrets.valid_at(stored, clock.now()) == [secret]
-    assert (webhook.owner_id, webhook.suspended_at) == (other.id, None)
+    assert webhook.owner_id == other.id
+    assert webhook.suspended_at is None

@@ -43,7 +43,8 @@ def test_token_has_the_rights_and_ends_within_a_minute(
     create_connection(session, MANAGER, FEES)
     response = ask(session)
     caller = caller_of(response)
-    assert (caller.subject, caller.unit) == ("fees", "1280")
+    assert caller.subject == "fees"
+    assert caller.unit == "1280"
     assert response["scope"] == "membership:read membership:write"
     later = time.time() + 60
     monkeypatch.setattr(time, "time", lambda: later)
@@ -89,7 +90,8 @@ def test_refusal_is_an_oauth_error(
 ) -> None:
     create_connection(session, MANAGER, FEES)
     response = ask(session, header, **changes)
-    assert (response["status"], response["error"]) == (status, error)
+    assert response["status"] == status
+    assert response["error"] == error
 
 
 def test_wrong_secret_does_not_count_as_use(session: Session) -> None:

@@ -27,7 +27,8 @@ def test_appointment_mails_invitation_that_works_once(system: System) -> None:
     with ThreadPoolExecutor(4) as pool:
         responses = pool.map(lambda body: member.post("/access/invitations/accept", body), bodies)
     assert sorted(response.status_code for response in responses) == [200, 404, 404, 404]
-    assert (member.session()["unit"], member.holder_state()) == ("1280", "passkey")
+    assert member.session()["unit"] == "1280"
+    assert member.holder_state() == "passkey"
 
 
 def test_refused_passkey_leaves_invitation_open(embedded: System) -> None:
@@ -35,7 +36,8 @@ def test_refused_passkey_leaves_invitation_open(embedded: System) -> None:
     member.authenticator.flags = PRESENT
     credential = member.authenticator.create(ok(member.preview_invitation(token))["options"])
     refused = member.post("/access/invitations/accept", {"token": token, "credential": credential})
-    assert (refused.status_code, member.accept(token).status_code) == (422, 200)
+    assert refused.status_code == 422
+    assert member.accept(token).status_code == 200
 
 
 def test_higher_role_needs_a_new_invitation(embedded: System) -> None:
@@ -56,10 +58,8 @@ def test_invitation_ends_with_its_role(embedded: System) -> None:
     member, token = invited_member(embedded, unit="skane")
     member.appoint("registrar", "1280")
     member.step_down(member.roles[0])
-    assert (member.preview_invitation(token).status_code, member.holder_state()) == (
-        404,
-        "uninvited",
-    )
+    assert member.preview_invitation(token).status_code == 404
+    assert member.holder_state() == "uninvited"
 
 
 def test_invitation_ends_with_its_address(embedded: System) -> None:

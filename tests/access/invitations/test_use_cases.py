@@ -78,4 +78,5 @@ def test_passkey_outlives_last_role_by_an_hour(session: Session, travel: Travel)
     assert is_kept(days=400)
     held_role.ended_on = clock.today()
     held_role.changed_at = clock.now()
-    assert (is_kept(minutes=59), is_kept(minutes=1)) == (True, False)
+    assert is_kept(minutes=59) is True
+    assert is_kept(minutes=1) is False

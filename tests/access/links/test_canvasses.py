@@ -18,7 +18,8 @@ def test_link_token_is_returned_only_in_first_response(embedded: System, new_lin
     link = new_link(id=str(uuid4()))
     names = ("id", "unit", "until", "devices")
     again = embedded.call("POST", "access", "/canvass-links", {name: link[name] for name in names})
-    assert (again.status_code, again.json()) == (200, {**link, "token": None})
+    assert again.status_code == 200
+    assert again.json() == {**link, "token": None}
 
 
 def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> None:
@@ -35,7 +36,8 @@ def test_preview_does_not_use_up_link(embedded: System, device: Device, new_link
     token = new_link()["token"]
     for _ in range(3):
         preview = device.preview(token).json()
-        assert (preview["unit_name"], preview["state"]) == ("Malmö", "open")
+        assert preview["unit_name"] == "Malmö"
+        assert preview["state"] == "open"
     assert device.open(token).status_code == 200
     assert Device(embedded).preview(token).json()["state"] == "used"
     assert device.preview(token).json()["state"] == "open"
@@ -53,7 +55,8 @@ def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) ->
     until = (datetime.now(UTC) + timedelta(days=days)).isoformat()
     body = {"unit": "1280", "until": until}
     response = embedded.call("POST", "access", "/canvass-links", body)
-    assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
+    assert response.status_code == 422
+    assert list(response.json()["errors"]) == ["until"]
 
 
 def test_link_expiry_is_preserved_across_time_zones(device: Device, new_link: NewLink) -> None:

@@ -31,7 +31,8 @@ def test_member_can_answer_only_once(respondent: Respondent) -> None:
 def test_link_can_be_opened_repeatedly_without_setting_cookie(respondent: Respondent) -> None:
     for _ in range(3):
         response = respondent.open()
-        assert (response.status_code, "Set-Cookie" in response.headers) == (200, False)
+        assert response.status_code == 200
+        assert "Set-Cookie" not in response.headers
     assert respondent.answer().status_code == 201
 
 
@@ -78,7 +79,8 @@ def test_link_is_refused_while_member_is_recorded_as_dead(respondent: Respondent
     system.settle()
     for link_token in (respondent.new_link(), respondent.link_token):
         respondent.link_token = link_token
-        assert (respondent.read()["status"], respondent.answer().status_code) == (403, 403)
+        assert respondent.read()["status"] == 403
+        assert respondent.answer().status_code == 403
 
     assert system.call("POST", "membership", f"{path}/leave/void", day).ok
     system.settle()
@@ -137,11 +139,9 @@ def test_member_can_read_results_after_consultation_closes(embedded: System) -> 
     eventually(lambda: clock.now() > closes_at, "the consultation is due to close")
     embedded.settle()
     question = respondent.read()
-    assert (question["status"], question["answers"], question["counts"]) == (
-        "closed",
-        0,
-        [None] * 2,
-    )
+    assert question["status"] == "closed"
+    assert question["answers"] == 0
+    assert question["counts"] == [None] * 2
     assert respondent.answer().status_code == 409
 
 

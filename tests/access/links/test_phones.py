@@ -78,7 +78,8 @@ def test_volunteer_cannot_report_or_void_conversations_of_others(
     assert [result["status"] for result in results] == ["created", "rejected"]
     assert list(results[1]["errors"]) == ["logged_by"]
     stored = send("/conversations", report)
-    assert (stored.status_code, stored.json()["logged_by"]) == (200, session["subject"])
+    assert stored.status_code == 200
+    assert stored.json()["logged_by"] == session["subject"]
     other = {**report, "id": str(uuid4())}
     assert embedded.call("POST", "campaign", "/conversations", other).status_code == 201
     reason = {"reason": "mistake"}

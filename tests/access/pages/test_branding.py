@@ -62,7 +62,8 @@ def test_settings_are_read_without_token(embedded: System, kind: str, content: b
 )
 def test_unsafe_logo_or_colour_is_refused(embedded: System, field: str, value: str) -> None:
     response = put_branding(embedded, **{field: value})
-    assert (response.status_code, list(response.json()["errors"])) == (422, [field])
+    assert response.status_code == 422
+    assert list(response.json()["errors"]) == [field]
 
 
 @pytest.mark.parametrize(("unit", "status"), [("SE", 200), ("skane", 403)])

@@ -33,7 +33,8 @@ def test_preview_is_drawn_only_in_the_partys_colour(embedded: System) -> None:
     own, other = (fetch(embedded, covers.preview_url(colour, "unit", "1280")) for colour in colours)
     assert own.content == other.content
     image = Image.open(BytesIO(own.content))
-    assert (image.format, image.size) == ("PNG", (1200, 630))
+    assert image.format == "PNG"
+    assert image.size == (1200, 630)
 
 
 @pytest.mark.parametrize(

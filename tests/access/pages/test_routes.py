@@ -19,7 +19,8 @@ def fetch(system: System, path: str, headers: dict[str, str] | None = None) -> r
 )
 def test_screen_gets_its_page_with_a_strict_policy(embedded: System, path: str) -> None:
     page = fetch(embedded, path)
-    assert (page.status_code, page.headers["Content-Type"]) == (200, "text/html; charset=utf-8")
+    assert page.status_code == 200
+    assert page.headers["Content-Type"] == "text/html; charset=utf-8"
     policy = page.headers["Content-Security-Policy"]
     assert policy.startswith("default-src 'none'; script-src 'self';")
     assert "unsafe" not in policy
@@ -70,5 +71,6 @@ def test_unit_search_stays_below_its_unit(embedded: System) -> None:
 
 def test_placed_unit_lists_its_ancestors(embedded: System) -> None:
     unit = embedded.call("GET", "access", "/unit-tree/1280").json()
-    assert (unit["parent_name"], unit["ancestors"]) == ("Skåne", ["skane", "SE"])
+    assert unit["parent_name"] == "Skåne"
+    assert unit["ancestors"] == ["skane", "SE"]
     assert embedded.call("GET", "access", "/unit-tree/nowhere").status_code == 404

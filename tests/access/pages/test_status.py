@@ -41,9 +41,11 @@ def test_missing_or_old_report_is_not_well(
     later = clock.now() + timedelta(minutes=3)
     monkeypatch.setattr(clock, "now", lambda: later)
     status = read_status(session)
-    assert (status.watcher, status.is_healthy) == ("silent", False)
+    assert status.watcher == "silent"
+    assert status.is_healthy is False
     assert {part.name for part in status.parts if part.state != "unknown"} == {"database"}
 
 
 def test_demo_is_healthy_without_a_watcher() -> None:
-    assert (DEMO_STATUS.watcher, DEMO_STATUS.is_healthy) == ("demo", True)
+    assert DEMO_STATUS.watcher == "demo"
+    assert DEMO_STATUS.is_healthy is True

@@ -63,7 +63,8 @@ def test_each_page_has_its_own_preview_with_markup_as_text(embedded: System) -> 
     for path, title in titles.items():
         page = fetch(embedded, f"{path}).?fbclid=1&fbclid=2")
         preview = preview_of(page)
-        assert (preview["title"], preview["url"].endswith(path)) == (title, True)
+        assert preview["title"] == title
+        assert preview["url"].endswith(path) is True
         assert title != MARKUP or MARKUP in preview["description"]
         assert re.fullmatch(r"http://.+\.png", preview["image"])
         assert "<script>" not in page.text
@@ -269,7 +270,8 @@ def test_pages_that_were_taken_down_cannot_be_put_back(embedded: System) -> None
         assert {attempt.status_code for attempt in attempts} == {409}
         assert embedded.call("GET", service, f"{path}/picture/small.jpg").status_code == 404
         shown = fetch(embedded, f"{page}?lang=en")
-        assert (preview_of(shown)["title"], text in shown.text) == ("Removed", False)
+        assert preview_of(shown)["title"] == "Removed"
+        assert text not in shown.text
 
 
 def test_author_cannot_imitate_a_takedown(embedded: System) -> None:

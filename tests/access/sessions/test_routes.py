@@ -17,7 +17,8 @@ def test_token_has_the_roles_of_one_unit(embedded: System) -> None:
     ):
         token = member.issued_session(wanted)["token"]
         claims = jwt.decode(token, options={"verify_signature": False})
-        assert (claims["unit"], "membership:write" in claims["scope"]) == (unit, has_register)
+        assert claims["unit"] == unit
+        assert ("membership:write" in claims["scope"]) == has_register
         assert claims["exp"] - claims["iat"] <= 45
 
 
@@ -38,7 +39,8 @@ def test_person_sees_and_ends_only_own_sessions(embedded: System, device: Device
     body = {"credential": chair.authenticator.get(options)}
     ok(device.post("/access/sign-in/passkey", body, **{"User-Agent": "Android Firefox/140"}))
     phone, current = ok(chair.call("GET", "access", "/me/sessions"))["items"]
-    assert (phone["device"], current["is_current"]) == ("Firefox, Android", True)
+    assert phone["device"] == "Firefox, Android"
+    assert current["is_current"] is True
     path = f"/me/sessions/{phone['id']}/end"
     assert [caller.call("POST", "access", path, {}).status_code for caller in (other, chair)] == [
         404,

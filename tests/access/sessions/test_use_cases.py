@@ -53,7 +53,8 @@ def test_shared_device_is_signed_out_after_idle_half_hour(sign_in: SignIn, trave
     shared = sign_in(PASSKEY)
     own = sign_in(replace(PASSKEY, is_own_device=True))
     travel(minutes=30)
-    assert (shared(), own()) == (False, True)
+    assert shared() is False
+    assert own() is True
 
 
 def test_active_session_with_role_ends_after_twelve_hours(sign_in: SignIn, travel: Travel) -> None:
@@ -77,7 +78,8 @@ def test_restored_session_is_refused(session: Session, sign_in: SignIn, travel: 
     before = sign_in(PASSKEY)
     session.execute(update(FeedHead).values(restored_at=clock.now()))
     travel(seconds=1)
-    assert (before(), sign_in(PASSKEY)()) == (False, True)
+    assert before() is False
+    assert sign_in(PASSKEY)() is True
 
 
 def test_demo_session_is_refused_outside_the_demo(sign_in: SignIn) -> None:

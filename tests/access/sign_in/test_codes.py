@@ -18,7 +18,9 @@ def test_code_opens_own_pages_but_no_role(embedded: System) -> None:
     assert ok(chair.verify_code(code_sent_to(embedded, chair.email)))["is_signed_in"]
     session = chair.session("1280")
     claims = jwt.decode(session["token"], options={"verify_signature": False})
-    assert (claims["sub"], claims["scope"], claims["unit"]) == (chair.member_id, "me", "")
+    assert claims["sub"] == chair.member_id
+    assert claims["scope"] == "me"
+    assert claims["unit"] == ""
     assert [held_role["is_open"] for held_role in session["roles"]] == [False]
 
 

@@ -62,7 +62,8 @@ def test_single_sign_on_opens_all_roles_of_its_member(
     assert sign_in(browser, "bo") == "/start#single_sign_on"
     session = browser.post("/access/me/token").json()
     claims = jwt.decode(session["token"], options={"verify_signature": False})
-    assert (claims["sub"], claims["unit"]) == (system.members["bo"], "1281")
+    assert claims["sub"] == system.members["bo"]
+    assert claims["unit"] == "1281"
     assert {"membership:welcome", "campaign:write"} < set(claims["scope"].split())
     lasts = datetime.fromisoformat(session["ends_at"]) - datetime.now(UTC)
     assert timedelta(minutes=20) < lasts <= timedelta(minutes=30)
@@ -208,7 +209,8 @@ def test_broken_provider_is_reported_as_unavailable(
         assert come_back(browser, address) == "/start#problem=unavailable", path
     system.provider.answers[METADATA] = lambda: answer
     response = browser.post("/access/sign-in/begin")
-    assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
+    assert response.status_code == 503
+    assert response.headers["Retry-After"] == "1"
 
 
 def test_unresponsive_provider_does_not_block_other_requests(system: ProviderSystem) -> None:

@@ -65,10 +65,8 @@ def test_second_passkey_works_until_it_is_removed(chair: Member, embedded: Syste
     party_wide, _ = ok(chair.call("GET", "access", "/me/passkeys"))["items"]
     assert not chair.call("POST", "access", f"/me/passkeys/{party_wide['id']}/remove", {}).ok
     ok(chair.call("POST", "access", f"/me/passkeys/{added['id']}/remove", {}))
-    assert (chair.post("/access/me/token").status_code, chair.use_passkey().status_code) == (
-        401,
-        404,
-    )
+    assert chair.post("/access/me/token").status_code == 401
+    assert chair.use_passkey().status_code == 404
     chair.authenticator = first
     ok(chair.use_passkey())
 
@@ -80,4 +78,5 @@ def test_mailed_code_neither_adds_nor_removes_passkeys(chair: Member) -> None:
     new = {"credential": Authenticator(chair.authenticator.origin).create(options)}
     for path, body in (("/options", {}), ("", new), (f"/{passkey['id']}/remove", {})):
         response = chair.call("POST", "access", f"/me/passkeys{path}", body)
-        assert (response.status_code, response.json()["type"]) == (403, "confirmation_needed")
+        assert response.status_code == 403
+        assert response.json()["type"] == "confirmation_needed"

@@ -131,13 +131,16 @@ def test_failed_delivery_is_retried_with_backoff_then_stopped(
             traveller.shift(1)
         deliverer.deliver(FEED)
     stopped = place(database)
-    assert (stopped.position, stopped.retry_at, stopped.error) == (0, None, "answered 500")
+    assert stopped.position == 0
+    assert stopped.retry_at is None
+    assert stopped.error == "answered 500"
     assert stopped.failures == len(RETRY_DELAYS_SECONDS) + 1
     site.status = 200
     assert not deliverer.deliver(FEED)
     replay(database)
     assert deliverer.deliver(FEED)
-    assert (place(database).failures, len(site.events)) == (0, 1)
+    assert place(database).failures == 0
+    assert len(site.events) == 1
 
 
 @pytest.mark.parametrize(
@@ -172,7 +175,9 @@ def test_position_advances_past_unsubscribed_events(site: Site, database: Databa
         database, *(event(n, "campaign.area_assigned.v1") for n in range(1, 7))
     )
     assert [deliverer.deliver(FEED) for _ in range(3)] == [True, True, False]
-    assert (place(database).position, place(database).delivered_at, site.events) == (6, None, [])
+    assert place(database).position == 6
+    assert place(database).delivered_at is None
+    assert site.events == []
 
 
 def test_second_replica_waits_while_first_one_sends(site: Site, database: Database) -> None:
@@ -180,7 +185,8 @@ def test_second_replica_waits_while_first_one_sends(site: Site, database: Databa
     results = []
     site.on_request = lambda: results.append(second.deliver(FEED))
     assert first.deliver(FEED)
-    assert (results, [delivery["position"] for delivery in site.events]) == ([False, False], [1, 2])
+    assert results == [False, False]
+    assert [delivery["position"] for delivery in site.events] == [1, 2]
 
 
 def test_replica_with_stale_page_sends_nothing(site: Site, database: Database) -> None:
@@ -205,7 +211,8 @@ def test_lease_of_dead_replica_expires(site: Site, database: Database) -> None:
 def test_replay_during_delivery_is_not_overwritten(site: Site, database: Database) -> None:
     site.on_request = lambda: replay(database, after=7)
     assert not deliverer_of(database, event(1), event(2)).deliver(FEED)
-    assert (place(database).position, place(database).leased_until) == (7, None)
+    assert place(database).position == 7
+    assert place(database).leased_until is None
 
 
 def test_revoking_connection_ends_delivery_within_page(site: Site, database: Database) -> None:
@@ -222,7 +229,8 @@ def test_stopping_finishes_only_the_current_event(site: Site, database: Database
     deliverer = deliverer_of(database, event(1), event(2))
     site.on_request = deliverer.stopping.set
     assert not deliverer.deliver(FEED)
-    assert (place(database).position, len(site.events)) == (1, 1)
+    assert place(database).position == 1
+    assert len(site.events) == 1
 
 
 def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -248,16 +256,15 @@ def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -
 def test_410_response_stops_delivery_immediately(site: Site, database: Database) -> None:
     site.status = 410
     deliverer_of(database, event(1)).deliver(FEED)
-    assert (place(database).failures, place(database).retry_at) == (1, None)
+    assert place(database).failures == 1
+    assert place(database).retry_at is None
 
 
 def test_undecryptable_secret_counts_as_failure(database: Database) -> None:
     other = Cipher([Fernet.generate_key().decode()])
     assert not deliverer_of(database, event(1), cipher=other).deliver(FEED)
-    assert (place(database).failures, place(database).error) == (
-        1,
-        "no data key decrypts its secret",
-    )
+    assert place(database).failures == 1
+    assert place(database).error == "no data key decrypts its secret"
     assert place(database).retry_at is not None
 
 
@@ -266,7 +273,8 @@ def test_unexpected_send_error_counts_as_failure(database: Database) -> None:
         session.get_one(Webhook, "atlas").secret = CIPHER.encrypt({"secret": "whsec_a"})
     with capture_logs() as lines:
         assert not deliverer_of(database, event(1)).deliver(FEED)
-    assert (place(database).failures, place(database).error) == (1, "Error")
+    assert place(database).failures == 1
+    assert place(database).error == "Error"
     assert [line["event"] for line in lines] == ["webhook_failed"]
 
 

@@ -87,7 +87,8 @@ def test_changes_need_passkey_and_party_wide_token(
     of_district = embedded.token(unit="skane")
     for method, end, body in WRITES:
         refusal = embedded.call(method, "access", path + end, body, unconfirmed)
-        assert (refusal.status_code, refusal.json()["type"]) == (403, "confirmation_needed")
+        assert refusal.status_code == 403
+        assert refusal.json()["type"] == "confirmation_needed"
         assert embedded.call(method, "access", path + end, body, of_district).status_code == 403
     assert embedded.call("GET", "access", "/webhooks", token=of_district).status_code == 403
 

@@ -44,7 +44,8 @@ def test_recording_attendance_marks_activity_as_held(session: Session) -> None:
     attend(session, activity, ANNA, guests=3)
 
     (_, planned), (first, held), (second, attendance) = published_events(session)
-    assert (first, second) == ("activity_held", "activity_attended")
+    assert first == "activity_held"
+    assert second == "activity_attended"
     assert held == {**planned, "members": 1, "guests": 3, "version": 2}
     assert attendance == {
         "activity_id": str(activity.id),
@@ -79,7 +80,8 @@ def test_activity_can_be_held_without_attendees(session: Session) -> None:
     attend(session, activity)
     attend(session, activity)
 
-    assert (activity.status, held_counts(session)) == ("held", [(2, 0, 0)])
+    assert activity.status == "held"
+    assert held_counts(session) == [(2, 0, 0)]
 
 
 def test_recording_attendance_again_adds_members_but_replaces_guest_count(session: Session) -> None:

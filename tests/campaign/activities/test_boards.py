@@ -104,7 +104,8 @@ def test_removed_kind_stays_changeable_and_hidden(
 
     change_activity(session, tree, meeting, ActivityChange(title="Budget"))
 
-    assert (meeting.title, activities(session, ANNA)) == ("Budget", [])
+    assert meeting.title == "Budget"
+    assert activities(session, ANNA) == []
     with pytest.raises(Invalid, match="members only"):
         change_activity(session, tree, meeting, ActivityChange(open=True))
 

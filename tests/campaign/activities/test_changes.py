@@ -46,7 +46,8 @@ def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> Non
     apply_change(session, activity, **later)
 
     (_, first), (name, moved), (last, _) = published_events(session)
-    assert (name, last) == ("activity_planned", "activity_moved")
+    assert name == "activity_planned"
+    assert last == "activity_moved"
     assert moved == {**first, "held_on": "2026-06-09", "version": 2}
     cancel_activity(session, activity, "weather")
     with pytest.raises(Conflict):
@@ -87,7 +88,8 @@ def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> No
         "activity_moved",
     ]
     replayed, new = plan_activity(session, units.load_tree(session), request)
-    assert (replayed, new) == (activity, False)
+    assert replayed == activity
+    assert new is False
     with pytest.raises(Conflict):
         plan_activity(session, units.load_tree(session), replace(request, title="Vården i Malmö"))
 

@@ -120,7 +120,8 @@ def test_leaver_stays_a_participant_of_a_cancelled_activity(session: Session) ->
     release_signups(session, [BO])
     use_cases.cancel_activity(session, activity, "weather")
     release_signups(session, [ANNA])
-    assert (released(session), participants_of(session, activity).seated) == ([BO], [ANNA])
+    assert released(session) == [BO]
+    assert participants_of(session, activity).seated == [ANNA]
 
 
 def test_restored_signup_is_recorded_again(session: Session) -> None:

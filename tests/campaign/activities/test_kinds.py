@@ -34,4 +34,5 @@ def test_programme_kinds_are_listed_in_pages(session: Session) -> None:
 
     words = [kind.word for kind in (*first.items, *rest.items)]
     assert words == sorted([*PROGRAMME.activity_kinds, "book_circle"])
-    assert (len(first.items), rest.next) == (5, None)
+    assert len(first.items) == 5
+    assert rest.next is None

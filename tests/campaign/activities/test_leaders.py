@@ -173,7 +173,8 @@ def test_leader_ticks_only_those_on_the_sheet(session: Session) -> None:
     report_sheet(session, ANNA, activity.id, report)
 
     assert get_attendees(session, activity).member_ids == [ANNA, CILLA]
-    assert (activity.members, activity.guests) == (2, 3)
+    assert activity.members == 2
+    assert activity.guests == 3
     assert get_sheet(session, SheetRequest(activity_id=activity.id, leader_id=ANNA)).guests == 2
 
 

@@ -22,8 +22,10 @@ pytestmark = pytest.mark.frozen(now=NOW)
 def test_details_agree_with_the_subscribed_calendar(session: Session, tree: Tree) -> None:
     details = mail_lookups.details_of(make_activity(session))
     (entry,) = calendar_entries(session, tree, "1280")
-    assert (details.uid, details.version) == (entry.uid, entry.sequence)
-    assert (details.starts_on, details.is_over) == (date(2026, 6, 2), False)
+    assert details.uid == entry.uid
+    assert details.version == entry.sequence
+    assert details.starts_on == date(2026, 6, 2)
+    assert details.is_over is False
     assert mail_lookups.details_of(make_activity(session, **past_times())).is_over
 
 

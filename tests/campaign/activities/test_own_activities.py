@@ -109,7 +109,8 @@ def test_unknown_member_sees_nothing_and_cannot_sign_up(session: Session) -> Non
     assert activities(session, uuid4()) == []
     with pytest.raises(Invalid) as refusal:
         sign_up(session, uuid4(), activity)
-    assert (refusal.value.code, refusal.value.owner) == ("unknown_member", "membership")
+    assert refusal.value.code == "unknown_member"
+    assert refusal.value.owner == "membership"
 
 
 def test_erased_member_is_refused(session: Session) -> None:

@@ -24,4 +24,5 @@ def test_leaving_closes_own_routes(embedded: System) -> None:
         ("access", "/me/canvasses"),
     ):
         response = embedded.call("GET", service, path, token=token)
-        assert (response.status_code, "left the party" in response.text) == (403, True), path
+        assert response.status_code == 403, path
+        assert "left the party" in response.text, path

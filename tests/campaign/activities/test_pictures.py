@@ -52,7 +52,8 @@ def test_picture_is_uploaded_described_replaced_and_removed(campaign: Client) ->
 def test_upload_without_a_picture_names_the_field(campaign: Client, changes: Any) -> None:
     path = f"{create_planned_activity(campaign)}/picture"
     status, problem = campaign.call("PUT", path, upload_body() | changes)
-    assert (status, list(problem["errors"])) == (422, ["image"])
+    assert status == 422
+    assert list(problem["errors"]) == ["image"]
 
 
 @pytest.mark.parametrize(

@@ -23,9 +23,13 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client
     evaluation = {"grade": 5, "worked": "Fikat."}
     evaluated = [campaign.post(f"{path}/evaluation", evaluation) for _ in range(2)]
 
-    assert (first, again, moved.status_code) == (201, 200, 200)
+    assert first == 201
+    assert again == 200
+    assert moved.status_code == 200
     assert {name: activity[name] for name in payload} == payload
-    assert (activity["open"], activity["status"], activity["version"]) == (True, "planned", 1)
+    assert activity["open"] is True
+    assert activity["status"] == "planned"
+    assert activity["version"] == 1
     assert moved.json() == {**activity, **later, "version": 2}
     held_fields = {"status": "held", "members": 2, "guests": 4, "version": 3}
     assert held == {**moved.json(), **held_fields}
@@ -60,8 +64,10 @@ def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Client) -> No
     cancelled = [campaign.post(cancel, {}) for _ in range(2)]
     _, listed = campaign.get(f"{path}/signups")
 
-    assert (first[0], again) == (201, (200, first[1]))
-    assert (first[1]["status"], waiting["status"]) == ("signed_up", "waiting")
+    assert first[0] == 201
+    assert again == (200, first[1])
+    assert first[1]["status"] == "signed_up"
+    assert waiting["status"] == "waiting"
     assert cancelled == [(200, {**first[1], "status": "cancelled"})] * 2
     expected = [cancelled[0][1], {**waiting, "status": "signed_up"}]
     assert listed["items"] == expected
@@ -118,7 +124,8 @@ def test_invalid_activity_returns_422_with_field_error(
 ) -> None:
     status, problem = campaign.post("/activities", body(**changes))
 
-    assert (status, set(problem["errors"])) == (422, {field})
+    assert status == 422
+    assert set(problem["errors"]) == {field}
 
 
 @pytest.mark.parametrize(
@@ -144,7 +151,8 @@ def test_invalid_activity_action_returns_422_with_field_error(
 
     status, problem = campaign.post(f"{path}/{action}", given)
 
-    assert (status, set(problem["errors"])) == (422, {field})
+    assert status == 422
+    assert set(problem["errors"]) == {field}
     assert campaign.get(path)[1]["version"] == 1
 
 
@@ -173,8 +181,10 @@ def test_only_petitions_accept_signatures(campaign: Client) -> None:
     activity = create_planned_activity(campaign)
     signed = campaign.post(f"{petition}/attendance", {"signatures": 412})
     refused = campaign.post(f"{activity}/attendance", {"signatures": 412})
-    assert (signed[0], signed[1]["signatures"]) == (200, 412)
-    assert (refused[0], set(refused[1]["errors"])) == (422, {"signatures"})
+    assert signed[0] == 200
+    assert signed[1]["signatures"] == 412
+    assert refused[0] == 422
+    assert set(refused[1]["errors"]) == {"signatures"}
 
 
 def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> None:
@@ -190,8 +200,12 @@ def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> Non
     (listed,) = [activity for activity in page["items"] if path.endswith(activity["id"])]
 
     assert campaign.get(path, token=token)[0] == 200
-    assert (signed_up[0], again[0], cancelled[0], of_another[0]) == (201, 409, 200, 422)
-    assert (listed["description"], "link" in listed) == ("En forskare berättar.", False)
+    assert signed_up[0] == 201
+    assert again[0] == 409
+    assert cancelled[0] == 200
+    assert of_another[0] == 422
+    assert listed["description"] == "En forskare berättar."
+    assert "link" not in listed
     assert campaign.post(f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
 
 

@@ -68,7 +68,8 @@ def test_concurrent_requests_do_not_exceed_capacity(postgresql: Database) -> Non
     with ThreadPoolExecutor(8) as pool:
         result = list(pool.map(sign_one_up, range(24)))
 
-    assert (result.count("signed_up"), result.count("waiting")) == (5, 19)
+    assert result.count("signed_up") == 5
+    assert result.count("waiting") == 19
     with postgresql.read_only() as session:
         numbers = session.scalars(select(Signup.number).order_by(Signup.number)).all()
     assert numbers == list(range(1, 25))
@@ -120,7 +121,8 @@ def test_concurrent_attendance_lists_are_both_counted(postgresql: Database) -> N
 
     with postgresql.read_only() as session:
         activity = session.get_one(Activity, activity_id)
-        assert (activity.members, activity.version) == (3, 3)
+        assert activity.members == 3
+        assert activity.version == 3
         assert published_names(session).count("activity_attended") == 3
 
 

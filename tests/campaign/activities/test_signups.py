@@ -49,7 +49,10 @@ def test_replay_returns_stored_signup(session: Session) -> None:
     first, new = activities_signups.sign_up(session, activity, request)
     again, replay_is_new = activities_signups.sign_up(session, activity, request)
 
-    assert (new, replay_is_new, again.id, first.number) == (True, False, signup_id, 1)
+    assert new is True
+    assert replay_is_new is False
+    assert again.id == signup_id
+    assert first.number == 1
     with pytest.raises(Conflict):
         activities_signups.sign_up(session, activity, replace(request, member_id=BO))
     with pytest.raises(Conflict):
@@ -111,7 +114,9 @@ def test_remote_signup_takes_no_seat_at_hybrid_activity(session: Session) -> Non
     there, waiting = (sign_up(session, activity) for _ in range(2))
 
     assert {signup.status for signup in at_home} == {"signed_up"}
-    assert (there.status, there.remote, waiting.status) == ("signed_up", False, "waiting")
+    assert there.status == "signed_up"
+    assert there.remote is False
+    assert waiting.status == "waiting"
     cancel_signup(session, activity, at_home[0].id)
     assert waiting.status == "waiting"
 

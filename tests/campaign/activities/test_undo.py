@@ -46,8 +46,11 @@ def test_voided_attendance_is_published_once_with_its_day(session: Session) -> N
 
     events = [(name, data["held_on"]) for name, data in published_events(session)[3:]]
     assert events == [("activity_reopened", "2026-05-31"), ("attendance_voided", "2026-05-31")]
-    assert (activity.status, activity.held_on) == ("planned", date(2026, 5, 29))
-    assert (activity.members, activity.guests, activity.grade) == (0, 0, None)
+    assert activity.status == "planned"
+    assert activity.held_on == date(2026, 5, 29)
+    assert activity.members == 0
+    assert activity.guests == 0
+    assert activity.grade is None
     assert get_attendees(session, activity) == Attendees([], [])
 
 
@@ -62,8 +65,11 @@ def test_absent_people_are_removed_and_voided_once(session: Session) -> None:
         attend(session, activity, absent=[ANNA, guest, uuid4()])
 
     (held, counts), (voided, person) = published_events(session)[earlier:]
-    assert (held, counts["members"], counts["corrected"]) == ("activity_held", 1, True)
-    assert (voided, person["member_id"]) == ("attendance_voided", str(ANNA))
+    assert held == "activity_held"
+    assert counts["members"] == 1
+    assert counts["corrected"] is True
+    assert voided == "attendance_voided"
+    assert person["member_id"] == str(ANNA)
     assert get_attendees(session, activity) == Attendees([BO], [])
     with pytest.raises(Invalid) as error:
         attend(session, activity, BO, absent=[BO])
@@ -93,7 +99,8 @@ def test_restored_activity_keeps_signups_that_were_not_withdrawn(session: Sessio
 
     events = [(name, data["version"]) for name, data in published_events(session)[3:]]
     assert events == [("activity_cancelled", 2), ("activity_planned", 3), ("activity_moved", 3)]
-    assert (activity.status, activity.cancel_reason) == ("planned", None)
+    assert activity.status == "planned"
+    assert activity.cancel_reason is None
     assert count_signups(session, [activity.id]) == {activity.id: (1, 0)}
 
 
@@ -132,9 +139,11 @@ def test_stages_list_and_count_the_same_activities(session: Session) -> None:
     cancel_activity(session, taken_back, "mistake")
 
     assert listed("upcoming", own=False) == [ongoing, below, later]
-    assert (listed("upcoming"), listed("unreported")) == ([ongoing, later], [recent, old])
+    assert listed("upcoming") == [ongoing, later]
+    assert listed("unreported") == [recent, old]
     assert get_hosting(session, load_tree(session), "skane").unreported == 2
-    assert (listed("held"), listed("cancelled")) == ([held], [cancelled])
+    assert listed("held") == [held]
+    assert listed("cancelled") == [cancelled]
     assert count_stages(session, load_tree(session), OrganiserQuery(unit="skane", own=True)) == [
         StageCounts(year=2026, upcoming=2, unreported=1, held=1, cancelled=1),
         StageCounts(year=2025, upcoming=0, unreported=1, held=0, cancelled=0),

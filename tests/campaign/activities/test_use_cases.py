@@ -82,7 +82,9 @@ def test_replayed_request_returns_stored_activity_even_after_rescheduling(
 
     replayed, new = plan_activity(session, tree, request)
 
-    assert (replayed.id, new, replayed.version) == (activity.id, False, 2)
+    assert replayed.id == activity.id
+    assert new is False
+    assert replayed.version == 2
     with pytest.raises(Conflict):
         plan_activity(session, tree, replace(request, title="Vården i Malmö"))
 
@@ -213,7 +215,9 @@ def test_only_held_activity_can_be_evaluated(session: Session) -> None:
     activity.evaluate(**EVALUATION)
     activity.evaluate(**EVALUATION)
 
-    assert (activity.grade, activity.worked, activity.improve) == (4, "Fikat.", None)
+    assert activity.grade == 4
+    assert activity.worked == "Fikat."
+    assert activity.improve is None
 
 
 def test_activities_can_be_filtered_by_unit_kind_status_and_date(session: Session) -> None:

@@ -72,10 +72,14 @@ def test_adaptation_applies_to_unit_and_its_descendants(
 
     for unit in ("1280", "1280-rosengard"):
         own = resolved_entry(session, only_entry, unit)
-        assert (own.title, own.adapted_by, own.dropped) == ("Torgmöte", "1280", False)
-        assert (own.from_on, own.to_on) == (MARCH[0], date(2027, 4, 2))
+        assert own.title == "Torgmöte"
+        assert own.adapted_by == "1280"
+        assert own.dropped is False
+        assert own.from_on == MARCH[0]
+        assert own.to_on == date(2027, 4, 2)
     untouched = resolved_entry(session, only_entry, "1281")
-    assert (untouched.title, untouched.adapted_by) == ("Temamöte i mars", None)
+    assert untouched.title == "Temamöte i mars"
+    assert untouched.adapted_by is None
 
 
 def test_entry_uses_adaptation_from_nearest_unit(
@@ -86,11 +90,9 @@ def test_entry_uses_adaptation_from_nearest_unit(
 
     own = resolved_entry(session, only_entry, "1280-rosengard")
 
-    assert (own.title, own.from_on, own.dropped) == (
-        "Temamöte i mars",
-        date(2027, 3, 10),
-        False,
-    )
+    assert own.title == "Temamöte i mars"
+    assert own.from_on == date(2027, 3, 10)
+    assert own.dropped is False
     assert resolved_entry(session, only_entry, "1281").dropped is True
 
 

@@ -59,7 +59,8 @@ def test_calendar_shows_activity_and_its_cancellation(campaign: Client) -> None:
     assert response.headers["Content-Type"] == "text/calendar; charset=utf-8"
     assert before.decoded("DTSTART").astimezone(UTC) == SOON
     assert "hemligt" not in response.text
-    assert (str(before["STATUS"]), str(after["STATUS"])) == ("CONFIRMED", "CANCELLED")
+    assert str(before["STATUS"]) == "CONFIRMED"
+    assert str(after["STATUS"]) == "CANCELLED"
     assert before["UID"] == after["UID"]
     assert int(str(after["SEQUENCE"])) > int(str(before["SEQUENCE"]))
 
@@ -72,8 +73,11 @@ def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Client) -> N
     plan(campaign, unit="1281")
     other = ask(campaign, path, **{"If-None-Match": tag})
 
-    assert (same.status_code, same.content, same.headers["ETag"]) == (304, b"", tag)
-    assert (other.status_code, other.headers["ETag"] == tag) == (200, False)
+    assert same.status_code == 304
+    assert same.content == b""
+    assert same.headers["ETag"] == tag
+    assert other.status_code == 200
+    assert other.headers["ETag"] != tag
 
 
 def test_token_gives_access_to_one_calendar_until_revoked(campaign: Client) -> None:
@@ -85,11 +89,9 @@ def test_token_gives_access_to_one_calendar_until_revoked(campaign: Client) -> N
     elsewhere = path.replace("1280-rosengard", "1281")
     listed = campaign.send("GET", "/calendars?unit=1280-rosengard").json()["items"]
 
-    assert (created.status_code, replayed.status_code, replayed.json()["address"]) == (
-        201,
-        200,
-        None,
-    )
+    assert created.status_code == 201
+    assert replayed.status_code == 200
+    assert replayed.json()["address"] is None
     assert [row["id"] for row in listed] == [body["id"]]
     assert "address" not in listed[0]
     assert ask(campaign, path).status_code == 200

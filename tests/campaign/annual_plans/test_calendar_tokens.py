@@ -38,7 +38,8 @@ def test_token_is_valid_for_only_one_calendar(session: Session) -> None:
     replayed, replayed_token = create_token(session, unit_tree_of(session), "1280", token_id)
 
     assert token is not None
-    assert (replayed.id, replayed_token) == (created.id, None)
+    assert replayed.id == created.id
+    assert replayed_token is None
     assert token.encode() not in created.digest
     check_token(session, token, "1280")
     for unit in ("1281", "1280-rosengard", "skane", "SE", ""):

@@ -37,8 +37,11 @@ def test_published_annual_plan_entry_appears_as_all_day_event(session: Session) 
 
     (found,) = entries_by_title(session, "1280").values()
 
-    assert (found.starts, found.ends) == (date(2027, 3, 1), date(2027, 4, 1))
-    assert (found.sequence, found.cancelled, found.about) == (0, False, "Lyssna")
+    assert found.starts == date(2027, 3, 1)
+    assert found.ends == date(2027, 4, 1)
+    assert found.sequence == 0
+    assert found.cancelled is False
+    assert found.about == "Lyssna"
     assert str(created.id) in found.uid
     assert entries_by_title(session, "0180") == {}
 
@@ -72,7 +75,8 @@ def test_changed_calendar_entry_keeps_uid_and_increments_sequence(session: Sessi
     assert [found.sequence for found in versions] == [0, 1, 2, 3, 4, 5]
     assert [found.cancelled for found in versions] == [False, False, False, False, True, True]
     assert versions[2].title == "Hela Skånes möte"
-    assert (versions[3].title, versions[3].starts) == ("Temamöte i mars", date(2027, 3, 8))
+    assert versions[3].title == "Temamöte i mars"
+    assert versions[3].starts == date(2027, 3, 8)
 
 
 def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) -> None:
@@ -161,12 +165,8 @@ def test_ambiguous_local_times_are_given_in_utc(session: Session) -> None:
 
     march = found["Mars"]
     october = found["Oktober"]
-    assert (str(march.starts), str(march.ends)) == (
-        "2027-03-28 01:30:00+01:00",
-        "2027-03-28 03:30:00+02:00",
-    )
+    assert str(march.starts) == "2027-03-28 01:30:00+01:00"
+    assert str(march.ends) == "2027-03-28 03:30:00+02:00"
     # Local times from 02:00 to 03:00 occur twice that night, so only UTC is unambiguous.
-    assert (str(october.starts), str(october.ends)) == (
-        "2027-10-31 00:30:00+00:00",
-        "2027-10-31 01:15:00+00:00",
-    )
+    assert str(october.starts) == "2027-10-31 00:30:00+00:00"
+    assert str(october.ends) == "2027-10-31 01:15:00+00:00"

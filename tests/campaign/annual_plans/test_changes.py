@@ -40,7 +40,10 @@ def test_moved_entry_keeps_its_activities_and_adaptations(session: Session) -> N
     session.flush()
 
     (shown,) = plan_for_unit(session, tree, annual_plan, "1280")
-    assert (shown.title, shown.planned, shown.from_on, shown.to_on) == ("Torgmöte", 1, MAY, MAY)
+    assert shown.title == "Torgmöte"
+    assert shown.planned == 1
+    assert shown.from_on == MAY
+    assert shown.to_on == MAY
 
 
 def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> None:
@@ -53,7 +56,8 @@ def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> Non
         for change in changes
     ]
 
-    assert (states, entry.title) == ([True, True, False], "Ny")
+    assert states == [True, True, False]
+    assert entry.title == "Ny"
 
 
 @pytest.mark.parametrize(
@@ -80,4 +84,5 @@ def test_invalid_change_leaves_the_entry_as_it_was(
     with pytest.raises(Invalid) as refused:
         change_entry(session, annual_plan, entry.id, EntryChange(title="Ny", **changes))
 
-    assert (list(refused.value.errors), entry.title) == ([field], "Temamöte i mars")
+    assert list(refused.value.errors) == [field]
+    assert entry.title == "Temamöte i mars"

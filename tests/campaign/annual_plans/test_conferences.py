@@ -68,7 +68,8 @@ def test_only_one_conference_per_year_is_allowed(session: Session) -> None:
     first, _ = plan_activity(session, tree, request)
 
     second, new = plan_activity(session, tree, request)
-    assert (second.id, new) == (first.id, False)
+    assert second.id == first.id
+    assert new is False
     assert conference(session, NEXT_YEAR).held_on.year == 2027
     with pytest.raises(Conflict):
         conference(session, MAY + timedelta(days=90))
@@ -192,10 +193,5 @@ def test_conference_summary_lists_present_and_absent_units(
         absent=["0002", "syd"],
         annual_plans=[annual_plan.id],
     )
-    assert (
-        conference_for_unit(session, "norr").present,
-        conference_for_unit(session, "norr").absent,
-    ) == (
-        ["0001", "norr"],
-        ["0002"],
-    )
+    assert conference_for_unit(session, "norr").present == ["0001", "norr"]
+    assert conference_for_unit(session, "norr").absent == ["0002"]

@@ -36,18 +36,28 @@ def test_copied_entries_use_latest_template_versions(session: Session) -> None:
     created, new = copy_annual_plan(session, unit_tree_of(session), plan, request)
     again, newer = copy_annual_plan(session, unit_tree_of(session), plan, request)
 
-    assert (new, newer, again.id) == (True, False, created.id)
-    assert (created.starts_on, created.ends_on) == (date(2031, 1, 1), date(2034, 12, 31))
-    assert (created.previous_id, created.published_at, created.title) == (plan.id, None, "Nästa")
+    assert new is True
+    assert newer is False
+    assert again.id == created.id
+    assert created.starts_on == date(2031, 1, 1)
+    assert created.ends_on == date(2034, 12, 31)
+    assert created.previous_id == plan.id
+    assert created.published_at is None
+    assert created.title == "Nästa"
     assert created.phases[1] == {
         "name": "Valrörelse",
         "from_on": "2034-01-01",
         "to_on": "2034-09-08",
     }
     (copied,) = entries_of_annual_plan(session, created.id)
-    assert (copied.from_on, copied.to_on) == (date(2031, 3, 1), date(2031, 3, 31))
-    assert (copied.template_id, copied.version, active.version) == (source_template.id, 2, 1)
-    assert (copied.units, copied.unit_kind, copied.phase) == (["SE"], "branch", "Lyssna")
+    assert copied.from_on == date(2031, 3, 1)
+    assert copied.to_on == date(2031, 3, 31)
+    assert copied.template_id == source_template.id
+    assert copied.version == 2
+    assert active.version == 1
+    assert copied.units == ["SE"]
+    assert copied.unit_kind == "branch"
+    assert copied.phase == "Lyssna"
 
 
 def test_annual_plan_can_be_given_a_conference_when_copied(session: Session) -> None:
@@ -65,7 +75,8 @@ def test_annual_plan_can_be_given_a_conference_when_copied(session: Session) -> 
         next_annual_plan_request(years=1, conference_id=conference.id),
     )
 
-    assert (created.starts_on, created.conference_id) == (date(2029, 2, 28), conference.id)
+    assert created.starts_on == date(2029, 2, 28)
+    assert created.conference_id == conference.id
     with pytest.raises(Invalid):
         copy_annual_plan(
             session,

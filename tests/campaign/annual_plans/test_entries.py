@@ -39,8 +39,12 @@ def test_entry_keeps_its_original_template_version(session: Session) -> None:
     later = make_entry(session, plan.id, template_id=source_template.id)
     earlier = make_entry(session, plan.id, template_id=source_template.id, version=1)
 
-    assert (new, newer, again.id, created.version) == (True, False, created.id, 1)
-    assert (later.version, earlier.version) == (2, 1)
+    assert new is True
+    assert newer is False
+    assert again.id == created.id
+    assert created.version == 1
+    assert later.version == 2
+    assert earlier.version == 1
 
 
 @pytest.mark.parametrize(

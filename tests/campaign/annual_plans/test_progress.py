@@ -127,7 +127,8 @@ def test_plan_is_shown_as_adapted_by_the_unit(session: Session, plan: AnnualPlan
 
     own = entry_for_unit(session, unit_tree, plan, branches, "1280")
     other = entry_for_unit(session, unit_tree, plan, branches, "1281")
-    assert (own.material, own.kind) == ("Vår egen text", "theme_meeting")
+    assert own.material == "Vår egen text"
+    assert own.kind == "theme_meeting"
     assert own.links == other.links != []
     assert other.material is not None
     assert other.material.startswith("# Så gör ni")

@@ -150,7 +150,8 @@ def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
         )
         assert annual_plan_progress(session, unit_tree, plan.id, "skane").activities_held == 1
         (shown,) = plan_for_unit(session, unit_tree, plan, "1280")
-        assert (shown.held, shown.kind) == (1, "theme_meeting")
+        assert shown.held == 1
+        assert shown.kind == "theme_meeting"
         assert {created.title, "Skolan på torget"} <= {
             entry.title for entry in calendar_entries(session, unit_tree, "1280")
         }

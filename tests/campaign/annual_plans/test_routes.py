@@ -80,15 +80,26 @@ def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Client)
     old = campaign.get(f"{path}?version=1")
     listed = campaign.get("/templates?unit=0180&shared=true", unit="0180")
 
-    assert (first[0], again[0], again[1]) == (201, 200, first[1])
+    assert first[0] == 201
+    assert again[0] == 200
+    assert again[1] == first[1]
     assert {name: first[1][name] for name in body} == body
-    assert (first[1]["version"], first[1]["grade"], first[1]["reviews"]) == (1, None, 0)
-    assert (version[0], version[1]["version"]) == (201, 2)
-    assert (reviewed[0], reviewed[1]["version"]) == (200, 2)
-    assert (foreign[0], shared[0], seen[0]) == (403, 200, 200)
-    assert (seen[1]["title"], seen[1]["grade"], seen[1]["latest"]) == ("Bättre", 4.0, 2)
+    assert first[1]["version"] == 1
+    assert first[1]["grade"] is None
+    assert first[1]["reviews"] == 0
+    assert version[0] == 201
+    assert version[1]["version"] == 2
+    assert reviewed[0] == 200
+    assert reviewed[1]["version"] == 2
+    assert foreign[0] == 403
+    assert shared[0] == 200
+    assert seen[0] == 200
+    assert seen[1]["title"] == "Bättre"
+    assert seen[1]["grade"] == 4.0
+    assert seen[1]["latest"] == 2
     assert [row["version"] for row in seen[1]["versions"]] == [2, 1]
-    assert (old[1]["title"], old[1]["links"]) == (body["title"], [LINK])
+    assert old[1]["title"] == body["title"]
+    assert old[1]["links"] == [LINK]
     assert "material" not in listed[1]["items"][0]
     assert body["id"] in {row["id"] for row in listed[1]["items"]}
     assert campaign.get(f"{path}/reviews")[1]["items"] == [reviewed[1]]
@@ -105,17 +116,22 @@ def test_branch_can_read_adapt_and_drop_its_entries(campaign: Client) -> None:
     whole = campaign.get(f"{path}/entries/{entry}?unit=1280", unit="1280")
     dropped = campaign.call("PUT", own, {"dropped": True}, unit="1280")
 
-    assert (before["title"], before["from"], before["adapted_by"]) == (
-        "Temamöte i mars",
-        "2027-03-01",
-        None,
-    )
+    assert before["title"] == "Temamöte i mars"
+    assert before["from"] == "2027-03-01"
+    assert before["adapted_by"] is None
     assert adapted[0] == adapted[1]
-    assert (adapted[0][0], adapted[0][1]["version"]) == (200, 1)
-    assert (after["title"], after["from"], after["to"]) == ("Torgmöte", "2027-03-08", "2027-03-31")
-    assert (after["kind"], after["planned"], after["held"]) == ("theme_meeting", 0, 0)
-    assert (whole[1]["material"], whole[1]["links"]) == ("Vår text", template["links"])
-    assert (dropped[1]["dropped"], dropped[1]["version"]) == (True, 2)
+    assert adapted[0][0] == 200
+    assert adapted[0][1]["version"] == 1
+    assert after["title"] == "Torgmöte"
+    assert after["from"] == "2027-03-08"
+    assert after["to"] == "2027-03-31"
+    assert after["kind"] == "theme_meeting"
+    assert after["planned"] == 0
+    assert after["held"] == 0
+    assert whole[1]["material"] == "Vår text"
+    assert whole[1]["links"] == template["links"]
+    assert dropped[1]["dropped"] is True
+    assert dropped[1]["version"] == 2
     assert campaign.get(f"{path}?unit=skane")[1]["entries"] == []
     assert campaign.call("PUT", own, change, unit="1281")[0] == 403
     assert campaign.get(path, unit="1280")[1]["entries"][0]["dropped"]
@@ -135,9 +151,13 @@ def test_annual_plan_can_be_published_once_it_has_entries(campaign: Client) -> N
     seen = campaign.get(f"{path}?unit=1280", unit="1280")
     withdrawn = campaign.call("PATCH", f"{path}/entries/{body['id']}", {"withdrawn": True})
 
-    assert (empty[0], refused[0], added[0], seen[0]) == (409, 422, 201, 200)
+    assert empty[0] == 409
+    assert refused[0] == 422
+    assert added[0] == 201
+    assert seen[0] == 200
     # Child units take part in planning, so they can see their parent's drafts.
-    assert (draft[0], of_another[0]) == (200, 403)
+    assert draft[0] == 200
+    assert of_another[0] == 403
     assert set(refused[1]["errors"]) == {"template_id"}
     assert published[0] == published[1]
     assert published[0][1]["published_at"] is not None
@@ -157,7 +177,9 @@ def test_only_the_owner_unpublishes_an_annual_plan(campaign: Client) -> None:
     refused = campaign.post(f"{path}/unpublish", {}, unit="1280")
     status, annual_plan = campaign.post(f"{path}/unpublish", {})
 
-    assert (refused[0], status, annual_plan["published_at"]) == (403, 200, None)
+    assert refused[0] == 403
+    assert status == 200
+    assert annual_plan["published_at"] is None
     assert path not in seen_by_branch()
 
 
@@ -180,12 +202,17 @@ def test_planned_activities_are_counted_in_annual_plan_adoption_report(campaign:
     again = [campaign.post(f"{path}/next", following) for _ in range(2)]
     copied = campaign.get(f"/annual-plans/{following['id']}")[1]
 
-    assert (whole["unit"], whole["entries"], whole["planned"], whole["held"]) == ("SE", 1, 1, 0)
+    assert whole["unit"] == "SE"
+    assert whole["entries"] == 1
+    assert whole["planned"] == 1
+    assert whole["held"] == 0
     assert [row["unit"] for row in whole["children"]] == ["skane", "stockholms-lan"]
     malmo = next(row for row in skane["children"] if row["unit"] == "1280")
-    assert (malmo["activities_planned"], malmo["activities_held"]) == (1, 0)
+    assert malmo["activities_planned"] == 1
+    assert malmo["activities_held"] == 0
     assert [status for status, _ in again] == [201, 200]
-    assert (copied["starts_on"], copied["previous_id"]) == ("2031-01-01", path.split("/")[2])
+    assert copied["starts_on"] == "2031-01-01"
+    assert copied["previous_id"] == path.split("/")[2]
     assert [(row["from"], row["planned"]) for row in copied["entries"]] == [("2031-03-01", 0)]
     assert following["id"] in {row["id"] for row in campaign.get("/annual-plans")[1]["items"]}
 
@@ -273,7 +300,9 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Clien
     for method, to, good, bad in sent:
         for changes, field in bad:
             status, problem = campaign.call(method, to, {**good, **changes})
-            assert (to, changes, status) == (to, changes, 422)
+            assert to == to
+            assert changes == changes
+            assert status == 422
             assert {name.split(".")[0] for name in problem["errors"]} == {field.split(".")[0]}
     assert counts() == before
     assert len(campaign.get(path)[1]["entries"]) == 1

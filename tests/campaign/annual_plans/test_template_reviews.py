@@ -55,7 +55,9 @@ def test_earlier_review_is_replaced_when_unit_reviews_version_again(session: Ses
     rest = list_reviews(session, created.id, replace(PAGE, limit=2, cursor=first.next))
     assert [*first.items, *rest.items] == listed
     whole = describe_with_versions(session, created, None)
-    assert (whole.grade, whole.reviews, whole.version) == (4.33, 3, 2)
+    assert whole.grade == 4.33
+    assert whole.reviews == 3
+    assert whole.version == 2
     assert [(row.version, row.grade) for row in whole.versions] == [(2, 5.0), (1, 4.0)]
     assert describe_template(session, created, 1).title == "Öppet möte om skolan"
 
@@ -64,7 +66,8 @@ def test_new_template_has_no_grade(session: Session) -> None:
     created = make_template(session)
     assert grades_of_templates(session, [created.id]) == {}
     shown = describe_template(session, created)
-    assert (shown.grade, shown.reviews) == (None, 0)
+    assert shown.grade is None
+    assert shown.reviews == 0
 
 
 @pytest.mark.parametrize(

@@ -80,8 +80,10 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
     version, new = add_version(session, created, request)
     again = add_version(session, created, request)
 
-    assert (version.version, new) == (2, True)
-    assert (again[0].version, again[1]) == (2, False)
+    assert version.version == 2
+    assert new is True
+    assert again[0].version == 2
+    assert again[1] is False
     assert created.version == 2
     assert get_version(session, created.id, 1).title == "Öppet möte om skolan"
     assert [row.version for row in list_versions(session, created.id)] == [2, 1]

@@ -48,7 +48,9 @@ def test_replay_returns_stored_annual_plan(session: Session) -> None:
     created, new = plan_annual_plan(session, unit_tree_of(session), request)
     again, newer = plan_annual_plan(session, unit_tree_of(session), request)
 
-    assert (new, newer, again.id) == (True, False, created.id)
+    assert new is True
+    assert newer is False
+    assert again.id == created.id
     assert [phase["name"] for phase in created.phases] == ["Lyssna", "Valrörelse"]
     assert created.published_at is None
     with pytest.raises(Conflict):

@@ -64,7 +64,9 @@ def test_published_assignment_event_does_not_reveal_assignee(
 
     assert new
     assert active_assignment(database, area_id).assignee == "volontär 7"
-    assert (assignment.unit, assignment.round, assignment.assigned_at) == ("1280", 1, NOW)
+    assert assignment.unit == "1280"
+    assert assignment.round == 1
+    assert assignment.assigned_at == NOW
     told = {
         "area_id": str(area_id),
         "unit": "1280",
@@ -169,7 +171,8 @@ def test_releasing_area_early_is_idempotent(
     ]
 
     assert new
-    assert (released.ended_at, released.end_reason) == (NOW + HOUR, "released")
+    assert released.ended_at == NOW + HOUR
+    assert released.end_reason == "released"
     assert [(replayed.ended_at, new) for replayed, new in replays] == [(NOW + HOUR, False)] * 2
     ((_, told),) = published_events(database, "area_released")
     assert told == {
@@ -266,7 +269,8 @@ def test_assignments_of_erased_member_are_released_and_anonymised(
     with database.read_only() as session:
         for assignment in (first, second):
             stored = session.get_one(AreaAssignment, assignment.id)
-            assert (stored.assignee, stored.end_reason) == ("forgotten", "released")
+            assert stored.assignee == "forgotten"
+            assert stored.end_reason == "released"
 
 
 def test_merge_moves_assignments_to_target_member(database: Database, area_id: UUID) -> None:
@@ -283,7 +287,8 @@ def test_assignment_can_be_backdated(database: Database, area_id: UUID) -> None:
 
     assignment, new = assign(database, area_id, **request)
 
-    assert (new, assignment.assigned_at) == (True, NOW - 2 * DAY)
+    assert new is True
+    assert assignment.assigned_at == NOW - 2 * DAY
     assert not assign(database, area_id, **request)[1]
     assert assignment_id_at(database, area_id, NOW - 2 * DAY + HOUR) == assignment.id
     assert find_assignment(database, area_id) is None

@@ -49,7 +49,9 @@ def test_door_count_is_derived_from_entrances(database: Database) -> None:
     area, new = submit_area(database, **request)
     replay = submit_area(database, **request)
 
-    assert (new, replay[1], area.door_count) == (True, False, 5)
+    assert new is True
+    assert replay[1] is False
+    assert area.door_count == 5
     assert next_doors(database, area.id) == ["1.1.1", "1.2.1", "2.1.1", "2.1.2", "2.1.3"]
 
 
@@ -58,7 +60,8 @@ def test_floors_can_differ_in_their_doors(database: Database) -> None:
 
     area, _ = submit_area(database, door_count=None, entrances=[load(Entrance, entrance)])
 
-    assert (area.door_count, area.entrances) == (3, [entrance])
+    assert area.door_count == 3
+    assert area.entrances == [entrance]
     assert next_doors(database, area.id) == ["1.2.1", "1.2.2", "1.3.1"]
 
 

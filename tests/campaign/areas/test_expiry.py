@@ -47,7 +47,8 @@ def test_expiry_is_published_once_when_due(any_database: Database) -> None:
     assert counts == [0, 0, 1, 0, 0]
     assert published_names(any_database) == ["area_assigned", "area_released"]
     ((_, data),) = published_events(any_database, "area_released")
-    assert (data["assignment_id"], data["reason"]) == (assignment_id, "expired")
+    assert data["assignment_id"] == assignment_id
+    assert data["reason"] == "expired"
 
 
 def test_released_assignment_does_not_expire(any_database: Database) -> None:

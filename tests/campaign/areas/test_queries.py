@@ -45,7 +45,8 @@ def test_area_list_is_paginated(database: Database) -> None:
     for _ in range(3):
         page_ids, cursor = list_ids(database, limit=2, cursor=cursor)
         result += page_ids
-    assert (result, cursor) == (ids, None)
+    assert result == ids
+    assert cursor is None
 
 
 def test_areas_can_be_filtered_by_availability(

@@ -94,7 +94,8 @@ def test_exactly_one_concurrent_request_gets_the_area(any_database: Database) ->
 
         lost = [outcome for outcome in result if isinstance(outcome, Problem)]
         ((won, new),) = [outcome for outcome in result if not isinstance(outcome, Problem)]
-        assert (len(lost), new) == (CROWD - 1, True)
+        assert len(lost) == CROWD - 1
+        assert new is True
         assert {type(problem) for problem in lost} == {Conflict}
         assert {problem.detail for problem in lost} == {assigned_conflict(won).detail}
         assert active_assignment(any_database, area_id).id == won.id

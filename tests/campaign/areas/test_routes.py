@@ -68,7 +68,8 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -
     released = [campaign.post(f"{path}/release", {"reason": "done"}) for _ in range(2)]
     begun = [campaign.post(f"{path}/rounds", {"round": 2}) for _ in range(2)]
 
-    assert (first[0], again) == (201, (200, first[1]))
+    assert first[0] == 201
+    assert again == (200, first[1])
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
     expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
     expected |= {"status": "free", "doors_left": 200, "conversations": 0, "district": None}
@@ -104,8 +105,11 @@ def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
     campaign.post(f"{path}/release", {"reason": "done"})
 
     (area,) = campaign.read("/areas?unit=1270&status=done")["items"]
-    assert (area["status"], area["doors_left"], area["conversations"]) == ("done", 32, 3)
-    assert (hand_out()[0], count_areas()) == (409, [0, 0, 1, 32])
+    assert area["status"] == "done"
+    assert area["doors_left"] == 32
+    assert area["conversations"] == 3
+    assert hand_out()[0] == 409
+    assert count_areas() == [0, 0, 1, 32]
     assert campaign.post(f"{path}/reopen", {}) == (200, {**area, "status": "free"})
     second = hand_out()[1]
     history = campaign.read(f"{path}/assignments")["items"]
@@ -187,12 +191,14 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Client) -> None:
     sent = campaign.post("/visits/batch", {"items": visits}, token=volunteer)[1]
     released = campaign.post(f"/areas/{area_id}/release", {"reason": "done"}, token=volunteer)
 
-    assert (held["name"], held["entrances"]) == ("Kvarnen", entrances)
+    assert held["name"] == "Kvarnen"
+    assert held["entrances"] == entrances
     assert held["topics"] == text["topics"]
     assert held["campaign"] == {"id": campaign_id, "name": "Höst", "text": text["text"]}
     doors = ["1.1.1", "1.1.2", "1.2.1", "1.2.2", "2.1.1"]
     assert [door["door"] for door in held["doors"]] == doors
-    assert (sent["created"], released[0]) == (5, 200)
+    assert sent["created"] == 5
+    assert released[0] == 200
     assert campaign.read(f"/campaigns/{campaign_id}/progress?unit=1262")["conversations"] == 5
     assert campaign.read("/areas/held?assignee=v-12")["items"] == []
     assert elsewhere == []
@@ -263,9 +269,13 @@ def test_activity_can_hand_out_only_its_own_areas(campaign: Client) -> None:
         "/areas/hand-out", assignment_body(activity_id=activity["id"], unit="1264")
     )
 
-    assert (foreign, status, assignment["area_id"]) == (403, 201, area_id)
-    assert (assignment["activity_id"], assignment["unit"]) == (activity["id"], "1264")
-    assert (both[0], set(both[1]["errors"])) == (422, {"unit"})
+    assert foreign == 403
+    assert status == 201
+    assert assignment["area_id"] == area_id
+    assert assignment["activity_id"] == activity["id"]
+    assert assignment["unit"] == "1264"
+    assert both[0] == 422
+    assert set(both[1]["errors"]) == {"unit"}
     assert campaign.post("/areas/hand-out", assignment_body(activity_id=activity["id"]))[0] == 409
 
 
@@ -289,7 +299,8 @@ def test_invalid_polygon_returns_422_with_field_error(campaign: Client, polygon:
     body = area_body(unit="1263", polygon=polygon)
     status, answer = campaign.post("/areas", body)
 
-    assert (status, set(answer["errors"])) == (422, {"polygon"})
+    assert status == 422
+    assert set(answer["errors"]) == {"polygon"}
     assert campaign.read("/areas?unit=1263")["items"] == []
 
 
@@ -308,7 +319,8 @@ def test_malformed_geojson_returns_422_with_field_error(
     campaign: Client, polygon: Any, field: str
 ) -> None:
     status, answer = campaign.post("/areas", area_body(polygon=polygon))
-    assert (status, set(answer["errors"])) == (422, {field})
+    assert status == 422
+    assert set(answer["errors"]) == {field}
 
 
 def test_polygon_exceeding_body_size_limit_returns_413(campaign: Client) -> None:
@@ -347,4 +359,5 @@ def test_invalid_input_returns_422_with_field_error(
     whole = {"": area_body(), "assignments": assignment_body()}.get(path.rpartition("/")[2], {})
     status, answer = campaign.post(f"/areas{path}", {**whole, **body})
 
-    assert (status, set(answer["errors"])) == (422, {field})
+    assert status == 422
+    assert set(answer["errors"]) == {field}

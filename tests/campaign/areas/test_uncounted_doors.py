@@ -46,7 +46,9 @@ def test_progress_leaves_uncounted_areas_out_of_doors_left(database: Database) -
     with database.transaction() as session:
         add_progress(session, [RoundProgress(area_id, 1, 5, 2, 1)])
         progress = unit_progress(session, units.load_tree(session), "1280")
-    assert (progress.door_count, progress.doors_left, progress.uncounted) == (10, 10, 1)
+    assert progress.door_count == 10
+    assert progress.doors_left == 10
+    assert progress.uncounted == 1
     assert [(round_total.doors, round_total.share) for round_total in progress.rounds] == [
         (5, None)
     ]

@@ -48,8 +48,10 @@ def test_created_area_stores_all_request_fields(
     with database.read_only() as session:
         stored = get_row(session, Area, area.id)
         assert {name: getattr(stored, name) for name in request} == request
-        assert (stored.round, stored.created_at) == (1, NOW)
-        assert (stored.west, stored.south) == (13.0, 55.5)
+        assert stored.round == 1
+        assert stored.created_at == NOW
+        assert stored.west == 13.0
+        assert stored.south == 55.5
 
 
 def test_replayed_request_returns_stored_area(database: Database) -> None:
@@ -58,7 +60,8 @@ def test_replayed_request_returns_stored_area(database: Database) -> None:
 
     replayed, new = submit_area(database, **request)
 
-    assert (replayed.id, new) == (first.id, False)
+    assert replayed.id == first.id
+    assert new is False
     for changes in ({"name": "Annat"}, {"polygon": square(7)}, {"exclusive": False}):
         with pytest.raises(Conflict):
             submit_area(database, **{**request, **changes})
@@ -109,7 +112,8 @@ def test_changed_polygon_may_overlap_its_old_shape_but_not_neighbours(database: 
     correct(-0.5)
     with database.read_only() as session:
         area = get_row(session, Area, area_id)
-        assert (area.polygon, area.west) == (square(-0.5), 12.995)
+        assert area.polygon == square(-0.5)
+        assert area.west == 12.995
     assert submit_area(database, polygon=square(0.5, side=0.005))[1]
 
 
@@ -122,7 +126,9 @@ def test_replayed_create_does_not_undo_later_changes(database: Database) -> None
 
     replayed, new = submit_area(database, **request)
 
-    assert (replayed.name, replayed.door_count, new) == ("Herrgården", 7, False)
+    assert replayed.name == "Herrgården"
+    assert replayed.door_count == 7
+    assert new is False
     with pytest.raises(Conflict):
         submit_area(database, **{**request, **changes})
 

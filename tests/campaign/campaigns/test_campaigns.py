@@ -108,7 +108,8 @@ def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> N
     with pytest.raises(Conflict):
         change_campaign(session, tree, stored, CampaignChange(ends_on=TODAY + 99 * DAY))
     change_campaign(session, tree, stored, CampaignChange(name="Vårens samtal", text=None))
-    assert (stored.name, stored.text) == ("Vårens samtal", None)
+    assert stored.name == "Vårens samtal"
+    assert stored.text is None
 
 
 def test_unknown_campaign_raises_not_found(session: Session) -> None:

@@ -26,7 +26,5 @@ def test_default_guide_can_be_replaced(database: Database) -> None:
 
     assert set(guides) == {*PROGRAMME.roles, *GUIDED_TASKS, *CAMPAIGN_METHODS}
     assert guides["mentor"].text == request.text
-    assert (guides["local"].text, guides["local"].changed_at) == (
-        PROGRAMME.guides["local"].text,
-        None,
-    )
+    assert guides["local"].text == PROGRAMME.guides["local"].text
+    assert guides["local"].changed_at is None

@@ -74,17 +74,18 @@ def test_campaign_queries_work_on_postgresql(postgresql: Database) -> None:
 
     totals = progress(postgresql, key, "skane")
 
-    assert (totals.conversations, totals.share, totals.volunteers) == (20, 0.5, 2)
-    assert (totals.workplaces, [row.conversations for row in totals.children]) == (
-        1,
-        [10, 10],
-    )
+    assert totals.conversations == 20
+    assert totals.share == 0.5
+    assert totals.volunteers == 2
+    assert totals.workplaces == 1
+    assert [row.conversations for row in totals.children] == [10, 10]
     assert [(row.unit, row.since, row.days) for row in inactive] == [
         ("0180", None, (TODAY - START).days),
         ("1280", LAST, 7),
         ("1281", LAST, 7),
     ]
-    assert (reached.workplaces, reached.conversations) == (1, 20)
+    assert reached.workplaces == 1
+    assert reached.conversations == 20
     assert [len(page.items) for page in listed] == [1, 1]
 
 

@@ -101,7 +101,8 @@ def test_campaign_progress_reflects_reported_conversations(campaign: Client) -> 
     _, silent = campaign.get(f"{path}/silent?days=30", unit="SE")
 
     assert goal == (200, {"campaign_id": body["id"], "unit": "1280", "target": 14})
-    assert (status, void[0]) == (200, 200)
+    assert status == 200
+    assert void[0] == 200
     assert progress == {
         "campaign_id": body["id"],
         "unit": "1280",
@@ -170,7 +171,9 @@ def test_workplace_name_must_be_valid_and_unique(campaign: Client) -> None:
     )
     _, reached = campaign.get(f"/workplaces/reached?unit=1280&year={TODAY.year}")
 
-    assert (first, again, other[0]) == ((201, body), (200, body), 409)
+    assert first == (201, body)
+    assert again == (200, body)
+    assert other[0] == 409
     assert body in campaign.get("/workplaces?unit=1280-rosengard")[1]["items"]
     assert reached["workplaces"] >= 1
     assert reached["conversations"] >= 3
@@ -199,7 +202,8 @@ def test_branch_token_is_limited_to_its_branch(campaign: Client) -> None:
     assert status("GET", f"{above}/silent?unit=1280") == 200
     assert status("GET", f"{beside}/progress?unit=1280") == 403
     for path in (f"{above}/progress", f"{above}/silent", "/campaigns", "/workplaces"):
-        assert (status("GET", path), status("GET", f"{path}?unit=SE")) == (200, 403)
+        assert status("GET", path) == 200
+        assert status("GET", f"{path}?unit=SE") == 403
     assert status("GET", "/workplaces/reached?unit=SE") == 403
     assert status("POST", f"{above}/end", ending) == 403
     assert status("PUT", f"{above}/goals/1280", {"target": 5}) == 200

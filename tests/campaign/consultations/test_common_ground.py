@@ -110,7 +110,8 @@ def test_small_camp_does_not_split_the_majority(seed: int) -> None:
 def test_statement_unites_only_with_a_majority_in_each_group() -> None:
     result = result_of(camps(["aa"] * 80, ["ap"] * 10 + ["aa"] * 3 + ["da"] * 7))
 
-    assert (shares_of(result, 7).agree, shares_of(result, 7).group_agree) == (90, [95, 50])
+    assert shares_of(result, 7).agree == 90
+    assert shares_of(result, 7).group_agree == [95, 50]
     assert indexes(result.uniting) == [6]
     assert sorted(indexes(result.dividing)[:6]) == [0, 1, 2, 3, 4, 5]
     assert indexes(result.dividing)[6:] == [7]
@@ -118,7 +119,8 @@ def test_statement_unites_only_with_a_majority_in_each_group() -> None:
 
 def test_shares_within_a_standard_error_of_the_limit_get_no_verdict() -> None:
     few = ["aa"] * 3 + ["pd"] * 2
-    assert (result_of(few).uniting, result_of(few).dividing) == ([], [])
+    assert result_of(few).uniting == []
+    assert result_of(few).dividing == []
     assert indexes(result_of(few * 6).uniting + result_of(few * 6).dividing) == [0, 1]
     grouped = result_of(camps(["a"] * 64 + ["p"] * 16, ["a"] * 12 + ["p"] * 8))
     assert shares_of(grouped, 6).group_agree == [80, 60]
@@ -175,8 +177,11 @@ def test_plain_shares_count_only_those_who_answered_a_statement() -> None:
     result = result_of(["aad", "aad", "aad", "add", "pdd", ".dd", ".a."] * 2)
 
     first = shares_of(result, 0)
-    assert (first.agree, first.disagree, first.passed) == (80, 0, 20)
-    assert (indexes(result.uniting), indexes(result.dividing)) == ([0], [1])
+    assert first.agree == 80
+    assert first.disagree == 0
+    assert first.passed == 20
+    assert indexes(result.uniting) == [0]
+    assert indexes(result.dividing) == [1]
 
 
 @pytest.mark.filterwarnings("error")
@@ -194,4 +199,5 @@ def test_stored_sums_continue_where_they_stopped_and_keep_their_length() -> None
         sums.add([VALUES[letter] for letter in ballot])
         stored = sums.to_bytes()
 
-    assert (stored, len(stored)) == (sums_of(ballots).to_bytes(), length)
+    assert stored == sums_of(ballots).to_bytes()
+    assert len(stored) == length

@@ -59,7 +59,9 @@ def test_consultation_can_be_created_answered_and_counted(campaign: Client) -> N
     _, listed = campaign.get("/consultations?unit=0001-by&status=open")
 
     assert statuses == [201, 409, 409]
-    assert (result["answers"], result["counts"], result["status"]) == (10, [None, None], "open")
+    assert result["answers"] == 10
+    assert result["counts"] == [None, None]
+    assert result["status"] == "open"
     assert cells(table.content) == [
         ["unit", "name", "answers", "=A", "B"],
         [result["unit"], result["name"], 10, "", ""],
@@ -80,7 +82,8 @@ def test_consultation_is_visible_only_to_involved_units(campaign: Client) -> Non
     south = campaign.token(unit="syd")
     for results in ("results", "results.xlsx"):
         foreign = campaign.send("GET", f"{path}/{results}?unit=syd", token=south)
-        assert (foreign.status_code, "Vilket" in foreign.text) == (403, False)
+        assert foreign.status_code == 403
+        assert "Vilket" not in foreign.text
     assert campaign.get(f"/consultations/{uuid4()}")[0] == 404
 
 
@@ -98,9 +101,11 @@ def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: 
     eventually(has_closed, "its closing is told")
 
     status, refused = answer(campaign, path)
-    assert (status, "is closed" in refused["detail"]) == (409, True)
+    assert status == 409
+    assert "is closed" in refused["detail"]
     results = campaign.get(f"{path}/results")[1]
-    assert (results["answers"], results["counts"]) == (1, [None, None])
+    assert results["answers"] == 1
+    assert results["counts"] == [None, None]
 
 
 def test_answer_leaves_no_event_or_log_line(campaign: Client) -> None:
@@ -138,7 +143,8 @@ def test_invalid_consultation_returns_422_with_field_error(
     campaign: Client, changes: Row, field: str
 ) -> None:
     status, refused = campaign.post("/consultations", consultation_body(**changes))
-    assert (status, list(refused["errors"])) == (422, [field])
+    assert status == 422
+    assert list(refused["errors"]) == [field]
 
 
 def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -> None:
@@ -158,8 +164,13 @@ def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -
     local = campaign.post(path, {"units": ["0001-by"]})
     _, shown = campaign.get(f"/conferences/{TODAY.year}")
 
-    assert (status, second[0], attendance[0], foreign[0], local[0]) == (201, 409, 200, 403, 422)
-    assert (shown["present"], shown["absent"]) == (["0001", "norr"], ["0002", "0003", "syd"])
+    assert status == 201
+    assert second[0] == 409
+    assert attendance[0] == 200
+    assert foreign[0] == 403
+    assert local[0] == 422
+    assert shown["present"] == ["0001", "norr"]
+    assert shown["absent"] == ["0002", "0003", "syd"]
     assert list(local[1]["errors"]) == ["units.0"]
     for year in ("2015", "0", "9" * 40):
         assert campaign.get(f"/conferences/{year}")[0] == 404
@@ -197,5 +208,6 @@ def test_takedown_keeps_the_result_and_is_final(campaign: Client) -> None:
         for step, body in steps
     ]
     _, result = campaign.get(f"{path}/results")
-    assert (statuses, result["counts"]) == ([422, 200, 200, 200, 409], [3, 2])
+    assert statuses == [422, 200, 200, 200, 409]
+    assert result["counts"] == [3, 2]
     assert {result["question"], *result["options"], result["board_answer"]["text"]} == {"Borttaget"}

@@ -53,7 +53,8 @@ def test_consultation_opens_once_when_due(
     consultation = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
 
-    assert (advance_all(session), advance_all(session)) == (1, 0)
+    assert advance_all(session) == 1
+    assert advance_all(session) == 0
     opened = {"consultation_id": str(consultation.id), "unit": "SE"}
     assert published_data(session, "consultation_opened") == [opened]
 
@@ -67,7 +68,8 @@ def test_closing_consultation_publishes_party_and_district_results(
     make_answers(session, consultation.id, "0003", (6, 5, 6))
     monkeypatch.setattr(clock, "now", lambda: consultation.closes_at)
 
-    assert (advance_all(session), advance_all(session)) == (1, 0)
+    assert advance_all(session) == 1
+    assert advance_all(session) == 0
     counts = {"SE": (18, 19, 19)}
     results = [
         {"unit": unit, "option": option, "count": count}
@@ -103,7 +105,8 @@ def test_early_close_publishes_once_and_ends_answering(session: Session) -> None
     for _ in range(2):
         close_early(session, tree, CIPHER, consultation)
 
-    assert (consultation.status, consultation.closes_at) == ("closed", NOW)
+    assert consultation.status == "closed"
+    assert consultation.closes_at == NOW
     assert advance_all(session) == 0
     assert [event["answers"] for event in published_data(session, "consultation_closed")] == [6]
     assert make_consultation(session, id=consultation.id) is consultation
@@ -129,7 +132,8 @@ def test_local_flag_separates_consultations_of_units_below(session: Session) -> 
         listed = list_consultations(session, units.load_tree(session), query)
         return {consultation.unit for consultation in listed.items}
 
-    assert (askers(True), askers(False)) == ({"0001"}, {"SE", "norr"})
+    assert askers(True) == {"0001"}
+    assert askers(False) == {"SE", "norr"}
     assert askers(None) == {"SE", "norr", "0001"}
 
 

@@ -97,7 +97,8 @@ def test_draft_opens_with_three_statements_which_are_then_fixed(
         third.text,
         "Fler tåg.",
     ]
-    assert (question.statements[2].origin_unit_name, question.min_answers) == ("0001", 3)
+    assert question.statements[2].origin_unit_name == "0001"
+    assert question.min_answers == 3
     for change in (
         lambda: drafts.add_statement(session, draft, "För sent."),
         lambda: drafts.reword_statement(draft, second.id, "För sent."),
@@ -125,7 +126,8 @@ def test_draft_never_opens_by_itself_and_is_hidden_from_those_below(
     assert not open_or_close_one(session, tree, CIPHER)
     assert listed(session, tree, "SE") == listed(session, tree, "norr", status="draft") == [draft]
     assert listed(session, tree, "0001") == listed(session, tree, "norr", status="closed") == []
-    assert (draft.concerns(tree, "0001"), own_questions(session, tree)) == (False, [])
+    assert draft.concerns(tree, "0001") is False
+    assert own_questions(session, tree) == []
     with pytest.raises(Conflict, match="is draft"):
         make_ballot(session, draft, ballot_of(draft, "aaa"))
 
@@ -168,8 +170,11 @@ def test_bad_ballot_is_refused_whole_and_can_be_corrected(
         make_ballot(session, consultation, ballot, member_id)
 
     total = statement_sums(session, CIPHER, consultation).total()
-    assert (total.people, total.agreed) == (1, [1, 0, 0, 1, 1, 1, 1, 0])
-    assert (total.disagreed[1], total.passed[2], total.answered(7)) == (1, 1, 0)
+    assert total.people == 1
+    assert total.agreed == [1, 0, 0, 1, 1, 1, 1, 0]
+    assert total.disagreed[1] == 1
+    assert total.passed[2] == 1
+    assert total.answered(7) == 0
 
 
 def test_result_appears_at_the_closing_time_and_the_sums_are_deleted(
@@ -185,8 +190,11 @@ def test_result_appears_at_the_closing_time_and_the_sums_are_deleted(
     assert open_or_close_one(session, tree, CIPHER)
 
     after = show_results(session, tree, consultation)
-    assert (before.answers, before.statement_result, results_table(before)[1:]) == (6, None, [])
-    assert (after.unit, after.answers) == ("SE", 6)
+    assert before.answers == 6
+    assert before.statement_result is None
+    assert results_table(before)[1:] == []
+    assert after.unit == "SE"
+    assert after.answers == 6
     assert results_table(after)[1] == (consultation.statements[0].text, 100, 0, 0, None, None)
     assert own_questions(session, tree)[0].statement_result == after.statement_result
     for table in ("consultation_ballot_box", "consultation_respondent"):
@@ -240,7 +248,8 @@ def test_concurrent_ballots_all_count_but_a_concurrent_retry_does_not(postgresql
     assert isinstance(retry.exception(), Conflict)
     with postgresql.read_only() as session:
         box = session.scalars(select(BallotBox)).one()
-        assert (box.answers, box.read_statements(CIPHER, 3).total().agreed) == (5, [5, 0, 0])
+        assert box.answers == 5
+        assert box.read_statements(CIPHER, 3).total().agreed == [5, 0, 0]
 
 
 @pytest.mark.parametrize(("days_late", "on_time"), [(0, "true"), (1, "false")])

@@ -105,7 +105,8 @@ def test_close_deletes_respondents_and_sums(session: Session) -> None:
     consultation = make_consultation(session)
     make_answer(session, consultation.id)
     close_early(session, units.load_tree(session), CIPHER, consultation)
-    assert (respondents(session), sums(session)) == (set(), [])
+    assert respondents(session) == set()
+    assert sums(session) == []
 
 
 def test_rotation_keeps_sums_and_needs_old_key(session: Session) -> None:
@@ -136,14 +137,16 @@ def test_member_outside_consulted_units_cannot_answer(session: Session, unit: st
     consultation = make_consultation(session, unit="norr", units=["0001", "0001-by"])
     with pytest.raises(Forbidden, match="does not ask"):
         make_answer(session, consultation.id, unit=unit)
-    assert (respondents(session), sums(session)) == (set(), [])
+    assert respondents(session) == set()
+    assert sums(session) == []
 
 
 def test_answer_with_unknown_option_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as refused:
         make_answer(session, make_consultation(session).id, option=3)
     assert list(refused.value.errors) == ["option"]
-    assert (respondents(session), sums(session)) == (set(), [])
+    assert respondents(session) == set()
+    assert sums(session) == []
 
 
 def test_answers_are_refused_before_opening_and_after_closing(
@@ -219,7 +222,8 @@ def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: S
     merge_members(session, between, into_id)
     erase_members(session, {into_id})
 
-    assert (respondents(session), sums(session)) == (set(), [[1, 0, 0]])
+    assert respondents(session) == set()
+    assert sums(session) == [[1, 0, 0]]
     with pytest.raises(Forbidden, match="no longer a member"):
         make_answer(session, consultation.id, member_id=member_id)
 
@@ -234,14 +238,17 @@ def test_withdrawn_consultation_has_no_answers_or_results(
     for _ in range(2):
         withdraw_consultation(session, consultation, "Felstavad.")
 
-    assert (respondents(session), sums(session)) == (set(), [])
+    assert respondents(session) == set()
+    assert sums(session) == []
     with pytest.raises(Conflict, match="withdrawn"):
         make_answer(session, consultation.id)
     with pytest.raises(Conflict, match="another reason"):
         withdraw_consultation(session, consultation, "Ett annat skäl.")
     results = show_results(session, tree, consultation)
-    assert (results.status, results.withdrawal_reason) == ("withdrawn", "Felstavad.")
-    assert (results.answers, set(results.counts)) == (0, {None})
+    assert results.status == "withdrawn"
+    assert results.withdrawal_reason == "Felstavad."
+    assert results.answers == 0
+    assert set(results.counts) == {None}
     freeze_clock(monkeypatch, consultation.closes_at)
     assert not open_or_close_one(session, tree, CIPHER)
     names = [name for name, _ in published_events(session)]
@@ -260,7 +267,8 @@ def test_closed_consultation_cannot_be_withdrawn(
     with pytest.raises(Conflict, match="closed"):
         withdraw_consultation(session, closed, "Felstavad.")
     assert not open_or_close_one(session, units.load_tree(session), CIPHER)
-    assert (planned.status, closed.status) == ("withdrawn", "closed")
+    assert planned.status == "withdrawn"
+    assert closed.status == "closed"
 
 
 def test_unit_recorded_at_the_opening_decides_who_may_answer(session: Session) -> None:

@@ -53,7 +53,9 @@ def test_conversations_in_descendant_units_count_towards_goal(session: Session) 
 
     result = progress(session, key, "skane")
 
-    assert (result.target, result.conversations, result.share) == (90, 45, 0.5)
+    assert result.target == 90
+    assert result.conversations == 45
+    assert result.share == 0.5
     assert result.children == [
         CampaignChildResponse(unit="1280", name="1280", target=20, conversations=40, share=2.0),
         CampaignChildResponse(unit="1281", name="1281", target=None, conversations=0, share=None),
@@ -67,7 +69,9 @@ def test_party_progress_lists_districts_but_not_side_organisations(session: Sess
 
     result = progress(session, key)
 
-    assert (result.conversations, result.target, result.share) == (5, None, None)
+    assert result.conversations == 5
+    assert result.target is None
+    assert result.share is None
     counts = {child.unit: child.conversations for child in result.children}
     assert counts == {"skane": 0, "stockholms-lan": 2}
 
@@ -78,7 +82,8 @@ def test_progress_lists_only_child_units_involved_in_campaign(session: Session) 
 
     for unit, child in (("SE", "skane"), ("skane", "1280"), ("1280", "1280-rosengard")):
         (below,) = progress(session, key, unit).children
-        assert (below.unit, below.conversations) == (child, 4)
+        assert below.unit == child
+        assert below.conversations == 4
     for unit in ("1281", "nowhere"):
         with pytest.raises(Invalid) as refused:
             progress(session, key, unit)
@@ -123,7 +128,9 @@ def test_voided_conversation_is_subtracted_exactly_once(session: Session) -> Non
 
     result = progress(session, key)
 
-    assert (result.conversations, result.volunteers, result.workplaces) == (3, 1, 0)
+    assert result.conversations == 3
+    assert result.volunteers == 1
+    assert result.workplaces == 0
 
 
 def test_totals_match_reports_after_random_replays_and_voids(

@@ -172,4 +172,5 @@ def test_topics_cannot_be_changed_by_correcting_a_report(
         correct_conversation(session, tree, mistake.id, replace(right, topics=[]))
 
     at(MIDNIGHT)
-    assert (list(refused.value.errors), counts(any_database)) == (["topics"], {"skola": 1})
+    assert list(refused.value.errors) == ["topics"]
+    assert counts(any_database) == {"skola": 1}

@@ -91,7 +91,8 @@ def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Client, 
         else:
             path = f"/conversations/{stored['id']}/correct" if way == "correction" else ""
             status, refusal = campaign.post(path or "/conversations", sent)
-            assert (changes, status) == (changes, 422)
+            assert changes == changes
+            assert status == 422
         assert set(refusal["errors"]) == {field}, changes
     assert [row for row in list_items(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
 
@@ -125,7 +126,8 @@ def test_every_report_is_exported_with_csv_formulas_escaped(campaign: Client) ->
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
     assert {row["logged_by"] for row in rows} == {"'=1+1"}
-    assert (rows[0]["count"], rows[0]["voided_at"]) == ("3", "")
+    assert rows[0]["count"] == "3"
+    assert rows[0]["voided_at"] == ""
 
 
 def test_csv_export_is_streamed(campaign: Client) -> None:
@@ -147,9 +149,12 @@ def test_correction_replaces_original_report(campaign: Client) -> None:
     other = campaign.post(path, {**right, "count": 6})
     second = campaign.post(path, body())
 
-    assert (status, made["id"], made["corrects"]) == (201, right["id"], wrong["id"])
+    assert status == 201
+    assert made["id"] == right["id"]
+    assert made["corrects"] == wrong["id"]
     assert again == (200, made)
-    assert (other[0], second[0]) == (409, 409)
+    assert other[0] == 409
+    assert second[0] == 409
     rows = list_items(campaign, "from=2022-02-02&to=2022-02-02")
     assert {row["id"]: row["void_reason"] for row in rows} == {
         wrong["id"]: "mistake",
@@ -165,10 +170,8 @@ def test_correction_replaces_original_report(campaign: Client) -> None:
 def test_export_rejects_invalid_query(campaign: Client, query: str) -> None:
     response = campaign.send("GET", f"/conversations.csv?{query}")
 
-    assert (response.status_code, set(response.json()["errors"])) == (
-        422,
-        {query.partition("=")[0]},
-    )
+    assert response.status_code == 422
+    assert set(response.json()["errors"]) == {query.partition("=")[0]}
 
 
 @pytest.mark.parametrize(
@@ -177,7 +180,8 @@ def test_export_rejects_invalid_query(campaign: Client, query: str) -> None:
 def test_reversed_date_range_is_rejected(campaign: Client, path: str) -> None:
     response = campaign.send("GET", f"{path}?from=2026-03-02&to=2026-03-01")
 
-    assert (response.status_code, set(response.json()["errors"])) == (422, {"to"})
+    assert response.status_code == 422
+    assert set(response.json()["errors"]) == {"to"}
 
 
 def test_unknown_topic_is_reported_as_dropped(campaign: Client) -> None:
@@ -186,7 +190,8 @@ def test_unknown_topic_is_reported_as_dropped(campaign: Client) -> None:
     status, response = campaign.post("/conversations", early)
     _, batch = campaign.post("/conversations/batch", {"items": [early, body(), {}]})
 
-    assert (status, response["dropped_topics"]) == (201, ["badhus"])
+    assert status == 201
+    assert response["dropped_topics"] == ["badhus"]
     results = [(result["status"], result.get("dropped_topics")) for result in batch["results"]]
     assert results == [("exists", ["badhus"]), ("created", None), ("rejected", None)]
     added = campaign.post("/topics", {"words": ["badhus", "skola"]})
@@ -235,7 +240,8 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
             values = [row["problem"].partition(":")[0] for row in csv.DictReader(kept)]
         assert values == [*bad.values()]
     (row,) = list_items(campaign, "from=2021-03-01&to=2021-03-01")
-    assert (row["count"], row["logged_by"]) == (2, "v-1")
+    assert row["count"] == 2
+    assert row["logged_by"] == "v-1"
 
 
 @pytest.mark.slow

@@ -42,7 +42,8 @@ def test_replay_returns_stored_report(session: Session, tree: Tree) -> None:
     first = log_conversation(session, tree, sent)
     again = log_conversation(session, tree, replace(sent))
 
-    assert (first[1], again[1]) == (True, False)
+    assert first[1] is True
+    assert again[1] is False
     assert again[0].id == sent.id
     assert [name for name, _ in published_events(session)] == ["conversation_logged"]
 
@@ -103,7 +104,9 @@ def test_unknown_topics_are_dropped_from_stored_report(session: Session, tree: T
 
     stored, new = log_conversation(session, tree, sent)
 
-    assert (new, stored.topics, dropped_topics(sent, stored)) == (True, ["skola"], ["solskola"])
+    assert new is True
+    assert stored.topics == ["skola"]
+    assert dropped_topics(sent, stored) == ["solskola"]
     assert log_conversation(session, tree, sent)[1] is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, topics=["skola", "vård"]))
@@ -140,9 +143,11 @@ def test_voiding_report_is_idempotent(session: Session) -> None:
     first = void_conversation(session, conversation.id, "duplicate")
     again = void_conversation(session, conversation.id, "duplicate")
 
-    assert (first[1], again[1]) == (True, False)
+    assert first[1] is True
+    assert again[1] is False
     logged, voided = published_events(session)
-    assert (logged[0], voided[0]) == ("conversation_logged", "conversation_voided")
+    assert logged[0] == "conversation_logged"
+    assert voided[0] == "conversation_voided"
     assert voided[1] == logged[1]
     with pytest.raises(Conflict):
         void_conversation(session, conversation.id, "mistake")
@@ -154,7 +159,9 @@ def test_original_report_is_replaced_by_its_correction(session: Session, tree: T
     right = conversation_request(count=3, held_on=DAY, unit="1281")
     corrected, new = correct_conversation(session, tree, wrong.id, right)
 
-    assert (new, corrected.corrects, corrected.count) == (True, wrong.id, 3)
+    assert new is True
+    assert corrected.corrects == wrong.id
+    assert corrected.count == 3
     assert reload(session, wrong).void_reason == "mistake"
     events = [
         (name, event["unit"], event["held_on"], event["count"])
@@ -175,7 +182,10 @@ def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
     logged = log_conversation(session, tree, replace(right))
     voided = void_conversation(session, wrong.id, "mistake")
 
-    assert (again[0].id, again[1], logged[1], voided[1]) == (right.id, False, False, False)
+    assert again[0].id == right.id
+    assert again[1] is False
+    assert logged[1] is False
+    assert voided[1] is False
     assert len(published_events(session)) == 3
 
 
@@ -239,7 +249,8 @@ def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, 
     theirs = make_conversation(session, logged_by=str(other))
     erase_volunteers(session, [member])
 
-    assert (reload(session, mine).logged_by, reload(session, mine).count) == (None, 3)
+    assert reload(session, mine).logged_by is None
+    assert reload(session, mine).count == 3
     assert reload(session, theirs).logged_by == str(other)
     # The phone is unaware of the erasure and resends the original report.
     assert log_conversation(session, tree, sent)[1] is False
@@ -266,7 +277,9 @@ def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tr
 
     late, new = log_conversation(session, tree, sent)
 
-    assert (new, reload(session, late).logged_by, reload(session, late).count) == (True, None, 3)
+    assert new is True
+    assert reload(session, late).logged_by is None
+    assert reload(session, late).count == 3
     assert log_conversation(session, tree, sent)[1] is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))

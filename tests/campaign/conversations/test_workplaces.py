@@ -112,8 +112,11 @@ def test_rename_keeps_reports_and_own_activities(session: Session, harbour: Work
     workplaces.rename_workplace(session, tree, harbour, "Hamnen, Malmö")
 
     [reached] = workplaces_reached(session, tree, "SE", TODAY.year).by_workplace
-    assert (reached.name, reached.conversations, reached.last_held_on) == (harbour.name, 3, TODAY)
-    assert (own.place, other.place) == ("Hamnen, Malmö", "Hamnen")
+    assert reached.name == harbour.name
+    assert reached.conversations == 3
+    assert reached.last_held_on == TODAY
+    assert own.place == "Hamnen, Malmö"
+    assert other.place == "Hamnen"
     [activity] = workplaces.describe_workplace(session, tree, harbour, "SE").activities
     assert activity.id == own.id
     assert workplaces.describe_workplace(session, tree, harbour, "1280-rosengard").activities == []

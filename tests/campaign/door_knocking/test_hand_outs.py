@@ -87,7 +87,8 @@ def test_area_assignment_is_linked_to_campaign_only_while_active(
     late, _ = hand_out(database, activity_id=activity_id, until=NOW + 2 * DAY)
 
     assert first.campaign_id is not None
-    assert (elsewhere.campaign_id, late.campaign_id) == (None, None)
+    assert elsewhere.campaign_id is None
+    assert late.campaign_id is None
 
 
 def test_finished_area_is_not_handed_out_until_next_round(database: Database) -> None:
@@ -105,7 +106,8 @@ def test_finished_area_is_not_handed_out_until_next_round(database: Database) ->
 
     in_transaction(database, begin)
     assignment, _ = hand_out(database)
-    assert (assignment.area_id, assignment.round) == (first, 2)
+    assert assignment.area_id == first
+    assert assignment.round == 2
 
 
 def test_area_with_fewest_rounds_is_handed_out_first(database: Database) -> None:
@@ -127,7 +129,8 @@ def test_repeated_request_for_area_returns_same_assignment(
 
     replayed, new_again = hand_out(database, **request)
 
-    assert (new, new_again) == (True, False)
+    assert new is True
+    assert new_again is False
     assert replayed.id == first.id
     with pytest.raises(Conflict):
         hand_out(database, **{**request, "mode": "tally"})
@@ -159,7 +162,8 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
     assert {first.unit, second.unit} == {"1280", "1281"}
     assert first.activity_id == second.activity_id == activity_id
     replayed, new = hand_out(database, **request)
-    assert (replayed.id, new) == (first.id, False)
+    assert replayed.id == first.id
+    assert new is False
     for other in (
         {"activity_id": plan_door_knocking(database, *own, unit="skane")},
         {"assignee": "v-2"},

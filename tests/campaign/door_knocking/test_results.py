@@ -57,7 +57,10 @@ def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database)
 
     day = results(database)
 
-    assert (day.doors, day.no_answer, day.declined, day.return_later) == (12, 5, 3, 2)
+    assert day.doors == 12
+    assert day.no_answer == 5
+    assert day.declined == 3
+    assert day.return_later == 2
     assert day.conversations == 7
     rows = [(r.logged_by, r.doors, r.conversations, len(r.areas)) for r in day.reporters]
     assert rows == [(None, 0, 5, 0), ("a", 2, 1, 1), ("b", 10, 1, 1)]
@@ -71,7 +74,9 @@ def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
 
     day = results(postgresql, None)
 
-    assert (day.on, day.doors, day.conversations) == (ON, 12, 7)
+    assert day.on == ON
+    assert day.doors == 12
+    assert day.conversations == 7
     assert day.reporters[1].reported_on == [ON + DAY]
 
 
@@ -108,5 +113,8 @@ def test_latest_day_is_the_default_and_names_its_neighbours(database: Database) 
     latest = results(database, None)
     first = results(database, ON - 5 * DAY)
 
-    assert (latest.earlier, latest.on, latest.later) == (ON - 5 * DAY, ON, None)
-    assert (first.earlier, first.later) == (None, ON)
+    assert latest.earlier == ON - 5 * DAY
+    assert latest.on == ON
+    assert latest.later is None
+    assert first.earlier is None
+    assert first.later == ON

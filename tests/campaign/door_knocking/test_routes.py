@@ -92,16 +92,21 @@ def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str,
     _, conversations = campaign.get("/conversations?unit=1280")
 
     first_door = campaign.get(f"{path}/next?limit=1")[1]
-    assert (doors["truncated"], first_door["truncated"]) == (False, True)
+    assert doors["truncated"] is False
+    assert first_door["truncated"] is True
     statuses = [result["status"] for result in (first, again, other, spoken, twice)]
     assert statuses == ["created", "exists", "rejected", "created", "rejected"]
-    assert (set(other["errors"]), set(twice["errors"])) == ({"id"}, {"door"})
+    assert set(other["errors"]) == {"id"}
+    assert set(twice["errors"]) == {"door"}
     assert datetime.fromisoformat(doors["doors"][1]["visited_at"]) == START
-    assert (doors["area_id"], doors["round"]) == (areas["visits"], 1)
+    assert doors["area_id"] == areas["visits"]
+    assert doors["round"] == 1
     shown = [(door["door"], door["round"], door["outcome"]) for door in doors["doors"]]
     assert shown == [("hus 3 lgh 1202", 0, None), ("hus 3 lgh 1201", 1, "return_later")]
     counts = {"round": 1, "doors": 2, "reached": 2, "conversations": 1, "share": 0.2}
-    assert (read["rounds"], read["round"], read["assignment"]) == ([counts], 1, None)
+    assert read["rounds"] == [counts]
+    assert read["round"] == 1
+    assert read["assignment"] is None
     reports = [(item["arena"], item["held_on"], item["count"]) for item in conversations["items"]]
     assert reports == [("door", ON, 1)]
 
@@ -118,7 +123,10 @@ def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, 
     status, answer = campaign.post("/visits/batch", body, unit="1280")
 
     results = answer["results"]
-    assert (status, answer["created"], answer["exists"], answer["rejected"]) == (200, 2, 1, 4)
+    assert status == 200
+    assert answer["created"] == 2
+    assert answer["exists"] == 1
+    assert answer["rejected"] == 4
     assert [set(result.get("errors", {})) for result in results] == [
         set(),
         {"visited_at"},
@@ -150,7 +158,8 @@ def test_visits_can_be_voided_individually_or_by_device(
 
     assert [status for status, _ in voided] == [200, 200]
     assert voided[0][1] == voided[1][1]
-    assert (voided[0][1]["door"], voided[0][1]["voided_at"] is None) == ("a", False)
+    assert voided[0][1]["door"] == "a"
+    assert voided[0][1]["voided_at"] is not None
     assert [door["door"] for door in doors["doors"]] == ["a"]
     counts = {"tallies": 0, "conversations": 0}
     assert rest == [(200, {"visits": 1, **counts}), (200, {"visits": 0, **counts})]
@@ -169,11 +178,16 @@ def test_posting_tally_is_idempotent(campaign: Client, areas: dict[str, str]) ->
     other = campaign.post(path, {**body, "declined": 2})
     status, sums = campaign.get("/areas/progress?unit=1280", unit="1280")
 
-    assert (first[0], again[0], other[0], status) == (201, 200, 409, 200)
+    assert first[0] == 201
+    assert again[0] == 200
+    assert other[0] == 409
+    assert status == 200
     known = {"area_id": areas["tally"], "round": 1, **REPORTED}
     assert first[1] == {**body, **known, "assignment_id": again[1]["assignment_id"]}
     assert again[1] == first[1]
-    assert (sums["unit"], sums["areas"], sums["door_count"]) == ("1280", 5, 50)
+    assert sums["unit"] == "1280"
+    assert sums["areas"] == 5
+    assert sums["door_count"] == 50
 
 
 BAD_VISITS: list[tuple[Row, set[str]]] = [
@@ -217,16 +231,21 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(
     bad = f"/areas/{areas['bad']}"
     for changes, fields in BAD_VISITS:
         result = campaign.log_visit(visit(areas["bad"], **changes))
-        assert (changes, set(result["errors"])) == (changes, fields)
+        assert changes == changes
+        assert set(result["errors"]) == fields
     for changes, fields in BAD_TALLIES:
         body = {"on": ON, **NUMBERS, **changes}
         status, problem = campaign.post(f"/areas/{areas['tally']}/tallies", body)
-        assert (changes, status, set(problem["errors"])) == (changes, 422, fields)
+        assert changes == changes
+        assert status == 422
+        assert set(problem["errors"]) == fields
     status, problem = campaign.post(f"{bad}/tallies", {"on": ON, **NUMBERS})
-    assert (status, set(problem["errors"])) == (422, {"on"})
+    assert status == 422
+    assert set(problem["errors"]) == {"on"}
     for limit in ("0", "1001", "x"):
         status, problem = campaign.get(f"{bad}/next?limit={limit}")
-        assert (status, set(problem["errors"])) == (422, {"limit"})
+        assert status == 422
+        assert set(problem["errors"]) == {"limit"}
     assert campaign.get(f"{bad}/next")[1]["doors"] == []
     assert campaign.get(bad)[1]["rounds"] == []
 
@@ -271,7 +290,9 @@ def test_visit_topics_are_never_shown_in_responses_or_events(
     _, months = campaign.get(f"/conversations/topics?unit=0180&from={ON}")
     shown += [feed(), str([logged, again, voided])]
     assert months["items"] == [{"month": "2026-03-01", "topic": "skola", "conversations": 1}]
-    assert (logged["status"], again["status"], voided[0]) == ("created", "exists", 200)
+    assert logged["status"] == "created"
+    assert again["status"] == "exists"
+    assert voided[0] == 200
     assert [text for text in shown if "klimat" in text] == []
     assert logged["dropped_topics"] == ["okänt"]
     assert [result["dropped_topics"] for result in batch["results"]] == [["okänt"], sent["topics"]]

@@ -138,7 +138,8 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
         for round_total in round_totals(shared_database, canvass.area_id)
         if round_total[1]
     ] == expected
-    assert (in_campaign, goal - goal_before) == (spoken, spoken)
+    assert in_campaign == spoken
+    assert goal - goal_before == spoken
     visited = {door for number, door, _ in canvass.valid.values() if number == canvass.round}
     assert door_states(shared_database, canvass.area_id).keys() - visited <= {
         *next_doors(shared_database, canvass.area_id)

@@ -33,11 +33,16 @@ def test_replayed_tally_is_counted_and_published_once(database: Database) -> Non
     stored, new = submit_tally(database, area_id, request)
     again, second = submit_tally(database, area_id, request)
 
-    assert (new, second, stored.id, again.round) == (True, False, request.id, 2)
+    assert new is True
+    assert second is False
+    assert stored.id == request.id
+    assert again.round == 2
     assert published_visit_counts(database, area_id) == [("2026-03-02", 4, 3, 2, 1)]
     assert round_totals(database, area_id) == [(2, 10, 6, 1)]
     (report,) = published_conversations(database)
-    assert (report["count"], report["arena"], report["held_on"]) == (1, "door", "2026-03-02")
+    assert report["count"] == 1
+    assert report["arena"] == "door"
+    assert report["held_on"] == "2026-03-02"
     with pytest.raises(Conflict):
         submit_tally(database, area_id, replace(request, declined=5))
 

@@ -141,8 +141,11 @@ def test_visit_with_conversation_creates_one_report(database: Database) -> None:
 
     with database.transaction() as session:
         (result,) = session.scalars(select(Conversation))
-        assert (result.unit, result.arena, result.count) == ("1280", "door", 1)
-        assert (str(result.held_on), result.logged_by) == ("2026-03-03", "volontär 7")
+        assert result.unit == "1280"
+        assert result.arena == "door"
+        assert result.count == 1
+        assert str(result.held_on) == "2026-03-03"
+        assert result.logged_by == "volontär 7"
         void_conversation(session, result.id, "mistake")
     assert [data["conversation_id"] for data in published_conversations(database)] == [
         str(result.id)
@@ -175,12 +178,15 @@ def test_visit_time_must_fall_within_an_assignment(database: Database) -> None:
         made = visit_request(area_id, str(uuid4()), "no_answer", hours, assignment_id=assignment_id)
         return log_batch(database, made)[0]
 
-    assert [sent(0), sent(23.9, mine), sent(25, released)] == [True, True, True]
+    assert sent(0) is True
+    assert sent(23.9, mine) is True
+    assert sent(25, released) is True
     # A phone's clock may be off by up to ten minutes in either direction.
     assert [sent(-0.1), sent(26.1), sent(24.1, mine), sent(24.9, released)] == [True] * 4
     assert [sent(-0.2), sent(26.2), sent(24.2, mine), sent(1, released)] == [{"visited_at"}] * 4
     assert [sent(1, theirs), sent(1, uuid4())] == [{"assignment_id"}] * 2
-    assert [sent(49), sent(49, counted)] == [{"visited_at"}, {"assignment_id"}]
+    assert sent(49) == {"visited_at"}
+    assert sent(49, counted) == {"assignment_id"}
 
 
 def test_visit_with_invalid_time_or_area_is_rejected(database: Database) -> None:

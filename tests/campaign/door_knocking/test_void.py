@@ -56,7 +56,8 @@ def test_voiding_visit_reverts_totals_and_door_state(database: Database, campaig
     first = visit_request(area_id, "a", "return_later")
     last = visit_request(area_id, "a", "conversation", 2)
     log_batch(database, first, last)
-    assert (round_totals(database, area_id), next_doors(database, area_id)) == ([(1, 1, 1, 1)], [])
+    assert round_totals(database, area_id) == [(1, 1, 1, 1)]
+    assert next_doors(database, area_id) == []
 
     for _ in range(2):
         void_visit(database, last.id)

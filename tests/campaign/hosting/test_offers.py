@@ -71,10 +71,13 @@ def waiting_for(session: Session, unit: str = "1280") -> Hosting:
 def test_branch_gets_an_activity_only_by_accepting(session: Session, *, is_public: bool) -> None:
     add_members(session, host := uuid4(), unit="1280-rosengard")
     waiting = offer(session, host, leader_is_public=is_public)
-    assert (session.scalar(select(Activity)), published_names(session)) == (None, [])
+    assert session.scalar(select(Activity)) is None
+    assert published_names(session) == []
     accept(session, waiting)
     activity = accept(session, waiting)
-    assert (activity.unit, activity.leader_id, activity.has_leader) == ("1280", host, True)
+    assert activity.unit == "1280"
+    assert activity.leader_id == host
+    assert activity.has_leader is True
     assert activity.leader_is_public == is_public
     assert published_names(session) == ["activity_planned", "host_accepted"]
 
@@ -170,12 +173,14 @@ def test_activity_that_loses_its_host_is_cancelled_until_restored(
     guest_id = uuid4()
     sign_up_prospect(session, activity.id, guest_id, uuid4())
     lose_host(session)
-    assert (activity.status, activity.cancel_reason) == ("cancelled", "no_leader")
+    assert activity.status == "cancelled"
+    assert activity.cancel_reason == "no_leader"
     assert published_names(session).count("activity_cancelled") == 1
     assert participants_of(session, activity).seated == [guest_id]
     restore_activity(session, activity)
     lose_host(session)
-    assert (activity.status, activity.has_leader) == ("planned", False)
+    assert activity.status == "planned"
+    assert activity.has_leader is False
 
 
 @pytest.mark.parametrize("lose_leader", [leave, step_down])
@@ -194,7 +199,8 @@ def test_offer_follows_merges_without_the_consent_to_be_named(session: Session) 
     merge_members(session, ANNA, BO)
     hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=NOW.date()))
     [moved] = waiting_for(session, "1281").offers
-    assert (moved.member_id, moved.leader_is_public) == (BO, False)
+    assert moved.member_id == BO
+    assert moved.leader_is_public is False
 
 
 def test_neither_a_replaced_host_nor_the_new_leader_can_cancel(session: Session) -> None:
@@ -242,4 +248,5 @@ def test_restoring_needs_a_link_in_place_of_the_hosts(session: Session) -> None:
     with pytest.raises(Invalid):
         restore_activity(session, activity)
     restore_activity(session, activity, "https://example.org/board")
-    assert (activity.status, activity.link) == ("planned", "https://example.org/board")
+    assert activity.status == "planned"
+    assert activity.link == "https://example.org/board"

@@ -32,11 +32,9 @@ def test_erased_attendee_is_still_counted_anonymously(session: Session) -> None:
 
     erase_members(session, {ANNA})
 
-    assert (attendee_ids(session), activity.members, published_names(session)) == (
-        {BO},
-        2,
-        events_before,
-    )
+    assert attendee_ids(session) == {BO}
+    assert activity.members == 2
+    assert published_names(session) == events_before
 
 
 def test_late_attendance_list_does_not_restore_erased_member(session: Session) -> None:
@@ -46,7 +44,8 @@ def test_late_attendance_list_does_not_restore_erased_member(session: Session) -
 
     attend(session, activity, ANNA, CILLA)
 
-    assert (attendee_ids(session), activity.members) == ({BO, CILLA}, 3)
+    assert attendee_ids(session) == {BO, CILLA}
+    assert activity.members == 3
     with pytest.raises(Invalid) as caught:
         sign_up(session, make_activity(session), member_id=ANNA)
     assert set(caught.value.errors) == {"member_id"}
@@ -63,7 +62,10 @@ def test_two_merged_members_are_counted_as_one_attendee(session: Session) -> Non
     merge_members(session, ANNA, BO)
 
     assert attendee_ids(session) == {BO}
-    assert (both.members, both.version, one.members, one.version) == (1, 3, 1, 2)
+    assert both.members == 1
+    assert both.version == 3
+    assert one.members == 1
+    assert one.version == 2
     assert published_names(session)[events_before:] == ["activity_held", "attendance_voided"]
 
 
@@ -74,7 +76,8 @@ def test_attendance_reported_after_merge_is_credited_to_surviving_member(session
 
     attend(session, activity, ANNA)
 
-    assert (attendee_ids(session), activity.members) == ({BO}, 1)
+    assert attendee_ids(session) == {BO}
+    assert activity.members == 1
     assert sign_up(session, make_activity(session), member_id=ANNA).member_id == BO
 
 
@@ -92,7 +95,8 @@ def test_duplicate_signup_is_cancelled_when_members_are_merged(session: Session)
         "cancelled",
         "signed_up",
     ]
-    assert (first.member_id, second.member_id) == (BO, BO)
+    assert first.member_id == BO
+    assert second.member_id == BO
 
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])
@@ -105,7 +109,8 @@ def test_merge_chain_resolves_to_final_target(session: Session, order: tuple[int
         merge_members(session, *merges[index])
     attend(session, activity, BO)
 
-    assert (attendee_ids(session), activity.members) == ({CILLA}, 1)
+    assert attendee_ids(session) == {CILLA}
+    assert activity.members == 1
 
 
 @pytest.mark.parametrize("erased_first", [True, False])
@@ -121,7 +126,8 @@ def test_erasing_merge_target_also_erases_merged_member(
     erase_members(session, {BO})
     attend(session, activity, ANNA)
 
-    assert (attendee_ids(session), activity.members) == (set(), 1)
+    assert attendee_ids(session) == set()
+    assert activity.members == 1
 
 
 @pytest.mark.parametrize("voided_first", [True, False])

@@ -82,7 +82,8 @@ def test_prospect_who_becomes_member_keeps_only_one_signup(session: Session) -> 
     deliver(session, event("member_joined", prospect_id=prospect_id))
 
     assert statuses(line) == ["signed_up", "cancelled", "signed_up"]
-    assert (line[0].member_id, line[0].prospect_id) == (ANNA, None)
+    assert line[0].member_id == ANNA
+    assert line[0].prospect_id is None
 
 
 def test_former_member_cannot_sign_up_until_rejoining(session: Session) -> None:
@@ -104,7 +105,8 @@ def test_backdated_departure_does_not_cancel_past_signups(
     monkeypatch.setattr(clock, "now", lambda: activity.ends_at + timedelta(days=1))
     deliver(session, LEFT)
     attend(session, activity, ANNA)
-    assert (signup.status, get_attendees(session, activity).member_ids) == ("signed_up", [ANNA])
+    assert signup.status == "signed_up"
+    assert get_attendees(session, activity).member_ids == [ANNA]
 
 
 def test_signups_are_restored_when_departure_is_voided(
@@ -164,10 +166,8 @@ def test_signup_is_cancelled_when_member_is_erased(
 ) -> None:
     erase_members(session, {ANNA})
     deliver(session, LEFT)
-    assert (three_signups[0].member_id, statuses(three_signups)) == (
-        None,
-        ["cancelled", "signed_up", "waiting"],
-    )
+    assert three_signups[0].member_id is None
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
 def test_erasing_prospect_cancels_their_signup(session: Session) -> None:

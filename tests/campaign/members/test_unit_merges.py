@@ -40,9 +40,14 @@ def test_successor_gets_unfinished_activities_except_board_meetings(session: Ses
 
     hand_over(session, MERGE)
 
-    assert (coming.unit, coming.version, unreported.unit, held.unit) == ("1281", 2, "1281", "1280")
-    assert (board.unit, board.status) == ("1280", "cancelled")
-    assert (past_board.unit, past_board.status) == ("1280", "planned")
+    assert coming.unit == "1281"
+    assert coming.version == 2
+    assert unreported.unit == "1281"
+    assert held.unit == "1280"
+    assert board.unit == "1280"
+    assert board.status == "cancelled"
+    assert past_board.unit == "1280"
+    assert past_board.status == "planned"
 
 
 @pytest.mark.parametrize(("owner", "is_kept"), [("1280", False), ("skane", True)])
@@ -64,7 +69,9 @@ def test_successor_gets_areas_with_the_campaigns_that_include_it(
 
     hand_over(session, MERGE)
 
-    assert (area.unit, active.unit, ended.unit) == ("1281", "1281", "1280")
+    assert area.unit == "1281"
+    assert active.unit == "1281"
+    assert ended.unit == "1280"
     assert {area.campaign_id, active.campaign_id} == {campaign.id if is_kept else None}
 
 

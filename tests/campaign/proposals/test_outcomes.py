@@ -82,7 +82,8 @@ def test_answer_is_final_and_announced_once(
     assert [(proposal.status, proposal.answer) for proposal in own_proposals(session)] == [
         (status, "Därför.")
     ]
-    assert (listed_proposals(session), len(listed_proposals(session, view="handled"))) == ([], 2)
+    assert listed_proposals(session) == []
+    assert len(listed_proposals(session, view="handled")) == 2
     assert alerted(session) == [[str(written)]]
     assert len(published_data(session, "proposal_answered")) == 2
     with pytest.raises(Conflict):
@@ -110,11 +111,9 @@ def test_unit_above_gives_the_outcome_of_a_passed_proposal(session: Session) -> 
     for _ in range(2):
         pass_up(session, proposal_id, to="skane")
 
-    assert (
-        listed_proposals(session),
-        len(listed_proposals(session, "skane")),
-        len(alerted(session)),
-    ) == ([], 1, 1)
+    assert listed_proposals(session) == []
+    assert len(listed_proposals(session, "skane")) == 1
+    assert len(alerted(session)) == 1
     assert published_data(session, "proposal_answered") == []
     with pytest.raises(Forbidden):
         answer(session, proposal_id)
@@ -138,13 +137,8 @@ def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) 
     assert queries.summarise_inboxes(session, ["1280", "SE"])["1280"].count == 1
     join(session, third, to=None)
     assert answer(session, first) == 2
-    assert (
-        [proposal.id for proposal in listed_proposals(session)],
-        own_proposals(session)[0].status,
-    ) == (
-        [third],
-        "answered",
-    )
+    assert [proposal.id for proposal in listed_proposals(session)] == [third]
+    assert own_proposals(session)[0].status == "answered"
 
 
 def test_duplicate_returns_when_its_original_is_deleted(session: Session, tree: Tree) -> None:
@@ -165,7 +159,9 @@ def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Sess
     include(session, new_draft(session, "skane"), ours, text="Utkast.")
 
     [seen] = listed_proposals(session, view="handled")
-    assert (seen.status, seen.duplicates, seen.wording) == ("included", [], None)
+    assert seen.status == "included"
+    assert seen.duplicates == []
+    assert seen.wording is None
     assert {proposal.wording for proposal in listed_proposals(session, "skane")} == {"Utkast."}
 
 
@@ -197,13 +193,16 @@ def test_author_sees_both_wordings_and_is_mailed_when_it_opens(session: Session)
     draft = new_draft(session)
     include(session, draft, proposal_id, text="Högst 24 elever.")
     outcomes.announce_opened(session)
-    assert (own_proposals(session)[0].wording, alerted(session)) == (None, [])
+    assert own_proposals(session)[0].wording is None
+    assert alerted(session) == []
 
     open_and_announce(session, draft)
 
     [seen] = own_proposals(session)
-    assert (seen.text, seen.wording) == ("Mindre klasser.", "Högst 24 elever.")
-    assert (seen.consultation_id, alerted(session)) == (draft.id, [[str(proposal_id)]])
+    assert seen.text == "Mindre klasser."
+    assert seen.wording == "Högst 24 elever."
+    assert seen.consultation_id == draft.id
+    assert alerted(session) == [[str(proposal_id)]]
 
 
 def test_proposal_waits_again_when_its_statement_is_removed(session: Session) -> None:
@@ -217,7 +216,8 @@ def test_proposal_waits_again_when_its_statement_is_removed(session: Session) ->
 def test_equal_proposals_share_a_statement_and_are_owed_until_it_opens(session: Session) -> None:
     draft = new_draft(session)
     include(session, draft, propose_at_door(session), propose_at_door(session))
-    assert (len(draft.statements), listed_proposals(session, view="handled")) == (1, [])
+    assert len(draft.statements) == 1
+    assert listed_proposals(session, view="handled") == []
     assert queries.summarise_inboxes(session, ["1280"])["1280"].count == 2
 
     open_and_announce(session, draft)
@@ -259,7 +259,8 @@ def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) 
     ]
     answer(session, proposal_id)
 
-    assert (len(alerted(session)), len(published_data(session, "proposal_answered"))) == (2, 1)
+    assert len(alerted(session)) == 2
+    assert len(published_data(session, "proposal_answered")) == 1
 
 
 def test_merged_unit_hands_over_its_proposals_also_from_drafts(session: Session) -> None:
@@ -301,7 +302,8 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
         ]
         erase_authors(session, CIPHER, [ANNA])
         outcomes.pass_up_from_closed_units(session, load_tree(session))
-        assert (own_proposals(session), len(listed_proposals(session, "skane"))) == ([], 1)
+        assert own_proposals(session) == []
+        assert len(listed_proposals(session, "skane")) == 1
 
 
 def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -> None:

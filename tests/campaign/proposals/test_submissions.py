@@ -58,7 +58,9 @@ def test_proposal_shows_only_branch_and_week(session: Session) -> None:
     propose(session)
 
     [proposal] = listed_proposals(session)
-    assert (proposal.unit, proposal.source, proposal.week.weekday()) == ("1280", "member", 0)
+    assert proposal.unit == "1280"
+    assert proposal.source == "member"
+    assert proposal.week.weekday() == 0
     assert 0 <= (clock.today() - proposal.week).days < 7
     assert published_data(session, "proposal_received") == [{"unit": "1280", "source": "member"}]
 
@@ -80,7 +82,8 @@ def test_stored_rows_do_not_show_a_shared_or_an_erased_author(session: Session) 
 
     for column in (Proposal.author, Proposal.author_index):
         values = set(session.scalars(select(column)))
-        assert (len(values), len({len(stored_value) for stored_value in values})) == (4, 1)
+        assert len(values) == 4
+        assert len({len(stored_value) for stored_value in values}) == 1
 
 
 def test_member_finds_proposals_from_earlier_weeks(
@@ -152,7 +155,8 @@ def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree)
 
 def test_only_the_author_reads_and_deletes_a_proposal_as_their_own(session: Session) -> None:
     proposal_id = propose(session)
-    assert (len(own_proposals(session)), own_proposals(session, BO)) == (1, [])
+    assert len(own_proposals(session)) == 1
+    assert own_proposals(session, BO) == []
     with pytest.raises(NotFound):
         submissions.delete_own(session, CIPHER, BO, proposal_id)
 
@@ -179,21 +183,22 @@ def test_erasure_removes_only_the_author(
     assert {read_author(CIPHER, author) for author in session.scalars(select(Proposal.author))} == {
         NOBODY
     }
-    assert (own_proposals(session), own_proposals(session, BO)) == ([], [])
-    assert (listed_proposals(session), find_authors(session, CIPHER, ids)) == (before, {})
+    assert own_proposals(session) == []
+    assert own_proposals(session, BO) == []
+    assert listed_proposals(session) == before
+    assert find_authors(session, CIPHER, ids) == {}
 
 
 def test_merge_hands_over_proposals_only_when_it_is_final(session: Session) -> None:
     ids = [propose(session)]
     merge_members(session, ANNA, BO)
-    assert (own_proposals(session, BO), find_authors(session, CIPHER, ids)) == ([], {})
+    assert own_proposals(session, BO) == []
+    assert find_authors(session, CIPHER, ids) == {}
 
     merged_on = clock.today() - RETENTION.merged_duplicates - timedelta(days=1)
     session.execute(update(FormerMember).values(merged_on=merged_on))
-    assert (len(own_proposals(session, BO)), find_authors(session, CIPHER, ids)) == (
-        1,
-        {str(ids[0]): BO},
-    )
+    assert len(own_proposals(session, BO)) == 1
+    assert find_authors(session, CIPHER, ids) == {str(ids[0]): BO}
 
 
 def test_authors_survive_a_key_rotation(session: Session) -> None:
@@ -206,7 +211,8 @@ def test_authors_survive_a_key_rotation(session: Session) -> None:
         rotate_authors(session, new)
 
     assert [rotate_authors(session, both) for _ in range(2)] == [1, 0]
-    assert (len(own_proposals(session, cipher=new)), own_proposals(session)) == (1, [])
+    assert len(own_proposals(session, cipher=new)) == 1
+    assert own_proposals(session) == []
     assert find_authors(session, new, ids) == {str(ids[0]): ANNA}
 
 
@@ -231,7 +237,8 @@ def test_statement_expires_with_its_proposal(
     later = clock.now() + RETENTION.proposals + timedelta(days=1)
     monkeypatch.setattr(clock, "now", lambda: later)
     submissions.delete_expired(session)
-    assert (copy.text, written.text) == (REMOVED, "Påstående 1")
+    assert copy.text == REMOVED
+    assert written.text == "Påstående 1"
 
 
 def test_statement_is_taken_down_with_its_proposals(session: Session) -> None:

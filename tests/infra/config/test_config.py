@@ -72,7 +72,8 @@ def test_default_host_yields_to_a_service_address(monkeypatch: pytest.MonkeyPatc
     monkeypatch.setenv("SAMTAL_DEFAULT_HOST", "{service}.internal")
     monkeypatch.setenv("SAMTAL_METRICS_ADDRESS", "board:9000")
     addresses = config.load().addresses
-    assert (addresses["mail"], addresses["metrics"]) == ("mail.internal:8005", "board:9000")
+    assert addresses["mail"] == "mail.internal:8005"
+    assert addresses["metrics"] == "board:9000"
     monkeypatch.setenv("SAMTAL_DEFAULT_HOST", "host:80")
     with pytest.raises(ConfigError, match=r"SAMTAL_DEFAULT_HOST.*without a port"):
         config.load()
@@ -163,7 +164,8 @@ def test_openid_client_is_loaded_from_its_settings(monkeypatch: pytest.MonkeyPat
 def test_valid_map_tile_url_is_accepted(address: str, origin: str) -> None:
     tiles = read_map_tiles(address, "© Partiet")
     assert tiles is not None
-    assert (tiles.address, tiles.origin) == (address, origin)
+    assert tiles.address == address
+    assert tiles.origin == origin
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,9 @@ def _complete_settings(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_url_gives_server_and_decoded_login() -> None:
     settings = read_mail_settings(Env(), "smtps://a%40b:s%2Fcret@relay.example", None)
     server = settings.smtp
-    assert (server.host, server.port, server.user) == ("relay.example", 465, "a@b")
+    assert server.host == "relay.example"
+    assert server.port == 465
+    assert server.user == "a@b"
     assert server.password == "s/cret"
     assert "cret" not in repr(settings)
 

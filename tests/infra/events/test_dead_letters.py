@@ -137,7 +137,8 @@ def test_retry_that_fails_at_commit_is_recorded(
     schedule_retry(database)
     fake_subscriber.subscription.retry()
     (letter,) = stored_dead_letters(database)
-    assert (letter.attempts, letter.error.split()[0]) == (2, "KeyError")
+    assert letter.attempts == 2
+    assert letter.error.split()[0] == "KeyError"
 
 
 def test_dead_letter_can_be_retried_once_its_handler_exists(
@@ -150,7 +151,9 @@ def test_dead_letter_can_be_retried_once_its_handler_exists(
     fake_subscriber.subscription.retry()
     assert fake_subscriber.handled == [1]
     (letter,) = stored_dead_letters(database)
-    assert (letter.body, letter.type, letter.attempts) == (UNREADABLE, None, 2)
+    assert letter.body == UNREADABLE
+    assert letter.type is None
+    assert letter.attempts == 2
     assert letter.exhausted
 
 
@@ -313,7 +316,8 @@ def test_discarded_dead_letter_counts_as_handled(
     pump = FeedReader(fake_subscriber.subscription, feeds)
     exhaust_retries(database, fake_subscriber, 1)
     report = freshness.report()
-    assert (report.current, report.sources[0].behind_events) == (False, 0)
+    assert report.current is False
+    assert report.sources[0].behind_events == 0
     handle_messages(fake_subscriber.subscription, [UNREADABLE])
     assert discarded(database, Selection()) == 2
     assert freshness.report().current

@@ -33,7 +33,8 @@ def test_envelope_is_decoded_despite_odd_or_unknown_attributes() -> None:
     body = orjson.dumps({**ENVELOPE, "correlationid": 7, "later": [1]})
     event = decode(body)
     read = {name: getattr(event, name) for name in ENVELOPE} | {"id": str(event.id)}
-    assert (read, event.body) == (ENVELOPE | {"source": "campaign"}, body)
+    assert read == ENVELOPE | {"source": "campaign"}
+    assert event.body == body
 
 
 @pytest.mark.parametrize(

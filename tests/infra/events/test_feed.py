@@ -16,7 +16,8 @@ def test_feed_pages_continue_without_gaps_or_overlap(database: Database) -> None
             page = feed_table.read(session, after, 2)
             pages.append([entry.position for entry in page.entries])
             after = page.next
-    assert (pages, after) == ([[1, 2], [3, 4], [5]], 5)
+    assert pages == [[1, 2], [3, 4], [5]]
+    assert after == 5
 
 
 def test_stream_leaves_out_events_published_after_its_start(
@@ -28,7 +29,9 @@ def test_stream_leaves_out_events_published_after_its_start(
     assert rest is not None
     published(database, 4, 5, 6)
     second, rest = feed.lines(database, rest)
-    assert (first.count(b"\n"), second.count(b"\n"), rest) == (2, 1, None)
+    assert first.count(b"\n") == 2
+    assert second.count(b"\n") == 1
+    assert rest is None
     assert feed.lines(database, feed.Unread(9)) == (b"", None)
 
 
@@ -42,4 +45,5 @@ def test_filtered_stream_ends_at_its_first_head(
     with database.read_only() as session:
         name = feed_table.read(session, 0, 1).entries[0].name
     last, rest = feed.lines(database, unread, [name])
-    assert (last.count(b"\n"), rest) == (1, None)
+    assert last.count(b"\n") == 1
+    assert rest is None

@@ -133,7 +133,9 @@ def test_lost_events_are_reported_until_acknowledged_even_if_they_arrive_late(
 
     assert deliver() == []
     [loss] = deliver(3, 2000)
-    assert (loss.epoch, loss.after, loss.count) == (kept.epoch, 1, 2)
+    assert loss.epoch == kept.epoch
+    assert loss.after == 1
+    assert loss.count == 2
     assert deliver() == [loss]
     with database.transaction() as session:
         losses.acknowledge(session, [loss])

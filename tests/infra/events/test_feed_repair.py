@@ -83,10 +83,8 @@ def test_old_gaps_stay_in_the_lag_until_they_are_repaired(
     fake_subscriber.handled.clear()
 
     repair.check()
-    assert (lag_of(fake_subscriber).position, lag_of(fake_subscriber).behind_events) == (
-        missed[0] - 1,
-        2,
-    )
+    assert lag_of(fake_subscriber).position == missed[0] - 1
+    assert lag_of(fake_subscriber).behind_events == 2
     with capture_logs() as lines:
         repair.check()
 
@@ -129,7 +127,8 @@ def test_discarded_dead_letter_is_not_revived(
         dead_letters.discard(session, "sub", dead_letters.Selection(), read)
     fake_subscriber.poison.clear()
     find_and_repair(repair)
-    assert (fake_subscriber.handled, stored_dead_letters(database)) == ([1, 3], [])
+    assert fake_subscriber.handled == [1, 3]
+    assert stored_dead_letters(database) == []
 
 
 def test_source_that_is_down_does_not_hold_up_the_others(
@@ -143,7 +142,8 @@ def test_source_that_is_down_does_not_hold_up_the_others(
     repair = FeedRepair(fake_subscriber.subscription, feeds)
 
     assert not repair.catch_up()
-    assert (fake_subscriber.handled, repair.reader.behind()) == ([1], ["absent"])
+    assert fake_subscriber.handled == [1]
+    assert repair.reader.behind() == ["absent"]
 
 
 @pytest.mark.usefixtures("repair")

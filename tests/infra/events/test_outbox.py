@@ -104,7 +104,8 @@ def test_event_carries_correlation_causation_and_trace_ids(database: Database) -
     with use_context(Context("request-1", None, "00-trace")), database.transaction() as session:
         outbox.append(session, ThingHappened(1))
     (first,) = published(database)
-    assert (first.correlation_id, first.traceparent) == ("request-1", "00-trace")
+    assert first.correlation_id == "request-1"
+    assert first.traceparent == "00-trace"
     with database.transaction() as session:
         outbox.append(session, ThingHappened(2), cause=first)
     second = published(database)[1]
@@ -122,7 +123,9 @@ def test_anonymous_event_has_no_tracing_ids_or_exact_time(database: Database) ->
     anonymous = published(database)[1:]
 
     for event in anonymous:
-        assert (event.correlation_id, event.causation_id, event.traceparent) == (None, None, None)
+        assert event.correlation_id is None
+        assert event.causation_id is None
+        assert event.traceparent is None
         assert event.time == f"{clock.today()}T00:00:00.000000Z"
         assert event.id.version == 4
     with database.read_only() as session:
@@ -150,7 +153,9 @@ def test_feed_can_be_read_without_counting_pending_events(database: Database) ->
     with database.read_only() as session:
         assert feed_table.read(session, 0, 10).pending == 2
         page = feed_table.read(session, 0, 10, counting=False)
-    assert (page.pending, page.head, len(page.entries)) == (0, 1, 1)
+    assert page.pending == 0
+    assert page.head == 1
+    assert len(page.entries) == 1
 
 
 def test_readers_are_woken_only_when_feed_grows(database: Database) -> None:

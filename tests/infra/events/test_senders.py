@@ -60,7 +60,8 @@ def test_forged_event_does_not_block_genuine_event(
     (body,) = publish_bodies(database, 1)
     receive(fake_subscriber, changed(body, data=data), sent_as)
     (letter,) = stored_dead_letters(database)
-    assert (letter.type, letter.exhausted) == (None, True)
+    assert letter.type is None
+    assert letter.exhausted is True
     make_all_due(database)
     fake_subscriber.subscription.retry()
     assert fake_subscriber.handled == []

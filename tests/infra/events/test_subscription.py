@@ -39,7 +39,8 @@ def test_batch_is_logged_by_type_unless_anonymous(
     with capture_logs() as lines:
         handle_messages(fake_subscriber.subscription, batch)
     duplicates, *handled = lines
-    assert (duplicates["event"], duplicates["count"]) == ("duplicates_skipped", 1)
+    assert duplicates["event"] == "duplicates_skipped"
+    assert duplicates["count"] == 1
     logged = [(line["type"], line["count"], len(line["correlation_ids"])) for line in handled]
     assert logged == [(TYPE, 100, 100), (TYPE, 1, 1)]
 

@@ -47,17 +47,19 @@ def test_rendered_calendar_survives_a_round_trip() -> None:
         render("1280", "Malmö", TODAY, (ACTIVITY, WINDOW))
     )
 
-    assert (str(calendar["VERSION"]), calendar.calendar_name) == ("2.0", "Malmö")
+    assert str(calendar["VERSION"]) == "2.0"
+    assert calendar.calendar_name == "Malmö"
     assert calendar.refresh_interval == timedelta(hours=4)
     assert str(activity["SUMMARY"]) == ACTIVITY.title
-    assert (str(activity["UID"]), activity["SEQUENCE"], str(activity["STATUS"])) == (
-        ACTIVITY.uid,
-        2,
-        "CONFIRMED",
-    )
-    assert (str(activity["DESCRIPTION"]), str(activity["LOCATION"])) == ("Malmö", "Folkets hus")
-    assert (plain(window, "DTSTART"), plain(window, "DTEND")) == (WINDOW.starts, WINDOW.ends)
-    assert (str(window["STATUS"]), str(window["TRANSP"])) == ("CANCELLED", "TRANSPARENT")
+    assert str(activity["UID"]) == ACTIVITY.uid
+    assert activity["SEQUENCE"] == 2
+    assert str(activity["STATUS"]) == "CONFIRMED"
+    assert str(activity["DESCRIPTION"]) == "Malmö"
+    assert str(activity["LOCATION"]) == "Folkets hus"
+    assert plain(window, "DTSTART") == WINDOW.starts
+    assert plain(window, "DTEND") == WINDOW.ends
+    assert str(window["STATUS"]) == "CANCELLED"
+    assert str(window["TRANSP"]) == "TRANSPARENT"
     assert {"DESCRIPTION", "LOCATION"}.isdisjoint(window)
     assert plain(window, "DTSTAMP") == datetime(2027, 3, 10, tzinfo=UTC)
 

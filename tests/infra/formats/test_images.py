@@ -45,7 +45,8 @@ def test_picture_is_turned_upright_and_loses_all_metadata(file_format: str) -> N
 
     large, small = (Image.open(BytesIO(file)) for file in files)
     assert [large.size, small.size] == SIZES
-    assert (rough_colour(large, 10, 10), rough_colour(large, 110, 10)) == ([0, 0, 1], [1, 0, 0])
+    assert rough_colour(large, 10, 10) == [0, 0, 1]
+    assert rough_colour(large, 110, 10) == [1, 0, 0]
     assert all(name.startswith(("jfif", "progressi")) for name in large.info)
     assert b"secret" not in b"".join(files)
 

@@ -62,7 +62,8 @@ def test_deep_nesting_stays_text(text: str) -> None:
 @pytest.mark.parametrize(("extra", "is_linked"), [(0, True), (1, False)])
 def test_overlong_word_is_escaped_and_not_searched_for_links(extra: int, is_linked: bool) -> None:
     html = format_text("www.example.org/<".ljust(MAX_LINKED_WORD_LENGTH + extra, "a")).html
-    assert ("<a " in html, "/<a" in html) == (is_linked, False)
+    assert ("<a " in html) == is_linked
+    assert "/<a" not in html
 
 
 @pytest.mark.parametrize("step", ["[", "#\n"])

@@ -157,7 +157,8 @@ def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
     clock.return_value += 1
     assert outages.list_current("access") == []
     [outage] = outages.list_current("campaign")
-    assert (outage.down, outage.error) == ("database", "No space left on device")
+    assert outage.down == "database"
+    assert outage.error == "No space left on device"
     assert outage.seconds == outages.EXPIRY_SECONDS
 
 

@@ -105,7 +105,8 @@ def test_semicolon_csv_from_excel_is_read(folder: Path) -> None:
 
     branch = load_programme(folder).units[-1]
 
-    assert (branch.name, branch.latitude) == ("Dún Laoghaire, Rathdown", 53.29)
+    assert branch.name == "Dún Laoghaire, Rathdown"
+    assert branch.latitude == 53.29
 
 
 def test_other_encoding_names_excel_format(folder: Path) -> None:

@@ -37,7 +37,8 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     token = tokens.sign("kim", "campaign:read campaign:write", "skane", 60)
     holder = tokens.caller(f"Bearer {token}")
-    assert (holder.subject, holder.unit) == ("kim", "skane")
+    assert holder.subject == "kim"
+    assert holder.unit == "skane"
     included = ("read", "calendar", "write", "report", "activities")
     assert holder.scopes == {f"campaign:{permission}" for permission in included}
 
@@ -45,7 +46,8 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
 def test_system_token_names_no_person_or_resource() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     holder = tokens.caller(f"Bearer {tokens.sign('kim', 'events:read', 'SE', 60)}")
-    assert (holder.person, holder.resource) == (None, None)
+    assert holder.person is None
+    assert holder.resource is None
 
 
 def test_signed_token_says_when_it_was_issued() -> None:
@@ -69,7 +71,8 @@ def test_device_token_carries_its_session_and_no_resource() -> None:
     )
     token = tokens.sign("phone", "campaign:report", "1280", 60, session=session)
     holder = tokens.caller(f"Bearer {token}")
-    assert (holder.session, holder.resource) == (session, None)
+    assert holder.session == session
+    assert holder.resource is None
 
 
 def test_token_for_one_resource_is_rejected_for_others() -> None:
@@ -256,7 +259,8 @@ def test_service_signs_its_own_tokens_years_later(metrics: Tokens) -> None:
     with time_machine.travel(time.time() + 5 * 365 * 86400):
         holder = metrics.caller(f"Bearer {metrics.for_service('metrics')}")
         assert 3500 < holder.expires - time.time() <= 3600
-    assert (holder.subject, holder.unit) == ("service:metrics", "SE")
+    assert holder.subject == "service:metrics"
+    assert holder.unit == "SE"
 
 
 def test_service_key_grants_only_that_services_rights(metrics: Tokens) -> None:
@@ -264,7 +268,8 @@ def test_service_key_grants_only_that_services_rights(metrics: Tokens) -> None:
     claims = {**CLAIMS, "sub": str(uuid4()), "scope": "membership:personal", "person": person}
     token = jwt.encode(claims, SERVICE_KEYS["metrics"], "EdDSA", {"kid": "service:metrics"})
     holder = metrics.caller(f"Bearer {token}")
-    assert (holder.subject, holder.person) == ("service:metrics", None)
+    assert holder.subject == "service:metrics"
+    assert holder.person is None
     assert holder.scopes == {"events:read"}
 
 

@@ -133,7 +133,8 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
     letter = poisoned.only_dead_letter()
     assert letter["exhausted"]
     assert letter["retry_at"] is None
-    assert (letter["type"], letter["attempts"]) == (LOGGED, 1)
+    assert letter["type"] == LOGGED
+    assert letter["attempts"] == 1
     assert poisoned.letters("?exhausted=true&type=" + LOGGED) == [letter]
     assert (
         poisoned.letters("?exhausted=false") == poisoned.letters("?type=campaign.nothing.v1") == []
@@ -142,12 +143,11 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
     assert not shown["body_is_base64"]
     assert json.loads(shown["body"])["data"] == WRONG
     freshness = poisoned.system.call("GET", "metrics", "/freshness").json()
-    assert (freshness["dead_letters"], freshness["exhausted"]) == (1, 1)
+    assert freshness["dead_letters"] == 1
+    assert freshness["exhausted"] == 1
     assert poisoned.call("POST", "/retry", {"all": True}).json() == {"retried": 1}
-    assert (poisoned.only_dead_letter()["attempts"], poisoned.only_dead_letter()["exhausted"]) == (
-        2,
-        True,
-    )
+    assert poisoned.only_dead_letter()["attempts"] == 2
+    assert poisoned.only_dead_letter()["exhausted"] is True
     for expected in (1, 0):
         response = poisoned.call("POST", "/discard", {"ids": [letter["id"]]})
         assert response.json() == {"discarded": expected, "kept": 0}
@@ -206,7 +206,8 @@ def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: Rabbit
     body = b"\x00\xff\xfe no event"
     poison.publish_to_exchange(broker.uri, body)
     letter = poisoned.only_dead_letter()
-    assert (letter["type"], letter["exhausted"]) == (None, True)
+    assert letter["type"] is None
+    assert letter["exhausted"] is True
     shown = poisoned.shown(letter)
     assert shown["body_is_base64"]
     assert b64decode(shown["body"]) == body

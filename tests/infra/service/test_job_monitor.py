@@ -74,7 +74,9 @@ def test_repeated_fault_outlives_a_restart_until_the_job_succeeds(
     first = Replica(database, monkeypatch)
     written_at = database.written_at
     first.work = work
-    assert [first.run(), first.state(), first.run()] == ["well", "well", state]
+    assert first.run() == "well"
+    assert first.state() == "well"
+    assert first.run() == state
     assert "Åsa" not in str(first.monitor.report())
 
     second = Replica(database, monkeypatch)

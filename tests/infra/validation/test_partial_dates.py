@@ -20,7 +20,9 @@ DAY = date(2024, 2, 10)
 )
 def test_partial_date_spans_its_period(text: str, first: date, last: date) -> None:
     value = PartialDay().deserialize(text)
-    assert (str(value), first_day(value), last_day(value)) == (text, first, last)
+    assert str(value) == text
+    assert first_day(value) == first
+    assert last_day(value) == last
 
 
 @pytest.mark.parametrize("value", [2024, "24", "2024-13", "2024-2", "1899", "2024\n", "2023-02-29"])

@@ -107,4 +107,5 @@ def test_others_can_run_before_each_value_of_a_request_but_not_of_an_event(
     validated.clear()
     values = {"samples": [{"text": "a", "texts": ["b", "c"]}], "by_key": {"x": "d", "y": "e"}}
     schema_of(Collections, ignore_unknown=is_event).load(values)
-    assert (validated, pauses) == ([*"abcde"], expected)
+    assert validated == [*"abcde"]
+    assert pauses == expected

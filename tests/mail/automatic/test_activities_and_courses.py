@@ -119,7 +119,8 @@ def test_participants_are_notified_of_seat_move_and_cancellation(
     moved, still_waiting = (mail.wait_for_mail(person, "Ändrat") for person in (second, third))
     assert entry(moved, "LOCATION") == "Ladan"
     assert "Du står i kö" in still_waiting.text
-    assert (LINK in still_waiting.text, still_waiting.calendar) == (False, None)
+    assert LINK not in still_waiting.text
+    assert still_waiting.calendar is None
 
     mail.post(occasion.service, f"{occasion.path}/cancel", {"reason": "weather"})
     cancelled, _ = (mail.wait_for_mail(person, "Inställt") for person in (second, third))
@@ -180,11 +181,9 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
     mail.post("mail", "/invitations", body)
     invitation = mail.wait_for_mail(member, "Inbjudan").text
     assert "När: 8 tillfällen\nVar: Aulan" in invitation.replace("\r", "")
-    assert (invitation.count(" kl. "), invitation.count("Parken"), LINK in invitation) == (
-        8,
-        1,
-        False,
-    )
+    assert invitation.count(" kl. ") == 8
+    assert invitation.count("Parken") == 1
+    assert LINK not in invitation
 
     person = Person(str(uuid4()), f"{uuid4().hex}@example.se")
     body = {"token": uuid4().hex, "unit": UNIT, "wish": "come", "consent": True, "series": True}
@@ -201,7 +200,8 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
     uids = [f"{activity['id']}@activity.samtal" for activity in dates]
     assert [files_of(message, "UID") for message in (confirmation, moved)] == [uids, uids[1:7]]
     assert files_of(moved, "LOCATION") == ["Ladan"] * 6
-    assert (files_of(cancelled, "UID"), files_of(cancelled, "METHOD")) == (uids[2:], ["CANCEL"] * 6)
+    assert files_of(cancelled, "UID") == uids[2:]
+    assert files_of(cancelled, "METHOD") == ["CANCEL"] * 6
 
 
 def test_prospect_from_public_page_gets_a_confirmation(mail: MailSystem) -> None:

@@ -61,7 +61,8 @@ def test_changed_address_is_reported_to_former_address(
     [mail] = smtp.received(former.email)
     assert "ordförande i Partiet i Malmö. Skriv till styrelsen@example.se" in mail.text
     assert mail.email["Reply-To"] is None
-    assert (member.email in mail.text, "avregistrera" in mail.text) == (False, False)
+    assert member.email not in mail.text
+    assert "avregistrera" not in mail.text
     assert not smtp.received(member.email)
 
 
@@ -78,10 +79,8 @@ def test_bounce_of_former_address_publishes_no_event(mail_harness: MailHarness, 
     _, former = change_address(mail_harness, "nobody")
     travel(seconds=11)
     mail_harness.send()
-    assert (mail_harness.state_of(former), mail_harness.published()) == (
-        ("bounced", "no_such_address"),
-        [],
-    )
+    assert mail_harness.state_of(former) == ("bounced", "no_such_address")
+    assert mail_harness.published() == []
 
 
 def test_first_address_causes_no_notice(mail_harness: MailHarness, smtp: SmtpServer) -> None:

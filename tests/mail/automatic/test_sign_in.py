@@ -79,7 +79,8 @@ def test_secret_is_suppressed_after_address_change(
     queue_sign_in_mail(mail_harness, replace(person, address_id=uuid4()), **INVITATION)
     mail_harness.send()
     assert mail_harness.state_of(person) == ("suppressed", "outdated")
-    assert (smtp.received(person.email), secrets(mail_harness)) == ([], [])
+    assert smtp.received(person.email) == []
+    assert secrets(mail_harness) == []
 
 
 def test_expired_secret_is_deleted_and_never_sent(
@@ -92,14 +93,16 @@ def test_expired_secret_is_deleted_and_never_sent(
     mail_harness.send()
     assert SendingEntrypoints.delete_expired_secrets(mail_harness)
     assert mail_harness.state_of(person) == ("failed", "expired")
-    assert (smtp.received(person.email), secrets(mail_harness)) == ([], [])
+    assert smtp.received(person.email) == []
+    assert secrets(mail_harness) == []
 
 
 def test_secret_under_lost_key_fails_its_delivery(mail_harness: MailHarness) -> None:
     person = mail_harness.person()
     queue_sign_in_mail(mail_harness, person, Fernet.generate_key(), **INVITATION)
     mail_harness.send()
-    assert (mail_harness.state_of(person), secrets(mail_harness)) == (("failed", "error"), [])
+    assert mail_harness.state_of(person) == ("failed", "error")
+    assert secrets(mail_harness) == []
 
 
 def test_erasure_deletes_waiting_secret(mail_harness: MailHarness) -> None:
@@ -130,7 +133,8 @@ def test_code_shows_in_no_count_or_event(mail_harness: MailHarness, prefix: str 
     with mail_harness.database.read_only() as session:
         state = session.scalars(select(Delivery.state)).one()
     assert state == {"": "sent", "nobody": "waiting", None: "suppressed"}[prefix]
-    assert (generate_latest(SETTLED), mail_harness.published()) == (before, [])
+    assert generate_latest(SETTLED) == before
+    assert mail_harness.published() == []
     assert mail_harness.lookups.read_ids == []
 
 

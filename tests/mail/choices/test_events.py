@@ -28,7 +28,8 @@ def test_one_click_stops_mailings_until_member_is_erased(mail: MailSystem) -> No
     assert not mail.post("mail", "/choices/lookup", {"token": token})["mailings"]
     for unit, count in ((UNIT, 1), ("0180", 0)):
         counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [person.id]})
-        assert (counts["recipients"], counts["unsubscribed"]) == (0, count)
+        assert counts["recipients"] == 0
+        assert counts["unsubscribed"] == count
     assert mail.post("mail", "/audience", {"unit": UNIT})["unsubscribed"] == 1
     second = mail.send_mailing(UNIT)["id"]
     assert mail.result(second) == {("suppressed", "unsubscribed"): 1}
@@ -67,7 +68,8 @@ def test_register_follows_choices_and_merges(mail: MailSystem) -> None:
         return bool(requests.get(url, headers=headers, timeout=90).json()["mail_opted_out"])
 
     assert mail.call("PATCH", "mail", "/choices", {"token": token, "mailings": False}).ok
-    assert (is_opted_out(duplicate.id), is_opted_out(target.id)) == (True, False)
+    assert is_opted_out(duplicate.id) is True
+    assert is_opted_out(target.id) is False
     mail.post("membership", f"/members/{duplicate.id}/merge", {"into": target.id})
     assert is_opted_out(target.id)
     token = token_in(mail, UUID(target.id))

@@ -37,7 +37,9 @@ def test_only_changes_of_calls_are_published(session: Session) -> None:
     token = stored_token(session, ASA)
     for calls in (True, False, False, True):
         choices = update_choices(session, ChoicesRequest(token=token, calls=calls, mailings=False))
-    assert (choices.calls, choices.mailings, choices.reminders) == (True, False, True)
+    assert choices.calls is True
+    assert choices.mailings is False
+    assert choices.reminders is True
     assert published_data(session, "call_choice_changed") == [
         {"person_id": str(ASA), "do_not_call": True, "version": 1},
         {"person_id": str(ASA), "do_not_call": False, "version": 2},
@@ -70,7 +72,8 @@ def test_one_click_needs_only_the_token(embedded: System, body: dict[str, Any]) 
     token = token_in(embedded, uuid4())
     for _ in range(2):
         response = call_without_token(embedded, "POST", f"/unsubscribe?token={token}", **body)
-        assert (response.status_code, response.cookies.items()) == (200, [])
+        assert response.status_code == 200
+        assert response.cookies.items() == []
     assert choices(embedded, token) == ALL_ON | {"group": "mailings", "mailings": False}
     assert token not in embedded.running["mail"].log.read_text("utf-8")
 
@@ -78,7 +81,8 @@ def test_one_click_needs_only_the_token(embedded: System, body: dict[str, Any]) 
 def test_get_redirects_to_page_and_changes_nothing(embedded: System) -> None:
     token = token_in(embedded, uuid4())
     response = call_without_token(embedded, "GET", f"/unsubscribe?token={token}&utm_source=scanner")
-    assert (response.status_code, response.headers["Location"]) == (303, f"/avregistrera#k={token}")
+    assert response.status_code == 303
+    assert response.headers["Location"] == f"/avregistrera#k={token}"
     assert choices(embedded, token) == ALL_ON | {"group": "mailings"}
     hostile = call_without_token(embedded, "GET", "/unsubscribe?token=%0D%0Aa:%20%C3%A5")
     assert hostile.headers["Location"] == "/avregistrera#k=%0D%0Aa%3A%20%C3%A5"

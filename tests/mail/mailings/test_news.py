@@ -55,4 +55,6 @@ def test_sent_mailing_can_be_taken_down(session: Session) -> None:
     store(session, {}, files=[{"name": "förtal.pdf", "size": 1}])
     take_down_message(session, session.scalars(select(Message)).one())
     [shown] = list_news(session, TREE, ["1280"])
-    assert (shown.subject, shown.html, shown.file_names) == ("Borttaget", "", [])
+    assert shown.subject == "Borttaget"
+    assert shown.html == ""
+    assert shown.file_names == []

@@ -120,6 +120,7 @@ def test_one_click_withdraws_consent_until_joining(session: Session, has_joined:
     token = stored_token(session, prospect_id, stored_message(session, audience=AUDIENCE))
     merge_joined_prospects(session, {prospect_id: uuid4()} if has_joined else {})
     choices = unsubscribe(session, token)
-    assert (choices.mailings, choices.invitations) == (False, has_joined)
+    assert choices.mailings is False
+    assert choices.invitations == has_joined
     withdrawn = [event["prospect_id"] for event in published_data(session, "consent_withdrawn")]
     assert withdrawn == ([] if has_joined else [str(prospect_id)])

@@ -69,7 +69,8 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
     outsider = mail.join("2582")
 
     filtered = mail.send_mailing(unit, member_list="unpaid", interest="skola")
-    assert (mail.result(filtered["id"]), filtered["interest"]) == ({SENT: 1}, "skola")
+    assert mail.result(filtered["id"]) == {SENT: 1}
+    assert filtered["interest"] == "skola"
     assert mail.result(mail.send_mailing(unit, member_ids=[paid.id])["id"]) == {SENT: 1}
     assert [len(mail.smtp.received(member.email)) for member in (both, paid, other)] == [1, 1, 0]
     draft = {"unit": unit, "subject": "Hej", "text": "Hej"}
@@ -209,7 +210,8 @@ def test_test_message_goes_to_own_address_only(mail: MailSystem) -> None:
     assert send(mail.join("2521", "nobody")).status_code == 409
     assert send(mail.join("2521", email=None)).status_code == 409
     refusal = send(None)
-    assert (refusal.status_code, "Sign in" in refusal.json()["detail"]) == (403, True)
+    assert refusal.status_code == 403
+    assert "Sign in" in refusal.json()["detail"]
     assert mail.call("GET", "mail", "/messages?unit=2521").json()["items"] == []
 
 

@@ -159,7 +159,9 @@ def test_erasure_removes_id_without_widening_any_audience(session: Session) -> N
     )
     handle(session, erased(ASA))
     session.expire_all()
-    assert (both.audience, both.is_prepared) == ({"member_ids": [str(BO)]}, False)
-    assert (alone.audience, alone.is_prepared) == ({"member_ids": []}, True)
+    assert both.audience == {"member_ids": [str(BO)]}
+    assert both.is_prepared is False
+    assert alone.audience == {"member_ids": []}
+    assert alone.is_prepared is True
     assert str(ASA) not in str(paged.audience)
     assert not paged.is_prepared

@@ -106,7 +106,8 @@ def test_housemate_waits_while_the_copy_is_leaving(
     message = stored_message(session)
     leaving = stored_delivery(session, message, first.person_id, state=SENDING)
     own = stored_delivery(session, message, second.person_id, state="waiting")
-    assert (claim_copy(session, own.id, second), own.state) == (False, "waiting")
+    assert claim_copy(session, own.id, second) is False
+    assert own.state == "waiting"
     leaving.state = "failed"
     assert claim_copy(session, own.id, second)
 
@@ -136,7 +137,8 @@ def test_copy_that_is_refused_late_is_sent_again(
         session, message, first.person_id, state="unknown", token_digest=b"token"
     )
     own = stored_delivery(session, message, second.person_id, state="waiting")
-    assert (claim_copy(session, own.id, second), own.state) == (False, "unknown")
+    assert claim_copy(session, own.id, second) is False
+    assert own.state == "unknown"
     slow.state = "waiting"
     assert claim_copy(session, slow.id, first)
 

@@ -47,7 +47,8 @@ def test_welcomes_are_screened_together_but_written_and_traced_apart(
     with capture_logs() as lines:
         mail_harness.send()
     # Two services are asked about each of the two branches.
-    assert (lookups.recipients.call_count, lookups.welcome_occasion.call_count) == (1, 4)
+    assert lookups.recipients.call_count == 1
+    assert lookups.welcome_occasion.call_count == 4
     for name, branch in (("Åsa", "Malmö"), ("Bo", "Lund"), ("Cia", "Malmö")):
         (mail,) = smtp.received(people[name].email)
         assert name in mail.text.splitlines()[0]

@@ -148,7 +148,8 @@ def test_unreadable_report_bounces_its_delivery(database: Database) -> None:
     receive(database, report(delivery_id, UNREADABLE))
     with database.read_only() as session:
         delivery = session.get_one(Delivery, delivery_id)
-        assert (delivery.state, delivery.reason) == ("bounced", "returned")
+        assert delivery.state == "bounced"
+        assert delivery.reason == "returned"
 
 
 def test_forged_reports_change_nothing(database: Database) -> None:
@@ -159,7 +160,8 @@ def test_forged_reports_change_nothing(database: Database) -> None:
         assert {session.get_one(Delivery, delivery_id).state for delivery_id in unsent} == {
             "waiting"
         }
-    assert (flags(database), turned_off(database)) == ([], set())
+    assert flags(database) == []
+    assert turned_off(database) == set()
 
 
 @pytest.mark.parametrize(

@@ -33,10 +33,8 @@ def test_message_uses_language_of_each_recipient(
     mail_harness.send()
 
     [swedish], [english] = (smtp.received(person.email) for person in people)
-    assert [swedish.subject, english.subject] == [
-        "Du är anmäld: Skolan",
-        "You are signed up: Skolan",
-    ]
+    assert swedish.subject == "Du är anmäld: Skolan"
+    assert english.subject == "You are signed up: Skolan"
     assert "Var: Folkets hus" in swedish.text
     assert "Where: Folkets hus" in english.text
     assert "Sent by Partiet in Malmö. Choose which mail you get" in english.text
@@ -90,11 +88,9 @@ def test_calendar_file_updates_entry_by_uid(
     assert (
         next(message.email.iter_attachments()).get_param("method") == calendar["METHOD"] == method
     )
-    assert (event["UID"], event["SEQUENCE"], event["DESCRIPTION"]) == (
-        occasion.uid,
-        3,
-        "Ta med; fika",
-    )
+    assert event["UID"] == occasion.uid
+    assert event["SEQUENCE"] == 3
+    assert event["DESCRIPTION"] == "Ta med; fika"
     assert event.start == occasion.starts_at.replace(microsecond=0)
 
 

@@ -37,7 +37,9 @@ def test_mailbox_is_paged_newest_first(folder: Path) -> None:
         LONG_SUBJECT,
         "Först",
     ]
-    assert (first.total, last.total, last.next) == (3, 3, None)
+    assert first.total == 3
+    assert last.total == 3
+    assert last.next is None
     assert [(message.text, message.calendar) for message in first.items] == [
         ("Hej Åsa!\n", CALENDAR),
         ("Hej Åsa!\n", None),
@@ -49,7 +51,8 @@ def test_mailbox_is_paged_newest_first(folder: Path) -> None:
 @pytest.mark.parametrize("search", ["MEDLEM1@", LONG_SUBJECT.upper()])
 def test_search_matches_recipient_or_subject(folder: Path, search: str) -> None:
     page = list_messages(folder, MailboxQuery(search=search))
-    assert ([message.to for message in page.items], page.total) == (["medlem1@example.org"], 1)
+    assert [message.to for message in page.items] == ["medlem1@example.org"]
+    assert page.total == 1
 
 
 def test_mailbox_is_empty_before_first_message(tmp_path: Path) -> None:
@@ -58,7 +61,8 @@ def test_mailbox_is_empty_before_first_message(tmp_path: Path) -> None:
 
 def test_mailbox_is_not_found_outside_the_demo(embedded: System) -> None:
     response = embedded.call("GET", "mail", "/mailbox")
-    assert (response.status_code, response.json()["detail"]) == (
-        404,
-        "Only the demo shows its mailbox, on the computer that runs it.",
+    assert response.status_code == 404
+    assert (
+        response.json()["detail"]
+        == "Only the demo shows its mailbox, on the computer that runs it."
     )

@@ -55,11 +55,9 @@ def test_failing_recipient_does_not_block_others(
     mail_harness.lookups.people[odd.person_id] = odd
     for _ in range(2):
         mail_harness.send()
-    assert (mail_harness.state_of(odd), mail_harness.state_of(other), len(accepted)) == (
-        DEFERRED,
-        SENT,
-        1,
-    )
+    assert mail_harness.state_of(odd) == DEFERRED
+    assert mail_harness.state_of(other) == SENT
+    assert len(accepted) == 1
 
 
 def test_endless_reply_times_out(
@@ -101,4 +99,5 @@ def test_probe_finds_a_refusing_relay_and_sends_nothing(
 
     script_smtp(interfere)
     assert [probe.is_refused(mail_harness.settings) for _ in range(2)] == [is_refused] * 2
-    assert (commands.count(b"MAIL"), commands.count(b"DATA")) == (1, 0)
+    assert commands.count(b"MAIL") == 1
+    assert commands.count(b"DATA") == 0

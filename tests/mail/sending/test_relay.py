@@ -111,15 +111,19 @@ def test_refusing_relay_pauses_and_everybody_gets_one_copy(
     write(mail_harness, 40)
     run(1800, 60)
     pause = pause_of(mail_harness)
-    assert (pause.reason, pause.reply) == ("refusing", reply.decode())
+    assert pause.reason == "refusing"
+    assert pause.reply == reply.decode()
     assert states(mail_harness) == {"sent": 10, "waiting": 30}
     limit.messages = 25
     run(1800, 60)
     assert states(mail_harness) == {"sent": 25, "waiting": 15}
     limit.messages = 99
     run(600, 60)
-    assert (states(mail_harness), len(accepted), len(set(accepted))) == ({"sent": 40}, 40, 40)
-    assert (pause_of(mail_harness), mail_harness.published()) == (None, [])
+    assert states(mail_harness) == {"sent": 40}
+    assert len(accepted) == 40
+    assert len(set(accepted)) == 40
+    assert pause_of(mail_harness) is None
+    assert mail_harness.published() == []
 
 
 def test_run_of_temporary_refusals_slows_sending(
@@ -143,11 +147,13 @@ def test_address_deferred_for_a_week_is_listed_and_resent(
     with mail_harness.database.read_only() as session:
         message = session.scalars(select(Message)).one()
     [missed] = list_missed(mail_harness.database, mail_harness.lookups, message, Paging()).items
-    assert (missed.state, missed.reason) == ("failed", "expired")
+    assert missed.state == "failed"
+    assert missed.reason == "expired"
     limit.messages = 1
     assert resend(mail_harness.database, mail_harness.lookups, message) == 1
     run(1)
-    assert (states(mail_harness), len(accepted)) == ({"sent": 1}, 1)
+    assert states(mail_harness) == {"sent": 1}
+    assert len(accepted) == 1
 
 
 def test_quota_at_the_last_recipient_loses_nothing(
@@ -189,7 +195,8 @@ def test_scattered_dead_addresses_end_although_retried_together(
         mail_harness.lookups.details = activity()
         run(1)
     run(50)
-    assert (states(mail_harness), pause_of(mail_harness)) == ({"sent": 5, "failed": 15}, None)
+    assert states(mail_harness) == {"sent": 5, "failed": 15}
+    assert pause_of(mail_harness) is None
 
 
 def test_greylisting_of_everybody_ends(mail_harness: MailHarness, smtp, run) -> None:
@@ -210,7 +217,8 @@ def test_code_and_new_message_are_tried_during_a_pause(
     for _ in range(2):
         queue_sign_in_mail(mail_harness, mail_harness.person())
     run(1)
-    assert (limit.refused, pause_of(mail_harness)) == (refused + 2, pause)
+    assert limit.refused == refused + 2
+    assert pause_of(mail_harness) == pause
     limit.messages = 99
     run(10)
     assert len(accepted) == 2
@@ -247,18 +255,17 @@ def test_quota_holds_and_keeps_room_for_codes(mail_harness: MailHarness, script_
     set_quota(mail_harness, 10)
     write(mail_harness, 12)
     run(3)
-    assert (len(accepted), pause_of(mail_harness).reason, pause_of(mail_harness, CODE)) == (
-        8,
-        "quota",
-        None,
-    )
+    assert len(accepted) == 8
+    assert pause_of(mail_harness).reason == "quota"
+    assert pause_of(mail_harness, CODE) is None
     write(mail_harness, 2, kind="moved")
     run(1)
     assert len(accepted) == 9
     for person in (None, mail_harness.person(), mail_harness.person()):
         queue_sign_in_mail(mail_harness, person)
     run(3000, 1000)
-    assert (len(accepted), pause_of(mail_harness, CODE).reason) == (10, "quota")
+    assert len(accepted) == 10
+    assert pause_of(mail_harness, CODE).reason == "quota"
     run(2000, 1000)
     assert len(accepted) == len(set(accepted)) == 15
 
@@ -294,12 +301,14 @@ def test_replicas_share_the_quota_and_the_pause(
         send_together(3601)
         assert len(accepted) == 40
         send_together(60)
-        assert (len(accepted), pause_of(mail_harness).reason) == (45, "refusing")
+        assert len(accepted) == 45
+        assert pause_of(mail_harness).reason == "refusing"
         limit.messages = 99
         # A delivery that several replicas tried waits longer for its next attempt.
         send_together(1800)
         send_together(1)
-        assert (states(mail_harness), len(accepted)) == ({"sent": 60}, 60)
+        assert states(mail_harness) == {"sent": 60}
+        assert len(accepted) == 60
 
 
 def test_mailing_that_waits_for_the_quota_does_not_expire(
@@ -319,7 +328,8 @@ def test_mailing_that_waits_for_the_quota_does_not_expire(
 def test_rate_is_read_with_its_period(monkeypatch, text: str, rate: int, quota: object) -> None:
     monkeypatch.setenv("SAMTAL_MAIL_RATE", text)
     settings = read_mail_settings(Env(), None, None)
-    assert (settings.rate, settings.quota) == (rate, quota)
+    assert settings.rate == rate
+    assert settings.quota == quota
 
 
 @pytest.mark.parametrize("text", ["0.5", "-1", "10001", "5/week", "/h"])
@@ -337,10 +347,12 @@ def test_single_refusals_add_up_to_a_pause_and_wait(
     for _ in range(6):
         write(mail_harness, 1)
         run(300, 60)
-    assert (states(mail_harness), pause_of(mail_harness).reason) == ({"waiting": 6}, "refusing")
+    assert states(mail_harness) == {"waiting": 6}
+    assert pause_of(mail_harness).reason == "refusing"
     limit.messages = 99
     run(300, 60)
-    assert (states(mail_harness), len(accepted)) == ({"sent": 6}, 6)
+    assert states(mail_harness) == {"sent": 6}
+    assert len(accepted) == 6
 
 
 @pytest.mark.parametrize(
@@ -355,7 +367,8 @@ def test_many_dead_addresses_stop_pausing_once_other_mail_passes(
         run(900, 60)
         write(mail_harness, 1)
     run(900, 60)
-    assert (states(mail_harness), pause_of(mail_harness)) == ({"sent": 4, state: 13}, None)
+    assert states(mail_harness) == {"sent": 4, state: 13}
+    assert pause_of(mail_harness) is None
 
 
 def test_sending_again_to_bounced_addresses_is_no_pause(
@@ -368,7 +381,8 @@ def test_sending_again_to_bounced_addresses_is_no_pause(
         message = session.scalars(select(Message)).one()
     assert resend(mail_harness.database, mail_harness.lookups, message) == 13
     run(1)
-    assert (states(mail_harness), pause_of(mail_harness)) == ({"bounced": 13}, None)
+    assert states(mail_harness) == {"bounced": 13}
+    assert pause_of(mail_harness) is None
 
 
 def test_refused_content_is_not_blamed_on_the_address(
@@ -393,4 +407,6 @@ def test_quota_pause_does_not_reveal_a_members_code(
     pause = pause_of(mail_harness)
     queue_sign_in_mail(mail_harness, mail_harness.person())
     run(60, 60)
-    assert (len(accepted), pause_of(mail_harness), pause.until) == (9, pause, mailed_at + HOUR)
+    assert len(accepted) == 9
+    assert pause_of(mail_harness) == pause
+    assert pause.until == mailed_at + HOUR

@@ -37,10 +37,8 @@ def test_temporary_refusal_is_retried_after_a_pause(
     other = mail_harness.person()
     mail_harness.write()
     mail_harness.send()
-    assert (mail_harness.state_of(deferred), mail_harness.state_of(other)) == (
-        ("waiting", "deferred"),
-        SENT,
-    )
+    assert mail_harness.state_of(deferred) == ("waiting", "deferred")
+    assert mail_harness.state_of(other) == SENT
     travel(seconds=11)
     mail_harness.send()
     assert mail_harness.state_of(deferred) == SENT
@@ -110,7 +108,8 @@ def test_slow_batch_ends_early_and_releases_the_rest(
     monkeypatch.setattr(sender, "time", slow_time)
     monkeypatch.setattr(sender, "open_transport", batches := Mock(wraps=sender.open_transport))
     mail_harness.send()
-    assert (len(smtp.received(person.email)), batches.call_count) == (3, 2)
+    assert len(smtp.received(person.email)) == 3
+    assert batches.call_count == 2
 
 
 def test_silent_server_times_out_as_down(mail_harness: MailHarness) -> None:
@@ -130,7 +129,8 @@ def test_no_address_is_read_while_the_activity_is_unknown(
     mail_harness.write("activity")
     monkeypatch.setattr(mail_harness.lookups, "occasion", fail)
     assert not mail_harness.send()
-    assert (mail_harness.state_of(person), mail_harness.lookups.read_ids) == (WAITING, [])
+    assert mail_harness.state_of(person) == WAITING
+    assert mail_harness.lookups.read_ids == []
 
 
 def test_reminder_is_dropped_after_day_long_outage(mail_harness: MailHarness, smtp, travel) -> None:
@@ -139,7 +139,8 @@ def test_reminder_is_dropped_after_day_long_outage(mail_harness: MailHarness, sm
     mail_harness.write("reminder")
     mail_harness.settings = with_smtp(working, f"smtp://127.0.0.1:{free_ports(1)[0]}")
     assert not mail_harness.send()
-    assert (mail_harness.state_of(person), mail_harness.lookups.read_ids) == (WAITING, [])
+    assert mail_harness.state_of(person) == WAITING
+    assert mail_harness.lookups.read_ids == []
     travel(hours=20, minutes=1)
     mail_harness.settings = working
     mail_harness.send()
@@ -217,7 +218,8 @@ def test_move_notice_to_waiting_list_omits_link(mail_harness: MailHarness, smtp)
     (first,) = smtp.received(seated.email)
     (second,) = smtp.received(waiting.email)
     assert all("https://video.example/rum" in text for text in (first.text, first.calendar))
-    assert ("video.example" in second.text, second.calendar) == (False, None)
+    assert "video.example" not in second.text
+    assert second.calendar is None
 
 
 @pytest.mark.parametrize("kind", ["activity", "course"])
@@ -259,10 +261,8 @@ def test_local_mailbox_gets_mail_but_makes_no_offer(
     mail_harness.send()
     (file,) = (tmp_path / "mailbox/new").iterdir()
     assert f"To: {person.email}\n" in file.read_text()
-    assert (mail_harness.state_of(person), mail_harness.published()) == (
-        ("sent", "local_mailbox"),
-        [],
-    )
+    assert mail_harness.state_of(person) == ("sent", "local_mailbox")
+    assert mail_harness.published() == []
 
 
 def test_broken_stored_template_falls_back_to_built_in(mail_harness: MailHarness, smtp) -> None:
@@ -310,7 +310,8 @@ def test_mail_waits_unless_tls_and_login_succeed(
             implicit.env["SAMTAL_SMTP_URL"],
         ):
             mail_harness.settings = with_smtp(mail_harness.settings, url)
-            assert (mail_harness.send(), mail_harness.state_of(person)) == (False, WAITING), url
+            assert mail_harness.send() is False, url
+            assert mail_harness.state_of(person) == WAITING, url
         monkeypatch.setenv("SSL_CERT_FILE", str(implicit.certificate))
         _tls_context.cache_clear()
         mail_harness.send()

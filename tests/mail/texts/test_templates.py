@@ -94,4 +94,5 @@ def test_welcome_template_must_include_introduction_link() -> None:
         templates.preview_template("welcome", "sv", TemplateRequest(subject="Hej", text="Hej"))
     assert "{{ introduction_link }}" in error.value.errors["text"][0]
     fault = error.value.document()["faults"]["text"]
-    assert (fault["code"], fault["name"]) == ("missing", "introduction_link")
+    assert fault["code"] == "missing"
+    assert fault["name"] == "introduction_link"

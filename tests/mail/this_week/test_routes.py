@@ -42,7 +42,8 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
     prospect |= {"phone": fake_person()["phone"], "consent_at": rfc3339(now())}
     ok(embedded.call("POST", "membership", "/prospects", prospect))
     calls = things(embedded, "1761", "1761")["call_newcomers"]
-    assert (calls["count"], calls["others"]) == (1, 1)
+    assert calls["count"] == 1
+    assert calls["others"] == 1
     assert undone() == {"call_newcomers": 1, "plan_activity": 0}
     # Most of the district's 16 branches have no members.
     assert things(embedded, "varmland", "varmland")["support_branches"]["count"] < 16

@@ -79,7 +79,9 @@ def test_empty_calendar_is_undone_after_a_quiet_week() -> None:
 def test_district_counts_its_quiet_branches() -> None:
     branches = [calendar(None, None), calendar(-8, 40), calendar(-1, None), calendar(None, 3)]
     [thing] = things_to_do(Facts(today=TODAY, branches=branches))
-    assert (thing.kind, thing.count, thing.branches) == ("support_branches", 2, ["0581"] * 2)
+    assert thing.kind == "support_branches"
+    assert thing.count == 2
+    assert thing.branches == ["0581"] * 2
 
 
 def test_branch_without_members_gets_no_advice_but_calls() -> None:

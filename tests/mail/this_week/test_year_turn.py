@@ -109,7 +109,8 @@ def test_lapses_are_not_suggested_too_early(is_too_early: bool, state: str) -> N
     facts = Facts(today=TODAY, people=people, is_too_early_to_end=is_too_early)
     others = weeks.Calendars(items=[]), weeks.GoalPaces(items=[])
     [step] = list_steps(facts, weeks.PeopleOfUnits(items=[people], records_fees=True), *others)
-    assert (step.state, bool(things_to_do(facts))) == (state, not is_too_early)
+    assert step.state == state
+    assert bool(things_to_do(facts)) == (not is_too_early)
 
 
 @pytest.mark.parametrize(("unit", "skips"), [("1280", False), ("SE", True)])
@@ -154,7 +155,8 @@ def test_skipping_completes_only_the_step_of_the_report() -> None:
     turn = [Thing(kind="print_report", state="open"), Thing(kind="hold_meeting", state="open")]
     week = WeekResponse(things=[], year_turn=turn, not_started=False, missing=[])
     own = list_for_reader(week, kinds, lambda _: True)
-    assert ([step.state for step in own.year_turn], own.things) == (["done", "skipped"], [])
+    assert [step.state for step in own.year_turn] == ["done", "skipped"]
+    assert own.things == []
 
 
 def test_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:

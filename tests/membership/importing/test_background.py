@@ -78,10 +78,12 @@ def test_preview_changes_nothing_and_equals_the_result(
         [],
         ["unit"],
     ]
-    assert (count_members(database), published_events(database)) == (before, [])
+    assert count_members(database) == before
+    assert published_events(database) == []
 
     assert upload.apply(ended=1).statuses == expected
-    assert (upload.state.status, count_members(database)) == ("applied", before + 2)
+    assert upload.state.status == "applied"
+    assert count_members(database) == before + 2
     assert upload.stored() == [0, 7]
     again = Upload(database, vault, *lines, line("6", role="ordf")).preview()
     assert set(again.statuses) == {"unchanged"}
@@ -99,15 +101,18 @@ def test_restarted_and_parallel_jobs_count_each_row_once(database: Database, vau
 
     upload.start_applying()
     upload.jobs.apply_step()
-    assert (upload.state.rows_done, count_members(database)) == (4, 4)
+    assert upload.state.rows_done == 4
+    assert count_members(database) == 4
     upload.jobs = replace(upload.jobs, tree=VersionCache(load_tree))
-    assert (upload.apply().statuses, count_members(database)) == (["created"] * 9, 9)
+    assert upload.apply().statuses == ["created"] * 9
+    assert count_members(database) == 9
 
 
 def test_row_is_compared_again_when_it_is_applied(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1")).preview()
     seed_member(database, vault, member_number="1", name="Åsa Ek")
-    assert (upload.apply().statuses, count_members(database)) == (["unchanged"], 1)
+    assert upload.apply().statuses == ["unchanged"]
+    assert count_members(database) == 1
 
 
 def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: Vault) -> None:
@@ -178,7 +183,8 @@ def test_stopped_import_lists_only_applied_rows(
     state = upload.state
     ending = ("cancelled", None) if cause == "cancel" else ("failed", "rights_ended")
     assert (state.status, state.problem and state.problem.kind) == ending
-    assert (upload.statuses, count_members(database)) == (["created"] * 4, 5)
+    assert upload.statuses == ["created"] * 4
+    assert count_members(database) == 5
     assert upload.stored() == [0, 4]
 
 
@@ -192,7 +198,8 @@ def test_import_has_the_uploaders_rights(
     assert (
         upload.preview().statuses == upload.apply().statuses == ["created", "rejected", "created"]
     )
-    assert (list(upload.findings), count_members(database)) == ([key, "other_unit"], 3)
+    assert list(upload.findings) == [key, "other_unit"]
+    assert count_members(database) == 3
     with database.read_only() as session:
         assert set(session.execute(select(Access.who, Access.who_roles))) == {
             (caller.subject, role)
@@ -202,7 +209,8 @@ def test_import_has_the_uploaders_rights(
 def test_preview_shows_no_id_of_a_new_member(database: Database, vault: Vault) -> None:
     (row,) = Upload(database, vault, line("1")).preview().rows
 
-    assert (row.status, row.member_id) == ("created", None)
+    assert row.status == "created"
+    assert row.member_id is None
 
 
 @pytest.mark.parametrize(
@@ -232,7 +240,8 @@ def test_imported_memberships_and_roles_are_marked_for_mail(
 ) -> None:
     Upload(database, vault, line("1", role="medlemsansvarig")).preview().apply()
     (_, join), (_, held_role) = published_events(database)
-    assert (join["imported"], held_role["uninvited"]) == (True, True)
+    assert join["imported"] is True
+    assert held_role["uninvited"] is True
 
 
 @pytest.mark.parametrize(("days", "veteran"), [(None, True), (200, True), (30, None)])
@@ -246,7 +255,8 @@ def test_imported_role_is_new_only_with_a_recent_day(
     _, (_, event) = published_events(database)
     with database.read_only() as session:
         is_known = session.scalars(select(HeldRole.is_start_known)).one()
-    assert (is_known, event.get("veteran")) == (bool(days), veteran)
+    assert is_known == bool(days)
+    assert event.get("veteran") == veteran
 
 
 def test_old_file_does_not_restore_an_ended_role(database: Database, vault: Vault) -> None:
@@ -255,7 +265,8 @@ def test_old_file_does_not_restore_an_ended_role(database: Database, vault: Vaul
     with database.transaction() as session:
         end_role(session, locked(session, HeldRole, UUID(role_id)), clock.today())
     upload = Upload(database, vault, line("1", role="registrar")).preview({"more_roles": "add"})
-    assert (upload.statuses, list(upload.findings)) == (["unchanged"], ["role_ended:roles"])
+    assert upload.statuses == ["unchanged"]
+    assert list(upload.findings) == ["role_ended:roles"]
 
 
 def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -> None:
@@ -263,13 +274,16 @@ def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -
     Upload(database, vault, line("1", name="Bo Berg")).preview()
     with database.read_only() as session:
         (row,) = use_cases.export_import_rows(session, vault, member_id)
-    assert (row["status"], row["cells"]) == ("rejected", [])
+    assert row["status"] == "rejected"
+    assert row["cells"] == []
 
 
 def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1")).preview()
-    assert (upload.stored(), upload.table.columns[1].examples) == ([1, 1], ["Åsa Ek"])
-    assert (upload.apply().stored(), upload.table.columns[1].examples) == ([0, 1], [])
+    assert upload.stored() == [1, 1]
+    assert upload.table.columns[1].examples == ["Åsa Ek"]
+    assert upload.apply().stored() == [0, 1]
+    assert upload.table.columns[1].examples == []
 
 
 def erase(database: Database, vault: Vault, member_id: UUID) -> None:
@@ -303,8 +317,10 @@ def test_erasure_stops_unpreviewed_upload_but_not_other_units(
     beside = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="0180")).preview()
     erase(database, vault, seed_member(database, vault, member_number="1", name="Åsa Ek"))
     assert above.state.problem == schemas.ImportProblem(kind="erased", detail=FILE_ERASED)
-    assert (above.stored(), above.table.columns) == ([0, 0], [])
-    assert (beside.stored(), beside.rows[0].values["name"]) == ([1, 1], "Åsa Ek")
+    assert above.stored() == [0, 0]
+    assert above.table.columns == []
+    assert beside.stored() == [1, 1]
+    assert beside.rows[0].values["name"] == "Åsa Ek"
 
 
 def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault: Vault) -> None:
@@ -314,7 +330,9 @@ def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault
         assert "Åsa Ek" in use_cases.export_import_rows(session, vault, member_id)[0]["cells"]
     erase(database, vault, member_id)
     (row,) = upload.apply().rows
-    assert (row.status, row.values, row.member_id) == ("rejected", {}, None)
+    assert row.status == "rejected"
+    assert row.values == {}
+    assert row.member_id is None
 
 
 def test_import_is_deleted_after_seven_days(database: Database, vault: Vault) -> None:
@@ -334,7 +352,8 @@ def test_rejected_rows_are_downloaded_in_pages(database: Database, vault: Vault)
         first, cursor = read(Paging(limit=2), "Test", "en")
         last, end = read(Paging(limit=2, cursor=cursor), "Test", "en")
     cells = [csv_line.split(";")[0] for csv_line in (first + last).decode("utf-8-sig").splitlines()]
-    assert (cells, end) == (["Medlemsnr", "1", "2", "'@3"], None)
+    assert cells == ["Medlemsnr", "1", "2", "'@3"]
+    assert end is None
 
 
 def test_file_is_joined_from_parts_in_any_order(database: Database, vault: Vault) -> None:
@@ -356,7 +375,8 @@ def test_wrong_file_fails_with_its_kind(
     database: Database, vault: Vault, content: bytes, kind: str
 ) -> None:
     state = Upload(database, vault, content=content).state
-    assert (state.status, state.problem.kind) == ("failed", kind)
+    assert state.status == "failed"
+    assert state.problem.kind == kind
 
 
 def test_one_of_several_sheets_is_chosen(database: Database, vault: Vault) -> None:
@@ -364,7 +384,9 @@ def test_one_of_several_sheets_is_chosen(database: Database, vault: Vault) -> No
     assert upload.state.problem.kind == "sheet"
     sheet = upload.table.sheets[-1]
     upload.read(sheet=sheet)
-    assert (upload.state.status, upload.state.problem, upload.table.sheet) == ("read", None, sheet)
+    assert upload.state.status == "read"
+    assert upload.state.problem is None
+    assert upload.table.sheet == sheet
 
 
 @pytest.mark.parametrize("fields", [["id"], ["id", "id"], ["id", "fax"], ["city", None]])
@@ -372,7 +394,8 @@ def test_wrong_fields_are_refused(database: Database, vault: Vault, fields: list
     upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;Bo Ek")
     with pytest.raises(Invalid) as refusal:
         upload.start_preview(fields)
-    assert (list(refusal.value.errors), upload.state.status) == (["fields"], "read")
+    assert list(refusal.value.errors) == ["fields"]
+    assert upload.state.status == "read"
 
 
 def test_unexpected_error_fails_the_import(database: Database, vault: Vault, monkeypatch) -> None:
@@ -380,7 +403,8 @@ def test_unexpected_error_fails_the_import(database: Database, vault: Vault, mon
     monkeypatch.setattr(chunks, "restore_row", Mock(side_effect=KeyError))
     with pytest.raises(KeyError):
         upload.apply()
-    assert (upload.state.problem.kind, upload.jobs.apply_step()) == ("internal", False)
+    assert upload.state.problem.kind == "internal"
+    assert upload.jobs.apply_step() is False
 
 
 def test_stored_row_is_restored_with_its_types() -> None:
@@ -440,7 +464,8 @@ def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) 
         piece = vault.decrypt(session.scalars(select(ImportPiece.content)).one())
     (sheet,) = orjson.loads(b64decode(piece["base64"]))["sheets"]
     rows = gzip.decompress(b64decode(sheet["rows"])).decode()
-    assert ("Åsa" in rows, "Sara" in rows) == (True, False)
+    assert "Åsa" in rows
+    assert "Sara" not in rows
 
 
 def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Vault) -> None:
@@ -467,10 +492,12 @@ def test_unreadable_file_is_kept_only_for_another_encoding(
     database: Database, vault: Vault
 ) -> None:
     damaged = Upload(database, vault, content=b"PK\x03\x04 cut short")
-    assert (damaged.stored(), damaged.state.problem.kind) == ([0, 0], "damaged")
+    assert damaged.stored() == [0, 0]
+    assert damaged.state.problem.kind == "damaged"
 
     upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;\xde\xf0\xfe")
-    assert (upload.stored(), upload.state.problem.kind) == ([1, 0], "encoding")
+    assert upload.stored() == [1, 0]
+    assert upload.state.problem.kind == "encoding"
     with upload.open() as (_, stored):
         assert stored.expires_at <= clock.now() + timedelta(days=1)
     assert upload.read(encoding="cp1252").state.status == "read"
@@ -491,7 +518,8 @@ def test_screened_workbook_keeps_its_sheets_and_dates(database: Database, vault:
 
     assert "Sara" not in str(upload.rows)
     [(_, joined)] = published_events(database)
-    assert (joined["unit"], joined["joined_on"]) == ("1281", str(JOINED))
+    assert joined["unit"] == "1281"
+    assert joined["joined_on"] == str(JOINED)
 
 
 @pytest.mark.parametrize("encoding", ["cp1252", "cp850", "utf-16"])

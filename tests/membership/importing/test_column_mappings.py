@@ -17,4 +17,6 @@ def test_mappings_are_kept_apart_by_unit_and_reader(database: Database, vault: V
             store_mapping(session, vault, request)
         own, other = (read_mappings(session, vault, unit) for unit in ("1280", "1281"))
 
-    assert (set(own.results), own.addresses, other.results) == ({code, skipped}, [], [])
+    assert set(own.results) == {code, skipped}
+    assert own.addresses == []
+    assert other.results == []

@@ -66,7 +66,8 @@ def test_file_keeps_samtals_changes_and_brings_its_own(do: Changes) -> None:
     assert [change.changed for change in missing_in_fee_system(do)] == [["unit", "email"]]
 
     import_rows(do, [row(0, email="fourth@example.se", unit="1281")])
-    assert (read(do, ada, "email"), missing_in_fee_system(do)) == (["fourth@example.se"], [])
+    assert read(do, ada, "email") == ["fourth@example.se"]
+    assert missing_in_fee_system(do) == []
     import_rows(do, [row(0)])
     assert read(do, ada, "email", "unit") == ["0@example.se", "1280"]
 
@@ -113,7 +114,8 @@ def test_renewal_of_somebody_who_left_after_the_preview_is_rejected(do: Changes)
     upload = preview_rows(do, [row(0)], TREASURER)
     leave(do.database, ada, clock.today(), "own_request")
 
-    assert (upload.apply().statuses, read(do, ada, "paid_until")) == (["rejected"], [LAST_YEAR])
+    assert upload.apply().statuses == ["rejected"]
+    assert read(do, ada, "paid_until") == [LAST_YEAR]
 
 
 def test_payment_in_a_file_survives_undoing_a_merge(do: Changes) -> None:
@@ -168,7 +170,8 @@ def test_merged_duplicates_number_is_listed_until_the_next_file(do: Changes) -> 
 
     do.void_merge(bo)
     (change,) = missing_in_fee_system(do, TREASURER.scopes)
-    assert (change.member_number, change.retired_numbers) == ("701", ["702"])
+    assert change.member_number == "701"
+    assert change.retired_numbers == ["702"]
 
     import_rows(do, [row(0), row(1)])
     assert missing_in_fee_system(do) == []
@@ -203,13 +206,12 @@ def test_only_a_file_with_fees_says_who_never_paid(do: Changes) -> None:
     del veteran["paid_until"]
 
     import_rows(do, [veteran])
-    assert (read_fee_list(do, "unknown"), read_fee_list(do, "never_paid")) == (["Ada Ek"], [])
+    assert read_fee_list(do, "unknown") == ["Ada Ek"]
+    assert read_fee_list(do, "never_paid") == []
     import_rows(do, [veteran | {"paid_until": None}, row(1)])
-    assert (
-        read_fee_list(do, "unknown"),
-        read_fee_list(do, "never_paid"),
-        missing_in_fee_system(do),
-    ) == ([], ["Ada Ek"], [])
+    assert read_fee_list(do, "unknown") == []
+    assert read_fee_list(do, "never_paid") == ["Ada Ek"]
+    assert missing_in_fee_system(do) == []
 
 
 def test_complete_file_lists_the_missing_and_ends_nobody(
@@ -226,7 +228,9 @@ def test_complete_file_lists_the_missing_and_ends_nobody(
 
     state = import_rows(do, [*rows, row(9, name="Somebody Else")])
 
-    assert (state.missing, state.is_complete, state.counts.rejected) == (2, True, 1)
+    assert state.missing == 2
+    assert state.is_complete is True
+    assert state.counts.rejected == 1
     assert read_fee_list(do, "missing") == ["Ada Ek", "Bo Ek"]
     assert [change.name for change in missing_in_fee_system(do)] == ["Joiner Ny"]
     import_rows(do, [row(0)])
@@ -239,9 +243,12 @@ def test_half_a_file_is_complete_only_if_uploader_says_so(do: Changes) -> None:
     half = [row(n) for n in range(5)]
 
     state = import_rows(do, half)
-    assert (state.missing, state.lacks_many, read_fee_list(do, "missing")) == (5, True, [])
+    assert state.missing == 5
+    assert state.lacks_many is True
+    assert read_fee_list(do, "missing") == []
     import_rows(do, half, is_complete=True)
-    assert (read_fee_list(do, "missing"), read_fee_list(do, "paid")) == (NAMES[5:], NAMES)
+    assert read_fee_list(do, "missing") == NAMES[5:]
+    assert read_fee_list(do, "paid") == NAMES
 
 
 @pytest.mark.parametrize("paid_until", [LAST_YEAR, date(YEAR + 2, 12, 31)])

@@ -155,10 +155,8 @@ def test_civicrm_export_keeps_statuses_and_opt_outs(
     file = export("civicrm.csv").preview()
     fields = {column.name: column.field for column in file.table.columns}
     assert [name for name, field in fields.items() if field == "email"] == ["Email"]
-    assert (fields["Membership Status"], fields["Membership Expiration Date"]) == (
-        "reason",
-        "paid_until",
-    )
+    assert fields["Membership Status"] == "reason"
+    assert fields["Membership Expiration Date"] == "paid_until"
     assert open_questions(file) == ["meaning:Membership Status: expired"]
     with pytest.raises(Conflict, match="no safe default"):
         file.apply()
@@ -173,15 +171,14 @@ def test_civicrm_export_keeps_statuses_and_opt_outs(
         "Dan": "own_request",
         "Elin": "unpaid",
     }
-    assert (people["Cilla"].left_on, people["Aina"].paid_until) == (
-        date(2026, 5, 1),
-        date(2026, 12, 31),
-    )
+    assert people["Cilla"].left_on == date(2026, 5, 1)
+    assert people["Aina"].paid_until == date(2026, 12, 31)
     assert mailed(database, vault) == {"Aina"}
     with database.read_only() as session:
         assert session.get_one(CallChoice, people["Bror"].id).do_not_call
     again = export("civicrm.csv").preview()
-    assert (again.statuses, open_questions(again)) == (["unchanged"] * 5, [])
+    assert again.statuses == ["unchanged"] * 5
+    assert open_questions(again) == []
 
 
 def test_member_abroad_keeps_country_and_postcode(database: Database, vault: Vault, export) -> None:
@@ -189,7 +186,9 @@ def test_member_abroad_keeps_country_and_postcode(database: Database, vault: Vau
 
     greta = vault.decrypt(members(database, vault)["Greta"].personal)
     [letter] = address_letters([greta], "").letters
-    assert (letter.postal_code, letter.city, letter.country) == ("10115", "Berlin", "DE")
+    assert letter.postal_code == "10115"
+    assert letter.city == "Berlin"
+    assert letter.country == "DE"
     assert export("abroad.csv", caller=OPERATOR).preview().statuses == ["unchanged"]
 
 
@@ -202,7 +201,8 @@ def test_member_who_moves_home_loses_the_country(
     upload(at_home, caller=OPERATOR).preview().apply()
 
     greta = vault.decrypt(members(database, vault)["Greta"].personal)
-    assert (greta["postal_code"], greta.get("country")) == ("451 30", None)
+    assert greta["postal_code"] == "451 30"
+    assert greta.get("country") is None
     assert upload(at_home, caller=OPERATOR).preview().statuses == ["unchanged"]
 
 
@@ -287,7 +287,8 @@ def test_death_ends_the_membership_today_despite_a_future_day(
     file.apply(ended=1)
 
     member = members(database, vault)["Al"]
-    assert (member.left_on, member.reason) == (clock.today(), "death")
+    assert member.left_on == clock.today()
+    assert member.reason == "death"
 
 
 @pytest.mark.parametrize(("days", "words"), [(0, "will have left"), (1, "will remain a member")])
@@ -385,7 +386,8 @@ def test_other_numbers_are_shown_with_an_example(
     finding = (
         upload("Medlemsnr;Namn", "42;Bo Ek", is_fees_only=is_fees_only).preview().findings[cause]
     )
-    assert (finding.examples[0].text, finding.is_open) == ("Bo Ek: 42 ≠ M-42", not is_fees_only)
+    assert finding.examples[0].text == "Bo Ek: 42 ≠ M-42"
+    assert finding.is_open == (not is_fees_only)
 
 
 @pytest.mark.parametrize(("numbered", "in_file"), [(8, 1), (5, 4)])
@@ -395,10 +397,8 @@ def test_file_of_a_minority_is_not_complete(
     for n in range(1, 41):
         seed_member(database, vault, member_number=str(n) if n <= numbered else None)
     file = upload("Medlemsnr;Ort", *(f"{n};Lund" for n in range(1, in_file + 1))).preview().apply()
-    assert (file.state.is_complete, read_fee_list(Changes(database, vault), "missing")) == (
-        False,
-        [],
-    )
+    assert file.state.is_complete is False
+    assert read_fee_list(Changes(database, vault), "missing") == []
 
 
 def test_capitals_are_mended_but_replace_no_spelling(

@@ -38,7 +38,8 @@ def test_preview_does_not_touch_a_match_in_another_unit(
     with database.read_only() as session:
         logged = set(session.scalars(select(Access.member_id)))
     # A treasurer's row matches by the name and unit, and a chair's by the name and e-mail address.
-    assert (joiner in logged, elsewhere in logged) == (True, False)
+    assert joiner in logged
+    assert elsewhere not in logged
 
 
 def test_namesakes_in_other_units_do_not_hide_the_example_of_differing_numbers(

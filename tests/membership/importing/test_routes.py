@@ -35,13 +35,18 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     assert membership.send("GET", "/members?unit=1293").json()["items"] == []
     applied = uploader.apply(import_id)
 
-    assert (applied["status"], applied["counts"], applied["rows_done"]) == ("applied", counts, 6)
+    assert applied["status"] == "applied"
+    assert applied["counts"] == counts
+    assert applied["rows_done"] == 6
     amir = membership.with_purpose(f"/imports/{import_id}/rows?status=created").json()["items"][1]
-    assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
+    assert amir["number"] == 3
+    assert amir["values"]["name"] == "Amir Exempelsson"
     stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
-    assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
+    assert stored["street"] == "Provvägen 2"
+    assert stored["language"] == "en"
     roles, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
-    assert (roles["answer"], finding["title"]) == ("add", "1 e-postadress är ogiltig")
+    assert roles["answer"] == "add"
+    assert finding["title"] == "1 e-postadress är ogiltig"
 
 
 def test_import_is_hidden_from_units_above(membership: Client) -> None:
@@ -78,7 +83,8 @@ def test_file_of_200_mb_is_refused_before_its_upload(membership: Client) -> None
 def test_wrong_part_is_refused(membership: Client, offset: int, content: str, field: str) -> None:
     path = f"/imports/{Uploader(membership).announce(b'xyz')}/parts"
     response = membership.send("POST", path, {"offset": offset, "content": content})
-    assert (response.status_code, list(response.json()["errors"])) == (422, [field])
+    assert response.status_code == 422
+    assert list(response.json()["errors"]) == [field]
 
 
 def test_workbook_that_needs_gigabytes_fails_alone(membership: Client, tmp_path: Path) -> None:
@@ -93,7 +99,8 @@ def test_workbook_that_needs_gigabytes_fails_alone(membership: Client, tmp_path:
 
     state = uploader.wait(uploader.upload(file.read_bytes()))
 
-    assert (state["status"], state["problem"]["kind"]) == ("failed", "too_complex")
+    assert state["status"] == "failed"
+    assert state["problem"]["kind"] == "too_complex"
 
 
 def test_demo_stores_only_the_sample(database: Database, vault: Vault) -> None:
@@ -147,4 +154,6 @@ def test_import_survives_a_stop_and_a_kill(tmp_path: Path) -> None:
     with closing(Client.start(tmp_path)) as running:
         state = Uploader(running).wait(import_id)
         members = running.call("GET", "membership", "/member-list/counts").json()["all"]
-    assert (state["status"], state["counts"]["created"], members) == ("applied", 500, 500)
+    assert state["status"] == "applied"
+    assert state["counts"]["created"] == 500
+    assert members == 500

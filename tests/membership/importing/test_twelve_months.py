@@ -144,7 +144,8 @@ class Party:
 
     def import_file(self) -> None:
         state = import_rows(self.do, self.fee_system.rows(), is_complete=True)
-        assert (state.counts.rejected, state.is_wrong_year) == (0, False)
+        assert state.counts.rejected == 0
+        assert state.is_wrong_year is False
 
     def end_missing(self, expected: set[str]) -> None:
         assert set(read_fee_list(self.do, "missing")) == expected
@@ -198,4 +199,5 @@ def test_registers_agree_after_twelve_months(
         {person["name"]: person["member_number"] for person in side} for side in (ours, theirs)
     ]
     assert numbers[0] == numbers[1]
-    assert (missing_in_fee_system(party.do), read_fee_list(party.do, "missing")) == ([], [])
+    assert missing_in_fee_system(party.do) == []
+    assert read_fee_list(party.do, "missing") == []

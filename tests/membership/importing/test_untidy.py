@@ -109,7 +109,8 @@ def test_only_certain_role_gives_rights(database: Database, upload, cell: str, e
 @pytest.mark.parametrize("cell", ["Kassör, medlem, f.d.", "Kassör, f.d. ordförande, avgått 2019"])
 def test_cell_with_a_lone_former_gives_no_role(database: Database, upload, cell: str) -> None:
     done = upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().apply()
-    assert ("former_role:roles" in done.findings, roles(database)) == (True, [])
+    assert "former_role:roles" in done.findings
+    assert roles(database) == []
 
 
 def test_auditor_and_district_chair_are_outside_the_board(database: Database, upload) -> None:
@@ -143,7 +144,8 @@ def test_rival_chairs_are_asked_and_titles_are_numbered(database: Database, uplo
 def test_role_is_left_out_with_its_association(database: Database, upload) -> None:
     skipped = upload(HEADER, "1;Bo Ek;Lund;Dalby;ordförande").preview({"new_associations": "skip"})
     assert "role_without_unit:roles" in skipped.apply().findings
-    assert (homes(database), roles(database)) == ({"Lund": 1}, [])
+    assert homes(database) == {"Lund": 1}
+    assert roles(database) == []
 
 
 def test_holder_gets_further_role_only_when_asked(database: Database, upload) -> None:
@@ -173,7 +175,8 @@ def test_misspelt_units_are_asked_once_each(database: Database, upload) -> None:
 def test_registrar_creates_no_association(database: Database, vault: Vault, upload) -> None:
     caller, _ = appoint(database, vault, "registrar")
     done = upload(HEADER, "1;Bo Ek;Malmö;Centrum;", caller=caller).preview().apply()
-    assert ("no_association:association" in done.findings, homes(database)) == (True, {"Malmö": 2})
+    assert "no_association:association" in done.findings
+    assert homes(database) == {"Malmö": 2}
 
 
 def test_guarded_cell_of_holder_is_left_out(database: Database, vault: Vault, upload) -> None:
@@ -181,7 +184,8 @@ def test_guarded_cell_of_holder_is_left_out(database: Database, vault: Vault, up
     chair, _ = appoint(database, vault, "chair")
     lines = "id;E-post;Betald till", f"{chair.subject};ny@example.org;2026-12-31"
     done = upload(*lines, caller=caller).preview().apply()
-    assert (done.rows[0].fields, list(done.findings)) == (["paid_until"], ["guarded:email"])
+    assert done.rows[0].fields == ["paid_until"]
+    assert list(done.findings) == ["guarded:email"]
 
 
 def test_bad_cell_overwrites_nothing(database: Database, vault: Vault, upload) -> None:
@@ -266,12 +270,14 @@ def test_status_ends_membership_only_if_answered(database: Database, vault: Vaul
     assert first.preview().apply(ended=1).statuses == ["ended"]
     with database.read_only() as session:
         member = session.get_one(Member, member_id)
-        assert (member.left_on, member.reason) == (clock.today(), "death")
+        assert member.left_on == clock.today()
+        assert member.reason == "death"
 
 
 def test_role_in_association_is_never_one_in_branch(database: Database, upload) -> None:
     done = upload(HEADER, "1;Bo Ek;Lund;;Ordförande i föreningen").preview().apply()
-    assert (list(done.findings)[-1], roles(database)) == ("role_without_unit:roles", [])
+    assert list(done.findings)[-1] == "role_without_unit:roles"
+    assert roles(database) == []
 
 
 def test_former_member_is_no_rival_chair(database: Database, upload) -> None:
@@ -299,7 +305,8 @@ def test_spellings_make_one_unit_and_are_not_asked_again(database: Database, upl
     lines = HEADER, *(f"{n};Bo Ek{n};{cell};" for n, cell in enumerate(cells, 1))
     upload(*lines).preview().apply()
     expected = {"Bräkne-Hoby": 4, "Enköpings S-förening": 1, "Enköping": 1, "Lund": 1}
-    assert (homes(database), upload(*lines).preview().findings) == (expected, {})
+    assert homes(database) == expected
+    assert upload(*lines).preview().findings == {}
 
 
 @pytest.mark.parametrize("is_one", [True, False])
@@ -308,7 +315,8 @@ def test_short_name_of_new_association_is_asked(database: Database, upload, is_o
     lines = HEADER, *(f"{n};Bo Ek{n};Lund;{cell}" for n, cell in enumerate(cells, 1))
     done = upload(*lines).preview()
     question = done.findings["related_unit:Hoby, Lund"]
-    assert (question.answer, question.choices[1].label) == ("create", "Read as Bräkne-Hoby")
+    assert question.answer == "create"
+    assert question.choices[1].label == "Read as Bräkne-Hoby"
 
     done.preview({question.key: question.choices[1].value} if is_one else {}).apply()
 
@@ -320,7 +328,8 @@ def test_short_name_of_new_association_is_asked(database: Database, upload, is_o
 def test_spreadsheets_error_moves_nobody(database: Database, upload) -> None:
     upload(HEADER, "1;Bo Ek;Lund;Dalby;").preview().apply()
     done = upload(HEADER, "1;Bo Ek;Lund;#REF!;").preview()
-    assert (done.statuses, list(done.findings)) == (["unchanged"], ["unreadable:association"])
+    assert done.statuses == ["unchanged"]
+    assert list(done.findings) == ["unreadable:association"]
 
 
 def test_column_that_renames_most_members_is_called_wrong(upload) -> None:
@@ -343,7 +352,9 @@ def test_row_with_shifted_cells_is_stored_with_only_its_number(
     header = "Medlemsnr;Namn;Kommun;Adress;Skyddad identitet"
     with upload(header, "2;Bo Ek;Malmö;Torget 2;nej", line).preview().open() as (session, stored):
         row = session.scalars(select(ImportRow).filter_by(status="rejected")).one()
-        assert (row.number, row.read_content(vault)["texts"], row.name_index) == (3, [], None)
+        assert row.number == 3
+        assert row.read_content(vault)["texts"] == []
+        assert row.name_index is None
         lines, _ = queries.rejected_lines(session, vault, OPERATOR, stored, Paging(), "Test", "en")
     assert lines.splitlines()[1].startswith(b";;;;;#3: ")
 

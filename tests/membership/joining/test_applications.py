@@ -58,13 +58,18 @@ OTHER_TOKEN = "k" * 32
 def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
     form = Form(session, vault, language="en")
     forms.submit_form(session, form.tree, vault, form.request, "")
-    assert (members(session), published(session, "application_submitted")) == ([], 1)
+    assert members(session) == []
+    assert published(session, "application_submitted") == 1
     letter = form.letter()
-    assert (letter.recipient.first_name, letter.recipient.language) == (None, "en")
-    assert [form.confirm(letter.code), form.confirm(letter.code)] == ["joined", "joined"]
+    assert letter.recipient.first_name is None
+    assert letter.recipient.language == "en"
+    assert form.confirm(letter.code) == "joined"
+    assert form.confirm(letter.code) == "joined"
     (member,) = members(session)
-    assert (member.unit, member.joined_on) == ("1280", clock.today())
-    assert (form.row.personal, published(session, "member_joined")) == (None, 1)
+    assert member.unit == "1280"
+    assert member.joined_on == clock.today()
+    assert form.row.personal is None
+    assert published(session, "member_joined") == 1
 
 
 def test_token_of_another_form_is_refused(session: Session, vault: Vault) -> None:
@@ -89,7 +94,8 @@ def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vau
     second = Form(session, vault)
     before = REGISTRY.get_sample_value("samtal_wrong_codes_total") or 0
     assert second.confirm(code_other_than(second.code)) is None
-    assert (first.row.attempts, second.row.attempts) == (1, 1)
+    assert first.row.attempts == 1
+    assert second.row.attempts == 1
     assert REGISTRY.get_sample_value("samtal_wrong_codes_total") == before + 2
 
 
@@ -114,7 +120,8 @@ def test_confirmation_ends_own_codes_but_not_a_relatives(session: Session, vault
     require_approval(session)
     first, second, relative = (Form(session, vault, name=n) for n in ("Åsa Ö", "Åsa Ö", "Bo Ö"))
     assert second.confirm(first.code) == "waiting"
-    assert [first.confirm(), relative.confirm()] == [None, "waiting"]
+    assert first.confirm() is None
+    assert relative.confirm() == "waiting"
 
 
 def test_form_cleans_a_pasted_address() -> None:
@@ -124,7 +131,8 @@ def test_form_cleans_a_pasted_address() -> None:
         "code": "1234-5678\t9012\u200b",
     }
     request = schema_of(ConfirmationRequest).load(body)
-    assert (request.email, request.code) == ("a-b@example.se", "123456789012")
+    assert request.email == "a-b@example.se"
+    assert request.code == "123456789012"
 
 
 def test_unconfirmed_form_expires_and_is_deleted(
@@ -198,7 +206,8 @@ def test_member_gets_a_mail_without_a_code(session: Session, vault: Vault) -> No
     earlier = Form(session, vault)
     member = register(session, vault)
     assert Form(session, vault, name="åsa  öberg", email="ASA@example.se").letter().code is None
-    assert (earlier.confirm(), members(session)) == ("joined", [member])
+    assert earlier.confirm() == "joined"
+    assert members(session) == [member]
 
 
 def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault) -> None:
@@ -207,7 +216,8 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     form = Form(session, vault, email="spy@example.se")
     assert form.confirm(form.letter().code) == "joined"
     member = session.get_one(Member, form.row.id)
-    assert (member.prospect_id, member.name_phone_index) == (None, None)
+    assert member.prospect_id is None
+    assert member.name_phone_index is None
     assert vault.decrypt(member.personal)["phone"] == ASA["phone"]
     own = Person(member_id=member.id, session_id=uuid4())
     with context.use_context(context.NOTHING.of("member", "1280", own)):
@@ -219,10 +229,12 @@ def test_token_gives_prospect_to_sender_and_not_to_relative(session: Session, va
     token = show_interest(session, vault, email=None)
     relative = Form(session, vault, name="Bo Öberg", interest_token=token)
     form = Form(session, vault, interest_token=token)
-    assert [relative.confirm(), form.confirm()] == ["joined", "waiting"]
+    assert relative.confirm() == "joined"
+    assert form.confirm() == "waiting"
     form.approve()
     prospect = session.scalars(select(Prospect).execution_options(populate_existing=True)).one()
-    assert (prospect.status, prospect.member_id) == ("joined", form.row.id)
+    assert prospect.status == "joined"
+    assert prospect.member_id == form.row.id
 
 
 @pytest.mark.parametrize("is_former", [False, True])
@@ -286,7 +298,8 @@ def test_old_code_or_another_spellings_code_confirms_nothing(
     other = Form(session, vault, email="a.sa@example.se")
     old.row.sent_at -= timedelta(minutes=31)
     form = Form(session, vault)
-    assert [form.confirm(old.code), form.confirm(other.code)] == [None, None]
+    assert form.confirm(old.code) is None
+    assert form.confirm(other.code) is None
 
 
 def test_token_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
@@ -327,9 +340,12 @@ def test_former_member_rejoins_with_old_record_after_approval(
     member = register(session, vault)
     leave(session, member.id)
     form = Form(session, vault, phone="+46701740606")
-    assert (form.confirm(), member.status) == ("waiting", "left")
+    assert form.confirm() == "waiting"
+    assert member.status == "left"
     form.approve()
-    assert (members(session), member.status, member.unit) == ([member], "member", "1280")
+    assert members(session) == [member]
+    assert member.status == "member"
+    assert member.unit == "1280"
     assert vault.decrypt(member.personal)["phone"] == "+46701740606"
 
 
@@ -426,7 +442,8 @@ def test_edited_stranger_matches_no_row_by_phone(session: Session, vault: Vault)
     update_member(session, locked(session, Member, form.row.id), MemberPatch(city="Lund"), vault)
     row = WorkingRow(2, RegisterRow(name=ASA["name"], phone=ASA["phone"], unit="1280"))
     match_members(Run(session, form.tree, vault, lambda _: True), [row])
-    assert (row.member_id, row.problem) == (None, None)
+    assert row.member_id is None
+    assert row.problem is None
 
 
 def test_declined_applicant_is_told_once_and_cannot_be_approved(
@@ -437,7 +454,8 @@ def test_declined_applicant_is_told_once_and_cannot_be_approved(
     form.confirm()
     for _ in range(2):
         forms.decline(session, form.row)
-    assert (published(session, "application_declined"), form.letter().code) == (1, None)
+    assert published(session, "application_declined") == 1
+    assert form.letter().code is None
     with pytest.raises(Conflict):
         form.approve()
 
@@ -464,7 +482,8 @@ def test_invented_namesake_elsewhere_stops_no_joining(session: Session, vault: V
     with context.use_context(context.NOTHING.of("registrar", "1281")):
         register(session, vault, unit="1281")
     form = Form(session, vault)
-    assert (form.letter().code, form.confirm()) == (form.code, "joined")
+    assert form.letter().code == form.code
+    assert form.confirm() == "joined"
     form.approve()
     assert session.get_one(Member, form.row.id).unit == "1280"
 

@@ -123,9 +123,11 @@ def test_withdrawing_one_request_does_not_remove_other_requests(
     requests = {wish: form.send(wish=wish) for wish in wishes}
 
     form.withdraw(requests["join"])
-    assert (list(form.wishes().values()), form.counted()) == ([["come"]], 1)
+    assert list(form.wishes().values()) == [["come"]]
+    assert form.counted() == 1
     form.withdraw(requests["come"])
-    assert (form.wishes(), form.counted()) == ({}, 0)
+    assert form.wishes() == {}
+    assert form.counted() == 0
 
 
 def test_withdrawn_request_does_not_extend_retention(
@@ -147,7 +149,8 @@ def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form)
 
     form.withdraw(stranger)
 
-    assert (form.wishes(), form.counted()) == ({prospect.id: []}, 1)
+    assert form.wishes() == {prospect.id: []}
+    assert form.counted() == 1
 
 
 def test_prospect_gets_mail_in_language_of_form(form: Form) -> None:
@@ -165,7 +168,8 @@ def test_invited_prospect_who_signs_up_stays_one_person(form: Form) -> None:
     request = form.accept(prospect.id)
 
     name, signup = published_events(form.database)[-1]
-    assert (name, signup["prospect_id"]) == ("prospect_signed_up", str(prospect.id))
+    assert name == "prospect_signed_up"
+    assert signup["prospect_id"] == str(prospect.id)
     assert signup["activity_id"] == str(request.activity_id)
     assert form.wishes() == {prospect.id: []}
 
@@ -176,7 +180,8 @@ def test_stranger_cannot_sign_up_an_invited_prospect(form: Form) -> None:
 
     form.send(phone=None, email=ADDRESS, wish="come", activity_id=uuid4())
 
-    assert (len(form.wishes()), form.wishes()[prospect.id]) == (2, [])
+    assert len(form.wishes()) == 2
+    assert form.wishes()[prospect.id] == []
     members_link = get_link(form.vault, prospect.id).token
     for forged in ("", "zz", "00" * 32, members_link, request.invitation_token[:-2]):
         with pytest.raises(NotFound, match="invitation_token"):
@@ -204,7 +209,8 @@ def test_used_invitation_does_not_prevent_withdrawal(form: Form) -> None:
 
     form.withdraw(own)
 
-    assert (form.wishes(), form.counted()) == ({}, 0)
+    assert form.wishes() == {}
+    assert form.counted() == 0
 
 
 def test_similar_mailbox_is_another_person(form: Form) -> None:
@@ -322,7 +328,8 @@ def test_discarding_prospect_erases_personal_data(form: Form) -> None:
     form.discard(spam)
     form.discard(spam)
 
-    assert (form.wishes(), form.counted()) == ({}, 0)
+    assert form.wishes() == {}
+    assert form.counted() == 0
     assert [name for name, _ in published_events(form.database)].count("prospect_withdrawn") == 1
     with form.database.transaction() as session:
         assert session.get_one(Prospect, spam).personal is None
@@ -348,7 +355,8 @@ def test_request_survives_concurrent_withdrawal_by_stranger(
         lambda session: register_interest(session, load_tree(session), own, vault),
     )
 
-    assert (list(form.wishes().values()), form.counted()) == ([["join"]], 1)
+    assert list(form.wishes().values()) == [["join"]]
+    assert form.counted() == 1
 
 
 def test_prospect_with_strangers_request_counts_as_reused(form: Form) -> None:

@@ -22,7 +22,8 @@ def register(system: System, **changes: Any) -> Any:
     person = {"name": "Kim Öst", "phone": PHONE, "wish": "join", "consent": True}
     body = {"id": str(uuid4()), "token": uuid4().hex, "unit": UNIT, **person, **changes}
     response = system.call("POST", "membership", "/interest", body, token="x")
-    assert (response.status_code, response.json()) == (200, {"is_confirmed": False}), response.text
+    assert response.status_code == 200, response.text
+    assert response.json() == {"is_confirmed": False}, response.text
     return body
 
 
@@ -45,7 +46,8 @@ def test_second_request_from_same_person_reuses_prospect(embedded: System) -> No
     register(embedded, name="Robin Ek", wish="know_more")
     register(embedded, name="robin ek", wish="join")
     names = list(prospects(embedded).values())
-    assert (names.count("Robin Ek"), names.count("robin ek")) == (1, 0)
+    assert names.count("Robin Ek") == 1
+    assert names.count("robin ek") == 0
 
 
 def test_sender_cannot_change_or_delete_another_prospect(embedded: System) -> None:
@@ -70,7 +72,8 @@ def test_invalid_form_returns_422_naming_field(
     person = {"name": "Kim Öst", "phone": PHONE, "wish": "join", "consent": True}
     body = {"token": uuid4().hex, "unit": UNIT, **person, **changes}
     response = embedded.call("POST", "membership", "/interest", body)
-    assert (response.status_code, list(response.json()["errors"])) == (422, [field])
+    assert response.status_code == 422
+    assert list(response.json()["errors"]) == [field]
 
 
 def count_prospects(system: System, activity_id: str) -> int:

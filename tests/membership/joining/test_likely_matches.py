@@ -160,7 +160,8 @@ def test_branch_and_joiner_see_the_same_with_and_without_a_match_elsewhere(
             member = session.get_one(Member, form.row.id)
             confirm_member(session, member)
         [week] = count_people(session, form.tree, WeekRequest(unit=unit)).items
-        assert (len(listed(session)), member.confirmed_at is None) == (1, False)
+        assert len(listed(session)) == 1
+        assert member.confirmed_at is not None
         for pair in listed(session):
             ids = {"first": pair.first, "second": pair.second}
             duplicates.log_comparison(
@@ -224,7 +225,8 @@ def test_match_delays_no_confirmation_and_stays_listed(
     register(session, vault, name="Åsa Ek", birth_date=BORN)
     member = join_anew(session, vault)
     action(session, vault, member)
-    assert (member.confirmed_at is None, len(listed(session))) == (False, 1)
+    assert member.confirmed_at is not None
+    assert len(listed(session)) == 1
 
 
 def test_application_shows_a_match_in_the_registrars_units(session: Session, vault: Vault) -> None:
@@ -289,14 +291,20 @@ def test_returning_member_keeps_the_former_record_with_the_new_address(
     pay(session, vault, member)
     for _ in range(2):
         merge_rejoining(session, vault, member, earlier)
-    assert (earlier.status, earlier.unit, earlier.paid_until) == ("member", "1280", clock.today())
+    assert earlier.status == "member"
+    assert earlier.unit == "1280"
+    assert earlier.paid_until == clock.today()
     personal = vault.decrypt(earlier.personal)
-    assert (personal["email"], personal["phone"]) == (NEW_ADDRESS, ASA["phone"])
-    assert (member.status, listed(session)) == ("merged", [])
+    assert personal["email"] == NEW_ADDRESS
+    assert personal["phone"] == ASA["phone"]
+    assert member.status == "merged"
+    assert listed(session) == []
 
     void_merge(session, tree, vault, member.id, anywhere)
     assert vault.decrypt(earlier.personal)["email"] == ASA["email"]
-    assert (earlier.status, earlier.unit, member.status) == ("left", "1281", "member")
+    assert earlier.status == "left"
+    assert earlier.unit == "1281"
+    assert member.status == "member"
 
 
 def test_former_member_of_another_unit_joins_at_once_and_can_be_merged(
@@ -305,7 +313,8 @@ def test_former_member_of_another_unit_joins_at_once_and_can_be_merged(
     earlier = register(session, vault, unit="1281", birth_date=BORN)
     leave(session, earlier.id)
     merge_rejoining(session, vault, join_anew(session, vault, email=ASA["email"]), earlier)
-    assert (earlier.status, earlier.unit) == ("member", "1280")
+    assert earlier.status == "member"
+    assert earlier.unit == "1280"
 
 
 @pytest.mark.parametrize("side", ["earlier", "new"])
@@ -338,7 +347,8 @@ def test_undone_match_restores_the_address_in_the_fee_system(
     merge_rejoining(session, vault, member, earlier)
     void_merge(session, tree, vault, member.id, anywhere)
     personal = vault.decrypt(earlier.personal)
-    assert (personal["street"], personal["city"]) == ("Torget 1", None)
+    assert personal["street"] == "Torget 1"
+    assert personal["city"] is None
     replaced = read_replaced(session, [earlier.id])[earlier.id]
     assert blind_index_of(vault, earlier.id, "email", NEW_ADDRESS) in replaced["email"]
 

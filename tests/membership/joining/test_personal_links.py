@@ -104,7 +104,9 @@ def test_former_member_rejoins_as_a_recruit(session: Session, vault: Vault, maja
     form = Form(session, vault, via=maja.token)
     form.confirm()
     form.approve()
-    assert (member.status, member.source, member.invited_by) == ("member", "recruiter", maja.id)
+    assert member.status == "member"
+    assert member.source == "recruiter"
+    assert member.invited_by == maja.id
 
 
 def test_officer_registers_prospect_with_their_recruiter(
@@ -185,4 +187,5 @@ def test_former_member_rejoins_later_with_the_new_recruiter(
     form = Form(session, vault)
     form.confirm()
     form.approve()
-    assert (member.source, recruiter_of(session, member)) == ("recruiter", maja.member.id)
+    assert member.source == "recruiter"
+    assert recruiter_of(session, member) == maja.member.id

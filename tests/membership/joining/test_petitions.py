@@ -58,10 +58,12 @@ def test_signature_counts_only_with_the_right_code(drive: PetitionDrive) -> None
     token, code = drive.submit()
     assert not drive.confirm(token, code_other_than(code))
     assert not drive.confirm(uuid4().hex, code)
-    assert (drive.petition.online, drive.names()) == (0, [])
+    assert drive.petition.online == 0
+    assert drive.names() == []
     assert drive.confirm(token, code)
     assert drive.confirm(token, code)
-    assert (drive.petition.online, drive.names()) == (1, [ASA["name"]])
+    assert drive.petition.online == 1
+    assert drive.names() == [ASA["name"]]
 
 
 @pytest.mark.parametrize(
@@ -77,7 +79,8 @@ def test_only_the_same_mailbox_replaces_a_signature(
 ) -> None:
     drive.sign(email=first)
     drive.sign(email=second, name=ASA["name"].upper())
-    assert (drive.petition.online, len(drive.rows())) == (count, count)
+    assert drive.petition.online == count
+    assert len(drive.rows()) == count
     assert len(set(drive.links())) == count
 
 
@@ -89,7 +92,8 @@ def test_four_people_sign_from_one_mailbox_with_their_own_links(
         assert drive.confirm(*form)
     links = drive.links()
     drive.sign(client="again", name="Bo")
-    assert (drive.names(), drive.links()) == (names, links)
+    assert drive.names() == names
+    assert drive.links() == links
     fifth = drive.submit("Eva", name="Eva")
     with pytest.raises(Conflict, match="signed from this mailbox"):
         drive.confirm(*fifth)
@@ -98,7 +102,8 @@ def test_four_people_sign_from_one_mailbox_with_their_own_links(
     assert signature
     signers.withdraw_signature(session, signature)
     assert drive.confirm(*fifth)
-    assert (drive.petition.online, drive.names()) == (4, ["Ada", "Cia", "Dan", "Eva"])
+    assert drive.petition.online == 4
+    assert drive.names() == ["Ada", "Cia", "Dan", "Eva"]
 
 
 def test_link_cannot_be_computed_from_the_signers_details(
@@ -117,7 +122,8 @@ def test_strangers_form_changes_no_signature(session: Session, drive: PetitionDr
     stranger, code = drive.submit("stranger", name="Falsk", may_contact=True)
     assert drive.confirm(token, code)
     assert not drive.confirm(stranger, code)
-    assert (drive.names(), session.scalars(select(Prospect)).all()) == ([ASA["name"]], [])
+    assert drive.names() == [ASA["name"]]
+    assert session.scalars(select(Prospect)).all() == []
 
 
 def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vault) -> None:
@@ -189,7 +195,8 @@ def test_closed_petition_takes_only_paper(drive: PetitionDrive) -> None:
         with pytest.raises(Conflict, match="closed"):
             attempt()
     drive.change(paper=12)
-    assert (drive.petition.online, drive.petition.paper) == (0, 12)
+    assert drive.petition.online == 0
+    assert drive.petition.paper == 12
 
 
 @pytest.mark.parametrize("days", [-1, 366])
@@ -259,7 +266,8 @@ def test_mailed_link_shows_and_withdraws_the_signature(
     assert signature
     assert signers.describe_own(session, vault, signature).email == ASA["email"]
     signers.withdraw_signature(session, signature)
-    assert (drive.petition.online, drive.rows()) == (0, [])
+    assert drive.petition.online == 0
+    assert drive.rows() == []
 
 
 def test_corrections_cancel_counts_despite_a_merge_of_units(
@@ -300,7 +308,9 @@ def test_member_is_exported_and_erased_with_own_signatures(
     ]
     leave(session, member.id)
     erase_member(session, vault, member, allow_all_units)
-    assert (drive.names(), drive.petition.online, relative.names()) == ([], 1, ["Bo Öberg"])
+    assert drive.names() == []
+    assert drive.petition.online == 1
+    assert relative.names() == ["Bo Öberg"]
 
 
 @pytest.mark.slow
@@ -347,7 +357,8 @@ def test_restore_withdraws_only_signatures_known_to_be_removed(
     travel(hours=1)
     drive.sign(name="newer")
     assert signers.withdraw_all_but(drive.session, {drive.rows()[0].id}, known_until) == 1
-    assert (drive.names(), drive.petition.online) == (["kept", "newer"], 2)
+    assert drive.names() == ["kept", "newer"]
+    assert drive.petition.online == 2
 
 
 def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: PetitionDrive) -> None:
@@ -356,7 +367,9 @@ def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: PetitionDriv
     use_cases.write_outcome(drive.session, drive.tree, drive.petition, "Betala här.")
     use_cases.take_down_petition(drive.session, drive.petition, "all")
     [letter] = signing.letters_to(drive.session, drive.vault, [drive.rows()[0].id])
-    assert (letter.title, letter.outcome, drive.petition.online) == ("Borttaget", None, 1)
+    assert letter.title == "Borttaget"
+    assert letter.outcome is None
+    assert drive.petition.online == 1
     signature = signers.find_by_link(drive.session, drive.links()[0])
     assert signature
     signers.withdraw_signature(drive.session, signature)
@@ -370,7 +383,8 @@ def test_update_that_was_taken_down_is_final(drive: PetitionDrive) -> None:
         use_cases.write_update(drive.petition, key, "Betala här.")
     with pytest.raises(Conflict):
         use_cases.delete_update(drive.petition, key)
-    assert (drive.petition.title, drive.petition.updates[0]["text"]) == ("Bussen", "Borttaget")
+    assert drive.petition.title == "Bussen"
+    assert drive.petition.updates[0]["text"] == "Borttaget"
 
 
 def test_closed_petitions_do_not_crowd_out_open_ones(

@@ -114,7 +114,8 @@ def test_proof_signs_at_once_and_mails_a_receipt(
     token = uuid4().hex
     assert [drive.send(token=token, proof=proof) for _ in range(2)] == [True, True]
     assert not drive.send(email="bo@example.se", proof=proof)
-    assert (drive.names(), published(session, "signature_submitted")) == ([ASA["name"]], 2)
+    assert drive.names() == [ASA["name"]]
+    assert published(session, "signature_submitted") == 2
     [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
     assert letter.code is None
 
@@ -124,12 +125,15 @@ def test_proof_is_ignored_when_no_mail_can_be_sent(
 ) -> None:
     drive = PetitionDrive(session, vault)
     signed = [drive.send(proof=proof) for _ in range(signing.MAX_DAILY_MAILS_PER_CLIENT + 1)]
-    assert (signed, drive.petition.online) == ([True] * 4 + [False], 1)
+    assert signed == [True] * 4 + [False]
+    assert drive.petition.online == 1
     assert published(session, "signature_submitted") == 4
     for _ in range(forms.MAX_DAILY_MAILS_PER_CLIENT):
         Form(session, vault)
     response = Form(session, vault, proof=proof).response
-    assert (response.is_over_limit, response.is_confirmed, members(session)) == (True, False, [])
+    assert response.is_over_limit is True
+    assert response.is_confirmed is False
+    assert members(session) == []
 
 
 @pytest.mark.parametrize("known_as", ["stranger", "member", "former_member"])
@@ -149,7 +153,8 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
         forms.redeem_sign_in_token(session, form.request.token)
     with pytest.raises(Conflict):
         admissions.apply_to_join(session, form.tree, vault, replace(form.request, city="Lund"), "")
-    assert (len(members(session)), published(session, "application_submitted")) == (1, 1)
+    assert len(members(session)) == 1
+    assert published(session, "application_submitted") == 1
     letter = form.letter()
     expected = (None, known_as == "stranger", known_as == "former_member")
     assert (letter.code, letter.has_joined, letter.is_waiting) == expected
@@ -157,7 +162,8 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
 
 def test_proof_for_another_address_joins_nobody(session: Session, vault: Vault, proof: str) -> None:
     form = Form(session, vault, email="bo@example.se", proof=proof)
-    assert (form.response.is_confirmed, members(session)) == (False, [])
+    assert form.response.is_confirmed is False
+    assert members(session) == []
     assert form.letter().code == form.code
 
 
@@ -182,7 +188,9 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
     form_id = drive.rows()[0].id
     preview = signing.preview_form(session, vault, MailedLinkRequest(form_id=form_id, code=code))
     assert preview
-    assert (preview.name, preview.email, drive.names()) == (ASA["name"], EMAIL, [])
+    assert preview.name == ASA["name"]
+    assert preview.email == EMAIL
+    assert drive.names() == []
     assert not drive.confirm(uuid4().hex, other_code, form_id)
     assert not drive.confirm(other_token, code, form_id)
 
@@ -199,7 +207,9 @@ def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault)
     link = MailedLinkRequest(form_id=form.row.id, code=form.code)
     preview = forms.preview_form(session, form.tree, vault, link)
     assert preview
-    assert (preview.name, preview.unit, members(session)) == (ASA["name"], "1280", [])
+    assert preview.name == ASA["name"]
+    assert preview.unit == "1280"
+    assert members(session) == []
     assert form.confirm(other.code, uuid4().hex, form.row.id) is None
     assert other.confirm(form.code, form_id=form.row.id) is None
 
@@ -223,9 +233,11 @@ def test_previews_share_the_five_attempts(session: Session, vault: Vault, guesse
 def test_proof_starts_mailings_without_a_link(session: Session, vault: Vault, proof: str) -> None:
     show_interest(session, vault, proof=proof, activity_id=uuid4())
     show_interest(session, vault, proof=proof, email="bo@example.se")
-    assert (listed(session), published(session, "subscription_requested")) == ([], 1)
+    assert listed(session) == []
+    assert published(session, "subscription_requested") == 1
     show_interest(session, vault, proof=proof)
-    assert (len(listed(session)), published(session, "subscription_requested")) == (1, 1)
+    assert len(listed(session)) == 1
+    assert published(session, "subscription_requested") == 1
 
 
 def correct(session: Session, vault: Vault, **changes: Any) -> None:

@@ -95,7 +95,8 @@ def test_signed_petition_gets_dated_updates(session: Session, vault: Vault, trav
         (clock.today(), "Regionen har svarat."),
         (day, "Linje 113"),
     ]
-    assert (shown.revision, shown.online) == (1, 1)
+    assert shown.revision == 1
+    assert shown.online == 1
 
     use_cases.delete_update(drive.petition, first)
     for _ in range(19):

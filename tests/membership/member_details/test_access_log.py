@@ -110,7 +110,8 @@ def test_purpose_must_be_valid_text_without_personal_data(membership: Client, wh
     # Send the header as UTF-8 bytes, because the HTTP client only encodes Latin-1.
     refused = get_with_purpose(membership, f"/members/{member_id}", why.encode().decode("latin-1"))
 
-    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
+    assert refused.status_code == 422
+    assert set(refused.json()["errors"]) == {"X-Purpose"}
     assert why == "" or why not in refused.text
     assert membership.access_log(member_id) == []
 
@@ -123,7 +124,8 @@ def test_export_requires_scope_and_purpose(membership: Client) -> None:
         == 403
     )
     refused = get_with_purpose(membership, f"/members/{member_id}/export", None)
-    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
+    assert refused.status_code == 422
+    assert set(refused.json()["errors"]) == {"X-Purpose"}
     assert get_with_purpose(membership, f"/members/{uuid4()}/export").status_code == 404
 
 
@@ -206,7 +208,9 @@ def test_database_rejects_update_and_delete_on_access_log(
 
     with any_database.read_only() as session:
         (kept,) = export_accesses(session, vault, member.id)
-    assert (kept["who"], kept["purpose"], kept["what"]) == ("someone", WHY, "read")
+    assert kept["who"] == "someone"
+    assert kept["purpose"] == WHY
+    assert kept["what"] == "read"
 
 
 def test_postgresql_rejects_truncating_access_log(postgresql: Database) -> None:
@@ -248,7 +252,9 @@ def test_duplicate_attempt_is_logged_against_existing_member(membership: Client)
     token = token_of("bo", scopes="membership:write membership:personal")
     patched = membership.send("PATCH", f"/members/{dummy}", number, token, "rättar")
 
-    assert [alone.status_code, batch.json()["rejected"], patched.status_code] == [409, 1, 409]
+    assert alone.status_code == 409
+    assert batch.json()["rejected"] == 1
+    assert patched.status_code == 409
     assert alone.json()["errors"] == batch.json()["results"][0]["errors"]
     assert "member_id" not in alone.json()
     log = membership.access_log(member_id)

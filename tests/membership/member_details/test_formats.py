@@ -47,7 +47,8 @@ def test_plus_in_personal_number_means_age_100_or_older() -> None:
 )
 def test_coordination_number_with_unknown_birthday_is_accepted(text: str) -> None:
     number = normalise_personal_number(text)
-    assert (number, birth_date_of(None, number)) == (text.replace("-", ""), None)
+    assert number == text.replace("-", "")
+    assert birth_date_of(None, number) is None
 
 
 def test_coordination_number_is_accepted() -> None:

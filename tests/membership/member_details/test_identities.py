@@ -182,8 +182,10 @@ def test_batch_accepts_only_first_of_two_duplicates(database: Database, vault: V
     assert [o.created for o in outcomes] == [True, True, True, False, False]
     problem = outcomes[3].problem
     assert isinstance(problem, Duplicate)
-    assert (set(problem.errors), problem.member_id) == ({"personal_number"}, one.id)
-    assert (outcomes[4].problem, outcomes[4].value is None) == (None, False)
+    assert set(problem.errors) == {"personal_number"}
+    assert problem.member_id == one.id
+    assert outcomes[4].problem is None
+    assert outcomes[4].value is not None
     assert count_members(database) == 3
     assert len(published_events(database)) == 3
 
@@ -340,7 +342,8 @@ def test_member_cannot_take_personal_number_of_another_member(
     with pytest.raises(Duplicate) as found:
         renew(database, vault, member, personal_number=NUMBER)
 
-    assert (set(found.value.errors), found.value.member_id) == ({"personal_number"}, other.id)
+    assert set(found.value.errors) == {"personal_number"}
+    assert found.value.member_id == other.id
     assert blind_indexes_of(database, member.id) == before
 
 

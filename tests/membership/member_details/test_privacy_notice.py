@@ -50,7 +50,8 @@ def test_draft_is_published_with_every_period_filled_in(session: Session) -> Non
     publish_notice(session)
     publish_notice(session)
     notice = read_notice(session)
-    assert (notice.version, notice.is_reviewed) == (1, False)
+    assert notice.version == 1
+    assert notice.is_reviewed is False
     assert "{" not in "".join(notice.texts.values())
     assert "for 2 years after it has ended" in notice.texts["en"]
     assert "An application that was declined: 7 days." in notice.texts["en"]
@@ -67,7 +68,8 @@ def test_saving_the_unchanged_draft_counts_as_a_review(session: Session) -> None
     publish_notice(session)
     for _ in range(2):
         publish_notice(session, read_source(session).texts)
-    assert (read_notice(session).version, read_notice(session).is_reviewed) == (2, True)
+    assert read_notice(session).version == 2
+    assert read_notice(session).is_reviewed is True
 
 
 @pytest.mark.usefixtures("two_versions")
@@ -79,7 +81,9 @@ def test_changed_period_gives_the_edited_text_a_new_version(
     publish_notice(session)
     current = read_notice(session)
     earlier = read_notice(session, 2)
-    assert (current.version, current.is_reviewed, earlier.current_version) == (3, True, 3)
+    assert current.version == 3
+    assert current.is_reviewed is True
+    assert earlier.current_version == 3
     assert current.texts["en"].startswith("From 13.")
     assert "for 100 days after" in current.texts["en"]
     assert "for 2 years after" in earlier.texts["en"]
@@ -199,7 +203,8 @@ def test_joining_is_possible_from_the_birthday_of_the_minimum_age(
 ) -> None:
     with pytest.raises(Invalid) as error:
         Form(session, vault, birth_date=birthday(PROGRAMME.minimum_age) + timedelta(days=1))
-    assert (error.value.code, list(error.value.errors)) == ("too_young", ["birth_date"])
+    assert error.value.code == "too_young"
+    assert list(error.value.errors) == ["birth_date"]
     assert session.scalars(select(Application)).all() == []
     assert Form(session, vault, birth_date=birthday(PROGRAMME.minimum_age)).confirm() == "joined"
 

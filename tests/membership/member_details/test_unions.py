@@ -75,7 +75,8 @@ def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
     query = request_of(ProspectsQuery, {"unit": "1280", "limit": 1, "union": "Kommunal"})
     page = list_in_union(vault, query, read, rows.__getitem__)
 
-    assert (page.items, page.next) == ([2000], "2001")
+    assert page.items == [2000]
+    assert page.next == "2001"
     assert len(reads) < 20
 
 

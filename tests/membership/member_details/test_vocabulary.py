@@ -68,7 +68,8 @@ def test_interest_cannot_be_used_as_competence(database: Database) -> None:
     with pytest.raises(Invalid) as refused:
         check(database, interests=["cykling"], competences=["cykling"])
 
-    assert (added.label, new) == ("cykling", True)
+    assert added.label == "cykling"
+    assert new is True
     assert set(refused.value.errors) == {"competences"}
     assert "cykling" in {word.word for word in words_of(database, "interest")}
     assert "cykling" not in {word.word for word in words_of(database, "competence")}
@@ -79,7 +80,8 @@ def test_adding_word_is_idempotent_only_with_same_label(database: Database) -> N
 
     again, new = add(database, "cykling", label="På cykel")
 
-    assert (again.label, new) == ("På cykel", False)
+    assert again.label == "På cykel"
+    assert new is False
     with pytest.raises(Conflict):
         add(database, "cykling", label="Cykel")
     with pytest.raises(Conflict):

@@ -187,7 +187,9 @@ def test_list_shows_progress_of_unit_and_its_children(small_database: Database) 
         "0001": {"own": True, "fulfilled_on": DAY, "children": 0, "done": 0},
         "0002": {"own": True, "fulfilled_on": None, "children": 0, "done": 0},
     }
-    assert (values["own"], values["children"], values["children_fulfilled"]) == (True, 2, 1)
+    assert values["own"] is True
+    assert values["children"] == 2
+    assert values["children_fulfilled"] == 1
     assert commitments_of(small_database, "ssu") == []
 
 
@@ -226,7 +228,9 @@ def test_commitment_is_fulfilled_and_listed_over_http(membership: Client) -> Non
     query = "/commitments?unit=0765&year=2025&reform=organise"
     listed = membership.send("GET", query).json()
 
-    assert (first.status_code, again.status_code, other.status_code) == (200, 200, 409)
+    assert first.status_code == 200
+    assert again.status_code == 200
+    assert other.status_code == 409
     assert (
         first.json()
         == again.json()
@@ -276,7 +280,8 @@ def test_invalid_fulfilment_is_rejected_over_http(
 ) -> None:
     answer = membership.send("POST", f"/units/{path}", body)
 
-    assert (answer.status_code, set(answer.json().get("errors", {}))) == (status, fields)
+    assert answer.status_code == status
+    assert set(answer.json().get("errors", {})) == fields
 
 
 @pytest.mark.parametrize(

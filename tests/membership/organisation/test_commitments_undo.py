@@ -44,7 +44,8 @@ def test_voided_fulfilment_is_not_counted_and_can_recur(embedded: System, key: s
         other_day = embedded.call(
             "POST", "membership", f"{path}/void", {"fulfilled_on": "2025-03-02"}
         )
-        assert (other_day.status_code, count()) == (409, before + 1)
+        assert other_day.status_code == 409
+        assert count() == before + 1
         post(embedded, f"{path}/void", body)
         post(embedded, f"{path}/void", body)
         assert count() == before

@@ -51,10 +51,12 @@ def test_merge_moves_members_prospects_and_children(small_database: Database, va
     assert stored_member(small_database, member_id).unit == "0003"
     assert stored_member(small_database, below_id).unit == "0001-by"
     moved = stored_prospect(small_database, prospect.id)
-    assert (moved.unit, moved.counted_in) == ("0003", "0001")
+    assert moved.unit == "0003"
+    assert moved.counted_in == "0001"
     with small_database.read_only() as session:
         tree = load_tree(session)
-    assert (tree.children("0003"), tree.check_known("0001").open) == (["0001-by"], False)
+    assert tree.children("0003") == ["0001-by"]
+    assert tree.check_known("0001").open is False
     names = [name for name, _ in published_events(small_database)]
     assert names == ["unit_changed", "member_transferred", "unit_changed", "unit_merged"]
 

@@ -89,7 +89,9 @@ def test_changed_cell_leaves_other_changes_from_browser(small_database: Database
     apply(small_database, units=edited("0001", name="Ur filen"))
 
     unit = node(small_database, "0001")
-    assert (unit.name, unit.parent, unit.valid_from) == ("Ur filen", "syd", clock.today())
+    assert unit.name == "Ur filen"
+    assert unit.parent == "syd"
+    assert unit.valid_from == clock.today()
 
 
 def test_rows_add_move_close_and_reopen_units(small_database: Database) -> None:
@@ -104,7 +106,8 @@ def test_rows_add_move_close_and_reopen_units(small_database: Database) -> None:
         ("unit_changed", "syd", False),
     ]
     apply(small_database)
-    assert (node(small_database, "syd").open, node(small_database, "mitt").open) == (True, False)
+    assert node(small_database, "syd").open is True
+    assert node(small_database, "mitt").open is False
 
 
 def test_merged_into_column_merges_once(small_database: Database, vault: Vault) -> None:

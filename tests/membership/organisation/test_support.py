@@ -225,7 +225,8 @@ def test_branch_without_a_chair_has_a_greater_need(database: Database, vault: Va
     create_role(database, role_request(member.id, role="chair", started_on=LATELY))
     after = needs_by_unit(database, "skane")["1280"]
 
-    assert (before["lacks_chair"], after["lacks_chair"]) == (True, False)
+    assert before["lacks_chair"] is True
+    assert after["lacks_chair"] is False
     assert before["need"] == after["need"] + 1
     assert needs_by_unit(database, "SE")["skane"]["lacks_chair"]
 
@@ -327,7 +328,8 @@ def test_support_agreement_is_stored_once_with_encrypted_text(
     first = add_support_agreement(small_database, vault, request)
     again = add_support_agreement(small_database, vault, request)
 
-    assert (first[1], again[1]) == (True, False)
+    assert first[1] is True
+    assert again[1] is False
     state = {"ended_on": None, "counted_for": "norr", "voided": False}
     assert asdict(decrypt_support_agreement(vault, again[0])) == {**asdict(request), **state}
     assert b"medlemsansvarig" not in bytes(again[0].text or b"")
@@ -411,11 +413,14 @@ def test_support_agreement_is_created_listed_and_ended_over_http(membership: Cli
         items = get(f"/support-needs?unit={unit}")["items"]
         return {item["unit"]: item["open_agreements"] for item in items}
 
-    assert [first.status_code, again.status_code, other.status_code] == [201, 200, 409]
+    assert first.status_code == 201
+    assert again.status_code == 200
+    assert other.status_code == 409
     expected = {**request, "ended_on": None, "counted_for": "norrbotten", "voided": False}
     assert first.json() == again.json() == expected
     assert [open_by_unit("norrbotten")[unit] for unit in ("2583", "2584")] == [1, 0]
-    assert (open_by_unit("SE")["norrbotten"], len(open_by_unit("SE"))) == (1, 26)
+    assert open_by_unit("SE")["norrbotten"] == 1
+    assert len(open_by_unit("SE")) == 26
     branch, district = (get(f"/units/{code}/support-need") for code in ("2583", "norrbotten"))
     assert branch.pop("children") == get("/support-needs?unit=2583")["items"]
     assert branch in district["children"]
@@ -471,7 +476,8 @@ def test_note_with_contact_details_or_invalid_text_is_rejected(
 ) -> None:
     answer = membership.send("POST", "/support-agreements", body(text=text))
 
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, {"text"})
+    assert answer.status_code == 422
+    assert set(answer.json()["errors"]) == {"text"}
 
 
 def test_validation_error_says_which_fields_are_invalid(membership: Client) -> None:
@@ -482,7 +488,8 @@ def test_validation_error_says_which_fields_are_invalid(membership: Client) -> N
     assert set(missing.json()["errors"]) == {"unit", "agreed_on", "until"}
     for sent in ({}, {"ended_on": "2027-02-30"}, {"ended_on": "2020-01-01"}):
         answer = membership.send("POST", path, sent)
-        assert (answer.status_code, set(answer.json()["errors"])) == (422, {"ended_on"})
+        assert answer.status_code == 422
+        assert set(answer.json()["errors"]) == {"ended_on"}
     for query in ("unit=nowhere", "unit=å", "limit=5"):
         assert membership.send("GET", f"/support-needs?{query}").status_code == 422
 

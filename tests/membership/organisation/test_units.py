@@ -70,7 +70,8 @@ def test_registering_unit_is_idempotent(small_database: Database) -> None:
     first = create_unit(small_database, **request)
     again = create_unit(small_database, **request)
 
-    assert (first[1], again[1]) == (True, False)
+    assert first[1] is True
+    assert again[1] is False
     assert published_events(small_database) == [
         (
             "unit_registered",
@@ -148,7 +149,8 @@ def test_renaming_and_moving_unit_together_publishes_one_event(small_database: D
     changed, new = change(small_database, "0003", name="Sydby", parent="norr")
 
     assert new
-    assert (changed.version, changed.valid_from) == (2, DAY)
+    assert changed.version == 2
+    assert changed.valid_from == DAY
     assert published_events(small_database) == [
         (
             "unit_changed",
@@ -174,7 +176,8 @@ def test_unit_can_be_moved_with_date_before_members_joined(
 
     changed, _ = change(small_database, "0003", on=date(2020, 2, 29), parent="norr")
 
-    assert (changed.parent, changed.valid_from) == ("norr", date(2020, 2, 29))
+    assert changed.parent == "norr"
+    assert changed.valid_from == date(2020, 2, 29)
     assert [data["valid_from"] for _, data in published_events(small_database)] == ["2020-02-29"]
 
 
@@ -239,7 +242,9 @@ def test_backdated_move_does_not_undo_later_rename(
 
     moved, _ = change(small_database, "0003", on=DAY - timedelta(days=1), parent="norr")
 
-    assert (moved.name, moved.parent, moved.version) == ("Sydby", "norr", 3)
+    assert moved.name == "Sydby"
+    assert moved.parent == "norr"
+    assert moved.version == 3
     assert moved.valid_from == DAY - timedelta(days=1)
     assert len(published_events(small_database)) == 2
 
@@ -254,7 +259,9 @@ def test_backdated_move_does_not_override_later_move(small_database: Database) -
     moved, _ = change(small_database, "0003", on=earlier, parent="mitt")
     _, again = change(small_database, "0003", on=earlier, parent="mitt")
 
-    assert (moved.parent, moved.version, again) == ("norr", 4, False)
+    assert moved.parent == "norr"
+    assert moved.version == 4
+    assert again is False
     versions = [
         (data["parent"], data["valid_from"]) for _, data in published_events(small_database)
     ]
@@ -266,7 +273,9 @@ def test_existing_move_can_be_backdated(small_database: Database) -> None:
 
     moved, new = change(small_database, "0003", on=DAY - timedelta(days=30), parent="norr")
 
-    assert (new, moved.parent, moved.valid_from) == (True, "norr", DAY - timedelta(days=30))
+    assert new is True
+    assert moved.parent == "norr"
+    assert moved.valid_from == DAY - timedelta(days=30)
 
 
 def test_rename_date_is_clamped_to_date_of_latest_change(small_database: Database) -> None:
@@ -274,7 +283,9 @@ def test_rename_date_is_clamped_to_date_of_latest_change(small_database: Databas
 
     renamed, _ = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby")
 
-    assert (renamed.name, renamed.parent, renamed.valid_from) == ("Sydby", "norr", DAY)
+    assert renamed.name == "Sydby"
+    assert renamed.parent == "norr"
+    assert renamed.valid_from == DAY
 
 
 def test_change_dated_before_unit_existed_is_rejected(small_database: Database) -> None:

@@ -76,14 +76,12 @@ def test_survey_wave_can_be_created_answered_and_closed(membership: Client) -> N
     ]
     closed, reclosed = (membership.post(f"{path}/close", {}) for _ in range(2))
 
-    assert [first[0], again[0], other[0], drawn[0], redrawn[0], another[0]] == [
-        201,
-        200,
-        409,
-        201,
-        200,
-        409,
-    ]
+    assert first[0] == 201
+    assert again[0] == 200
+    assert other[0] == 409
+    assert drawn[0] == 201
+    assert redrawn[0] == 200
+    assert another[0] == 409
     assert redrawn[1] == drawn[1]
     assert drawn[1].keys() == {"id", "wave_id", "seed", "size", "invited"}
     assert statuses == [201] * 11
@@ -157,7 +155,9 @@ def test_used_expired_and_unknown_tokens_are_rejected(membership: Client) -> Non
     too_late = post_answer(membership, {**GOOD, "token": late})
     foreign = post_answer(membership, {**GOOD, "token": "x" * 43})
 
-    assert [repeated.status_code, too_late.status_code, foreign.status_code] == [409, 409, 404]
+    assert repeated.status_code == 409
+    assert too_late.status_code == 409
+    assert foreign.status_code == 404
     assert repeated.json() == too_late.json()
     for refused in (repeated, too_late, foreign):
         assert refused.headers["Content-Type"] == "application/problem+json"
@@ -195,7 +195,8 @@ def test_invalid_answer_is_rejected_without_consuming_token(
 
     answer = post_answer(membership, {**GOOD, "token": token, **changes})
 
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, {field})
+    assert answer.status_code == 422
+    assert set(answer.json()["errors"]) == {field}
     assert post_answer(membership, {**GOOD, "token": token}).status_code == 201
 
 
@@ -225,7 +226,8 @@ def test_invalid_wave_or_invitation_request_returns_422(
 
     status, problem = membership.post(where, body)
 
-    assert (status, set(problem["errors"])) == (422, fields)
+    assert status == 422
+    assert set(problem["errors"]) == fields
 
 
 @pytest.mark.slow

@@ -99,7 +99,8 @@ def test_wave_that_is_closed_after_new_year_counts_once_for_its_own_year(
         submit_answer(database, token)
     monkeypatch.setattr(clock, "now", lambda: clock.start_of(last_day + 10 * DAY))
 
-    assert [close_over(database), close_over(database)] == [1, 0]
+    assert close_over(database) == 1
+    assert close_over(database) == 0
     assert [data["closed_on"] for _, data in published_events(database)] == [str(last_day)] * 10
 
 

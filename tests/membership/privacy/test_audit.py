@@ -66,8 +66,11 @@ def test_branch_chair_sees_who_above_appointed_in_the_branch(
 
     (entry,) = audit(database, vault)
 
-    assert (entry.kind, entry.role, entry.unit) == ("role_started", "registrar", "1280")
-    assert (entry.member_id, entry.member_name) == (member_id, "Rut Register")
+    assert entry.kind == "role_started"
+    assert entry.role == "registrar"
+    assert entry.unit == "1280"
+    assert entry.member_id == member_id
+    assert entry.member_name == "Rut Register"
     assert entry.actor is not None
     assert entry.actor == OfficerResponse(
         name="Dora Distrikt", roles=["chair"], unit="skane", unit_name=entry.actor.unit_name
@@ -75,7 +78,8 @@ def test_branch_chair_sees_who_above_appointed_in_the_branch(
     assert "Skåne" in str(entry.actor.unit_name)
     assert len(audit(database, vault, "skane")) == 3
     (bare,) = audit(database, vault, scope="membership:appoint")
-    assert (bare.member_name, bare.actor and bare.actor.name) == (None, None)
+    assert bare.member_name is None
+    assert (bare.actor and bare.actor.name) is None
 
 
 def test_every_way_to_end_a_role_is_recorded_once(database: Database, vault: Vault) -> None:
@@ -135,8 +139,11 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
             erase_member(session, vault, locked(session, Member, kept), lambda _: True)
 
     appointment, *_, erasure = audit(database, vault)
-    assert (appointment.who, appointment.actor and appointment.actor.name) == (str(double), None)
-    assert (erasure.kind, erasure.member_id, erasure.member_name) == ("member_erased", kept, None)
+    assert appointment.who == str(double)
+    assert (appointment.actor and appointment.actor.name) is None
+    assert erasure.kind == "member_erased"
+    assert erasure.member_id == kept
+    assert erasure.member_name is None
 
 
 def test_role_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -> None:

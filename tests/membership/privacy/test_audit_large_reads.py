@@ -61,7 +61,9 @@ def test_limit_counts_different_people_and_is_reported_once(
     with database.read_only() as session:
         query = select(AuditEntry).where(AuditEntry.kind == "reading_limit_passed")
         entry = session.scalars(query).one()
-    assert (entry.actor_id, entry.who_roles, entry.unit) == (reader, "registrar", "1280")
+    assert entry.actor_id == reader
+    assert entry.who_roles == "registrar"
+    assert entry.unit == "1280"
 
 
 def test_each_reader_and_day_is_counted_apart(
@@ -137,7 +139,8 @@ def test_switching_between_units_does_not_avoid_the_limit(database: Database, va
         read(database, PEOPLE[:300])
     with acting_as(reader, "1280", "registrar"):
         read(database, PEOPLE[300:])
-    assert (notices(database)[0]["unit"], notified(database)) == ("skane", {chair})
+    assert notices(database)[0]["unit"] == "skane"
+    assert notified(database) == {chair}
 
 
 def test_reader_cannot_choose_a_lower_chair(database: Database, vault: Vault) -> None:

@@ -87,12 +87,19 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
     assert new
     assert member.status == "erased"
     row = stored_member(any_database, member_id)
-    assert (row.personal, row.digest) == (b"", None)
-    assert (row.interests, row.competences) == ([], [])
-    assert (row.recruited_by, row.prospect_id, row.paid_until) == (None, None, None)
+    assert row.personal == b""
+    assert row.digest is None
+    assert row.interests == []
+    assert row.competences == []
+    assert row.recruited_by is None
+    assert row.prospect_id is None
+    assert row.paid_until is None
     assert personal_values(vault.decrypt(row.personal)) == dict.fromkeys(PERSONAL_FIELDS)
-    assert (row.unit, row.source, row.joined_on) == ("1280", "digital", date(2024, 5, 6))
-    assert (row.left_on, row.departure_reason) == (date(2024, 9, 1), "own_request")
+    assert row.unit == "1280"
+    assert row.source == "digital"
+    assert row.joined_on == date(2024, 5, 6)
+    assert row.left_on == date(2024, 9, 1)
+    assert row.departure_reason == "own_request"
     assert erasures(any_database, member_id) == [str(member_id)]
 
 
@@ -102,7 +109,8 @@ def test_erasure_is_idempotent(any_database: Database, vault: Vault) -> None:
 
     again, new = erase(any_database, vault, member_id)
 
-    assert (again.status, new) == ("erased", False)
+    assert again.status == "erased"
+    assert new is False
     assert erasures(any_database, member_id) == [str(member_id)]
 
 
@@ -164,7 +172,8 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
 
     with database.read_only() as session:
         (row,) = session.scalars(select(Transfer).where(Transfer.member_id == member_id))
-    assert (row.from_unit, row.to_unit) == ("1280", "0114")
+    assert row.from_unit == "1280"
+    assert row.to_unit == "0114"
 
 
 def test_merged_duplicates_are_erased_together_with_member(
@@ -178,7 +187,8 @@ def test_merged_duplicates_are_erased_together_with_member(
 
     for merged in (mistake, older):
         row = stored_member(any_database, merged)
-        assert (row.status, row.personal) == ("merged", b"")
+        assert row.status == "merged"
+        assert row.personal == b""
     assert set(erasures(any_database, member_id, mistake, older)) == set(
         map(str, (member_id, mistake, older))
     )
@@ -194,7 +204,8 @@ def test_erasing_merged_duplicate_leaves_target_member_intact(
     first = erase(database, vault, mistake)
     second = erase(database, vault, mistake)
 
-    assert (first[1], second[1]) == (True, False)
+    assert first[1] is True
+    assert second[1] is False
     assert stored_member(database, mistake).status == "merged"
     assert (
         personal_values(vault.decrypt(stored_member(database, member_id).personal))["name"]
@@ -286,6 +297,7 @@ def test_repeated_erase_request_returns_same_response(membership: Client) -> Non
         200,
         422,
     ]
-    assert (first.json()["status"], first.json()) == ("erased", again.json())
+    assert first.json()["status"] == "erased"
+    assert first.json() == again.json()
     assert get_with_purpose(membership, f"/members/{member_id}").json()["personal"]["name"] is None
     assert membership.readers(member_id) == [("test", "read")]

@@ -69,15 +69,22 @@ def test_export_includes_member_history_and_access_log(
     result = exported(any_database, vault, member_id)
 
     member = result["member"]
-    assert (member["id"], member["unit"], member["joined_unit"]) == (str(member_id), "0114", "1280")
-    assert (member["interests"], member["recruited_by"]) == (["skola"], None)
+    assert member["id"] == str(member_id)
+    assert member["unit"] == "0114"
+    assert member["joined_unit"] == "1280"
+    assert member["interests"] == ["skola"]
+    assert member["recruited_by"] is None
     assert member["personal"]["phone"] == "+46701234567"
     (earlier,) = result["past_memberships"]
-    assert (earlier["joined_on"], earlier["left_on"]) == ("2020-01-01", "2021-01-01")
+    assert earlier["joined_on"] == "2020-01-01"
+    assert earlier["left_on"] == "2021-01-01"
     (move,) = result["transfers"]
-    assert (move["from_unit"], move["to_unit"], move["on"]) == ("1280", "0114", "2024-08-01")
+    assert move["from_unit"] == "1280"
+    assert move["to_unit"] == "0114"
+    assert move["on"] == "2024-08-01"
     (access,) = result["access_log"]
-    assert (access["who"], access["purpose"]) == ("a clerk", WHY)
+    assert access["who"] == "a clerk"
+    assert access["purpose"] == WHY
     assert result["merged"] == []
 
 
@@ -102,7 +109,8 @@ def test_export_contains_no_data_about_other_members(any_database: Database, vau
 
     assert str(other) not in str(result)
     assert "Annan" not in str(result)
-    assert (result["past_memberships"], result["transfers"]) == ([], [])
+    assert result["past_memberships"] == []
+    assert result["transfers"] == []
 
 
 def test_export_includes_merged_members(any_database: Database, vault: Vault) -> None:

@@ -46,4 +46,5 @@ def test_prospect_export_has_application_without_token(session: Session, vault: 
     export: Any = export_prospect(session, vault, session.scalars(select(Prospect)).one())
 
     [row] = export["applications"]
-    assert (row["street"], "interest_token" in row) == ("Storgatan 1", False)
+    assert row["street"] == "Storgatan 1"
+    assert "interest_token" not in row

@@ -80,7 +80,8 @@ def test_export_has_all_services_and_is_logged(site: System) -> None:
     assert titles(export["campaign"]["attendance"]) == ["Om vården"]
     assert "member_education" in [row["kind"] for row in export["training"]["obligations"]]
     assert [row["kind"] for row in export["mail"]["deliveries"]] == ["welcome"]
-    assert (export["access"]["roles"], export["metrics"]["roles"]) == ([], [])
+    assert export["access"]["roles"] == []
+    assert export["metrics"]["roles"] == []
     assert export["unit_names"]["1280"].startswith("Malmö")
     assert export["access_log"][-1]["what"] == "export"
 
@@ -109,7 +110,8 @@ def test_export_fails_and_history_says_so_without_other_services(membership: Cli
     export = membership.with_purpose(f"{path}/export")
     history = membership.with_purpose(f"{path}/history").json()
 
-    assert (export.status_code, "training" in export.json()["detail"]) == (503, True)
+    assert export.status_code == 503
+    assert "training" in export.json()["detail"]
     assert [entry["kind"] for entry in history["entries"]] == ["joined"]
     assert set(history["missing"]) == {"campaign", "mail", "training"}
     assert membership.readers(member_id) == [("test", "history")]
@@ -146,7 +148,8 @@ def test_history_follows_unit_and_scope(site: System) -> None:
     whole = fetch(site, f"{path}/history")
     names_only = fetch(site, f"{path}/history", site.token("history:read", "1280"))
 
-    assert (set(titles(whole["entries"])), whole["missing"]) == ({"Hemma", "Borta"}, [])
+    assert set(titles(whole["entries"])) == {"Hemma", "Borta"}
+    assert whole["missing"] == []
     assert "wants_to_leave" in [entry["word"] for entry in whole["entries"]]
     assert [(entry["kind"], entry["title"]) for entry in names_only["entries"]] == [
         ("attended", "Hemma"),
@@ -164,7 +167,8 @@ def test_history_has_courses_and_the_welcome(site: System) -> None:
     entries = fetch(site, f"/members/{member_id}/history", site.token("history:read", "1280"))
 
     kinds = {entry["kind"]: entry["title"] or entry["word"] for entry in entries["entries"]}
-    assert (kinds["completed"], kinds["mailed"]) == ("Grundkurs", "welcome")
+    assert kinds["completed"] == "Grundkurs"
+    assert kinds["mailed"] == "welcome"
 
 
 def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> None:
@@ -183,7 +187,8 @@ def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> N
         )
 
     enrolled = site.call("POST", "training", path, {"member_ids": [stranger]}, organiser)
-    assert (enrolled.status_code, list(enrolled.json()["errors"])) == (422, ["member_ids.0"])
+    assert enrolled.status_code == 422
+    assert list(enrolled.json()["errors"]) == ["member_ids.0"]
     assert search(organiser).json()["items"] == [{"id": guest, "name": "Gun Gäst"}]
     log = Client.of(site.running["membership"]).access_log(guest)
     assert [access["purpose"] for access in log].count("Deltagare i kurs") == 1
@@ -244,7 +249,8 @@ def test_prospect_with_a_members_id_opens_and_erases_nothing(site: System) -> No
     path = f"/prospects/{new_prospect(site, id=member_id)}"
 
     export = fetch(site, f"{path}/export")
-    assert (export["campaign"]["attendance"], export["access_log"]) == ([], [])
+    assert export["campaign"]["attendance"] == []
+    assert export["access_log"] == []
     assert titles(fetch(site, f"{path}/history")["entries"]) == []
     create(site, "membership", f"{path}/erase")
     site.settle()
@@ -257,7 +263,8 @@ def test_member_cannot_take_a_prospects_id(site: System) -> None:
 
     answer = site.call("POST", "membership", "/members", {**body, "id": new_prospect(site)})
 
-    assert (answer.status_code, [*answer.json()["errors"]]) == (422, ["id"])
+    assert answer.status_code == 422
+    assert [*answer.json()["errors"]] == ["id"]
 
 
 def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
@@ -277,7 +284,8 @@ def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
     assert readers == [("export", chair["id"], olle), ("read", "crm", None)]
     assert [access["reader"] for access in exported["access_log"]] == [None, olle]
     (entry,) = membership.get("/audit?unit=1283", token=token)["items"]
-    assert (entry["kind"], entry["actor"]) == ("member_exported", olle)
+    assert entry["kind"] == "member_exported"
+    assert entry["actor"] == olle
     assert entry["member_name"] == "Åsa Öberg"
     assert membership.get("/me/access-log", token=membership.sign_in(member))["items"] == log
     chairs = membership.get("/me/access-log", token=token)["items"]

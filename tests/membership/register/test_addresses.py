@@ -84,11 +84,14 @@ def test_change_names_its_author_and_reaches_the_old_address(do: Changes, cause:
     event = published_address_changes(do)[0]
     remaining = UUID(published_address_changes(do)[-1]["member_id"])
     now = address(do, remaining)
-    assert (now.email, now.set_in) == (NEW, cause)
-    assert (now.set_by, now.set_by_name) == ("person", "Rut Register")
+    assert now.email == NEW
+    assert now.set_in == cause
+    assert now.set_by == "person"
+    assert now.set_by_name == "Rut Register"
     do.leave(remaining)
     do.erase(remaining)
-    assert (event["had_address"], former_address(do, event)) == (True, OLD)
+    assert event["had_address"] is True
+    assert former_address(do, event) == OLD
 
 
 def test_same_address_is_no_change(do: Changes) -> None:
@@ -194,12 +197,11 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     first = address(do, member_id)
     second = address(do, spouse)
 
-    assert (first.set_in, first.set_at, first.set_by_name) == (
-        "registration",
-        None,
-        "Vera Välkommen",
-    )
-    assert (second.set_by, second.set_by_name) == ("system", None)
+    assert first.set_in == "registration"
+    assert first.set_at is None
+    assert first.set_by_name == "Vera Välkommen"
+    assert second.set_by == "system"
+    assert second.set_by_name is None
     assert [
         (member_address.is_shared, member_address.has_bounced) for member_address in (first, second)
     ] == [

@@ -89,7 +89,9 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
 
     with database.transaction() as session:
         row = get_row(session, Member, holder)
-        assert (row.status, row.left_on, row.reason) == ("member", None, None)
+        assert row.status == "member"
+        assert row.left_on is None
+        assert row.reason is None
         assert held_role.id in {open_role.id for open_role in lock_open_roles(session, holder)}
         assert len(lock_open_mentorships(session, mentee)) == 1
     events = published_events(database)
@@ -97,7 +99,8 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
     assert sorted(event_names(database)[2:]) == sorted(
         ["role_voided", "role_started"] * 2 + ["mentorship_voided", "mentorship_started"]
     )
-    assert (events[0][1]["left_on"], events[0][1]["revision"]) == (str(LEFT), 1)
+    assert events[0][1]["left_on"] == str(LEFT)
+    assert events[0][1]["revision"] == 1
     clear_outbox(database)
     assert stay(database, holder) == {}
     assert published_events(database) == []
@@ -136,8 +139,11 @@ def test_undoing_earlier_departure_combines_two_memberships(
 
     with database.transaction() as session:
         row = get_row(session, Member, holder)
-        assert (row.joined_unit, row.joined_on, row.unit) == ("1280", JOINED, "1281")
-        assert (row.previous_left_on, row.moved_on) == (None, LATER)
+        assert row.joined_unit == "1280"
+        assert row.joined_on == JOINED
+        assert row.unit == "1281"
+        assert row.previous_left_on is None
+        assert row.moved_on == LATER
     assert event_names(database)[:4] == [
         "membership_voided",
         "membership_voided",
@@ -179,13 +185,12 @@ def test_leaving_date_and_reason_can_be_corrected(database: Database, vault: Vau
 
     corrected = correct(database, former, left_on=LATER, reason="death")
 
-    assert (corrected.left_on, corrected.reason) == (LATER, "death")
+    assert corrected.left_on == LATER
+    assert corrected.reason == "death"
     events = dict(published_events(database))
     assert events["membership_voided"]["reason"] == "own_request"
-    assert (events["member_left"]["left_on"], events["member_left"]["reason"]) == (
-        str(LATER),
-        "death",
-    )
+    assert events["member_left"]["left_on"] == str(LATER)
+    assert events["member_left"]["reason"] == "death"
     assert events["role_ended"]["ended_on"] == str(LATER)
 
 
@@ -197,12 +202,11 @@ def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -
 
     corrected = correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
 
-    assert (corrected.joined_on, corrected.unit) == (joined_on, "1281")
+    assert corrected.joined_on == joined_on
+    assert corrected.unit == "1281"
     events = dict(published_events(database))
-    assert (events["membership_voided"]["unit"], events["member_joined"]["unit"]) == (
-        "1280",
-        "1281",
-    )
+    assert events["membership_voided"]["unit"] == "1280"
+    assert events["member_joined"]["unit"] == "1281"
     assert events["member_joined"]["revision"] == 1
     days = (STARTED - joined_on).days
     assert events["role_voided"]["days_since_joined"] == days - 10
@@ -221,7 +225,8 @@ def test_first_transfer_is_updated_when_original_unit_is_corrected(
 
     corrected = correct(database, moved, unit="0114")
 
-    assert (corrected.joined_unit, corrected.unit) == ("0114", "1281")
+    assert corrected.joined_unit == "0114"
+    assert corrected.unit == "1281"
     assert dict(published_events(database))["member_transferred"]["from_unit"] == "0114"
 
 

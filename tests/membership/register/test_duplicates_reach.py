@@ -114,7 +114,8 @@ def test_duplicates_across_districts_are_listed_only_at_party_level(membership: 
         pairs = get_duplicates(membership, f"{unit}&limit=500")
         return [pair["reasons"] for pair in pairs if second["id"] in pair.values()]
 
-    assert (reasons("SE"), reasons("skane")) == ([["personal_number", "member_number"]], [])
+    assert reasons("SE") == [["personal_number", "member_number"]]
+    assert reasons("skane") == []
     change = membership.send(
         "PATCH", f"/members/{second['id']}", {"name": "Ny Namn"}, None, PURPOSE
     )
@@ -140,7 +141,8 @@ def test_welcome_officer_can_register_only_people_who_joined_recently(
 
     status, problem = membership.post("/members", {**body, **changes}, token=token)
 
-    assert (status, list(problem["errors"])) == (422, [field])
+    assert status == 422
+    assert list(problem["errors"]) == [field]
     assert membership.post("/members", body, token=token)[0] == 201
 
 

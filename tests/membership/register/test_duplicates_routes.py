@@ -40,7 +40,8 @@ def test_duplicate_error_omits_member_id_without_personal_scope(
 
     status, problem = membership.post("/members", another_join(body, unit="1280-ssu"), token=token)
 
-    assert (status, "personal_number" in problem["errors"]) == (409, True)
+    assert status == 409
+    assert "personal_number" in problem["errors"]
     assert "member_id" not in problem
     assert body["id"] not in str(problem)
 
@@ -112,7 +113,8 @@ def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) 
     page = membership.get("/duplicates?unit=0860&limit=2", purpose="Städning")
 
     pair, _ = page["items"]
-    assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
+    assert page["total"] == 3
+    assert pair["names"] == [names[pair["first"]], names[pair["second"]]]
     assert membership.access_log(pair["first"])[0]["purpose"] == "Städning"
     path = "/duplicates?unit=0860&expelled="
     assert [membership.get(path + expelled)["total"] for expelled in ("false", "true")] == [3, 0]
@@ -150,7 +152,8 @@ def test_merge_of_member_who_changed_is_refused(membership: Client, stale: str) 
 
     status, problem = membership.post(path, {**body, stale: "0" * 16})
 
-    assert (status, problem["type"]) == (409, "stale_revision")
+    assert status == 409
+    assert problem["type"] == "stale_revision"
     assert membership.post(path, body)[0] == 200
 
 
@@ -164,7 +167,8 @@ def test_merge_route_is_idempotent(membership: Client) -> None:
 
     assert first == again
     assert first[0] == 200
-    assert (first[1]["status"], first[1]["merged_into"]) == ("merged", into["id"])
+    assert first[1]["status"] == "merged"
+    assert first[1]["merged_into"] == into["id"]
     assert other[0] == 409
     assert get_duplicates(membership, "1080") == []
     assert membership.post("/members", mistake)[1]["status"] == "merged"
@@ -180,7 +184,8 @@ def test_invalid_merge_target_returns_422(membership: Client, into: Any) -> None
         {"into": body["id"] if into == "itself" else into},
     )
 
-    assert (status, set(problem["errors"])) == (422, {"into"})
+    assert status == 422
+    assert set(problem["errors"]) == {"into"}
     stored = membership.send("GET", f"/members/{body['id']}").json()
     assert stored["status"] == "member"
 

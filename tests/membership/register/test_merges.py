@@ -111,7 +111,8 @@ def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -
     ]
     with database.read_only() as session:
         stored = get_row(session, Member, mistake.id)
-        assert (stored.status, stored.merged_into) == ("merged", into.id)
+        assert stored.status == "merged"
+        assert stored.merged_into == into.id
         assert get_row(session, Member, into.id).status == "member"
 
 
@@ -217,7 +218,8 @@ def test_merge_rejects_erased_or_already_merged_members(
     for pair in ((one, other), (other, one)):
         with pytest.raises(Conflict):
             merge_in(session, vault, pair[0].id, pair[1].id)
-    assert (one.status, other.status) == (gone, "member")
+    assert one.status == gone
+    assert other.status == "member"
 
 
 def test_merge_request_accepts_revisions_of_both_members(session: Session, vault: Vault) -> None:
@@ -239,7 +241,8 @@ def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -
     for pair in ((here, there), (there, here)):
         with pytest.raises(Forbidden):
             merge_in(session, vault, pair[0].id, pair[1].id, reach)
-    assert (here.status, there.status) == ("member", "member")
+    assert here.status == "member"
+    assert there.status == "member"
 
 
 @pytest.mark.parametrize(
@@ -284,10 +287,14 @@ def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Va
     assert personal_data_of(session, vault, into) == own | {
         name: before[name] for name in copied_fields
     }
-    assert (into.interests, into.competences) == (["klimat", "arbete", "skola"], ["ekonomi"])
-    assert (into.recruited_by, into.prospect_id) == ("m-7", prospect)
+    assert into.interests == ["klimat", "arbete", "skola"]
+    assert into.competences == ["ekonomi"]
+    assert into.recruited_by == "m-7"
+    assert into.prospect_id == prospect
     assert into.paid_until == date(2027, 1, 1)
-    assert (into.joined_on, into.unit, into.source) == (date(2024, 5, 6), "1280", "digital")
+    assert into.joined_on == date(2024, 5, 6)
+    assert into.unit == "1280"
+    assert into.source == "digital"
 
 
 def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault) -> None:
@@ -298,7 +305,9 @@ def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault)
     session.flush()
     session.refresh(mistake)
 
-    assert (mistake.personal, mistake.interests, mistake.recruited_by) == (b"", [], None)
+    assert mistake.personal == b""
+    assert mistake.interests == []
+    assert mistake.recruited_by is None
     assert mistake.competences == []
 
 
@@ -313,7 +322,8 @@ def test_registration_stays_idempotent_after_merge(database: Database, vault: Va
     with database.transaction() as session:
         again, new = new_memberships.join(session, lock_tree(session), request, vault)
 
-    assert (again.status, new) == ("merged", False)
+    assert again.status == "merged"
+    assert new is False
 
 
 def test_surviving_member_inherits_personal_number_of_duplicate(
@@ -378,7 +388,8 @@ def test_new_member_can_be_merged_into_former_member(database: Database, vault: 
     with database.read_only() as session:
         assert get_row(session, Member, before.id).status == "left"
     (data,) = merged(database)
-    assert (data["member_id"], data["joined_on"]) == (str(anew.id), clock.today().isoformat())
+    assert data["member_id"] == str(anew.id)
+    assert data["joined_on"] == clock.today().isoformat()
 
 
 def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vault: Vault) -> None:

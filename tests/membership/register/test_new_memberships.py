@@ -48,7 +48,8 @@ def test_registration_stores_member_and_publishes_member_joined(
     member, new = register_member(database, vault, request)
 
     assert new
-    assert (member.unit, member.status) == ("1280", "member")
+    assert member.unit == "1280"
+    assert member.status == "member"
     assert published_events(database) == [
         (
             "member_joined",
@@ -129,7 +130,8 @@ def test_replayed_registration_does_not_reactivate_former_member(
 
     again, new = register_member(database, vault, request)
 
-    assert (again.status, new) == ("left", False)
+    assert again.status == "left"
+    assert new is False
 
 
 @pytest.mark.parametrize("code", ["nowhere", "SE", "skane"])
@@ -270,11 +272,9 @@ def test_leaving_ends_membership_and_publishes_member_left(
     left, new = leave(database, member.id, date(2024, 9, 1), "own_request")
 
     assert new
-    assert (left.status, left.left_on, left.departure_reason) == (
-        "left",
-        date(2024, 9, 1),
-        "own_request",
-    )
+    assert left.status == "left"
+    assert left.left_on == date(2024, 9, 1)
+    assert left.departure_reason == "own_request"
     data: dict[str, Any] = {"member_id": str(member.id), "unit": "1280", "left_on": "2024-09-01"}
     assert published_events(database) == [("member_left", {**data, "reason": "own_request"})]
 

@@ -119,4 +119,5 @@ def test_preview_of_a_file_counts_the_mails_and_sends_none(do: Changes) -> None:
 
     upload = Upload(do.database, do.vault, *lines).preview()
 
-    assert (upload.state.mailed, told(do)) == (1, [])
+    assert upload.state.mailed == 1
+    assert told(do) == []

@@ -149,7 +149,8 @@ def test_late_payer_awaits_reinstatement(do: Fees, way: str) -> None:
     assert read_fee_list(do, "to_reinstate") == ["Sune Sen"]
     do.reinstate(member)
 
-    assert (read_fee_list(do, "paid"), do.read(member).previous_left_on) == (["Sune Sen"], None)
+    assert read_fee_list(do, "paid") == ["Sune Sen"]
+    assert do.read(member).previous_left_on is None
 
 
 @pytest.mark.parametrize("reason", ["own_request", "death", "exclusion"])
@@ -174,10 +175,8 @@ def test_lists_and_calls_agree_on_who_owes(any_database: Database, vault: Vault)
         assert [person.id for person in calls] == [debtor]
         assert session.scalars(select(Member.id).where(is_on_list("unpaid"))).all() == [debtor]
     assert read_fee_list(do, "never_paid") == read_fee_list(do, "lapsed") == ["Nils"]
-    assert (read_fee_list(do, "exempt"), read_fee_list(do, "unknown")) == (
-        ["Hedda", "Liv"],
-        ["Ulla"],
-    )
+    assert read_fee_list(do, "exempt") == ["Hedda", "Liv"]
+    assert read_fee_list(do, "unknown") == ["Ulla"]
 
 
 def test_merge_keeps_only_a_current_exemption(do: Fees) -> None:
@@ -199,7 +198,8 @@ def test_late_payment_for_a_past_year_is_kept_but_reinstates_nobody(do: Fees, wa
     assert do.pay(way, member, OLD)
     assert do.pay(way, member, OLD)
 
-    assert (do.read(member).paid_until, read_fee_list(do, "ended")) == (OLD, ["Sune Sen"])
+    assert do.read(member).paid_until == OLD
+    assert read_fee_list(do, "ended") == ["Sune Sen"]
 
 
 def test_reinstating_is_published_as_a_correction(do: Fees) -> None:
@@ -211,7 +211,8 @@ def test_reinstating_is_published_as_a_correction(do: Fees) -> None:
 
     (_, first), _, (name, _), (_, again) = published_events(do.database)
     assert "membership_voided" in name
-    assert (again["revision"], again["joined_on"]) == (1, first["joined_on"])
+    assert again["revision"] == 1
+    assert again["joined_on"] == first["joined_on"]
     assert not again.get("previous_left_on")
 
 

@@ -69,8 +69,12 @@ def test_rejoin_event_includes_previous_leaving_date(
     back, new = rejoin(database, former_member)
 
     assert new
-    assert (back.status, back.unit, back.joined_unit) == ("member", "0114", "0114")
-    assert (back.joined_on, back.source, back.previous_left_on) == (BACK, "recruiter", LEFT)
+    assert back.status == "member"
+    assert back.unit == "0114"
+    assert back.joined_unit == "0114"
+    assert back.joined_on == BACK
+    assert back.source == "recruiter"
+    assert back.previous_left_on == LEFT
     assert (back.left_on, back.departure_reason, back.moved_on) == (None,) * 3
     assert back.paid_until == date(2024, 12, 31)
     assert published_events(database) == [
@@ -99,9 +103,13 @@ def test_rejoin_stores_previous_membership(database: Database, vault: Vault) -> 
 
     (first,) = past_memberships(database, created)
 
-    assert (first.number, first.source, first.reason) == (1, "union", "own_request")
-    assert (first.unit, first.joined_on) == ("1280", date(2024, 5, 6))
-    assert (first.left_unit, first.left_on) == ("0115", LEFT)
+    assert first.number == 1
+    assert first.source == "union"
+    assert first.reason == "own_request"
+    assert first.unit == "1280"
+    assert first.joined_on == date(2024, 5, 6)
+    assert first.left_unit == "0115"
+    assert first.left_on == LEFT
 
 
 def test_rejoin_is_idempotent(database: Database, former_member: Member) -> None:
@@ -109,7 +117,8 @@ def test_rejoin_is_idempotent(database: Database, former_member: Member) -> None
 
     again, new = rejoin(database, former_member)
 
-    assert (again.status, new) == ("member", False)
+    assert again.status == "member"
+    assert new is False
     assert len(past_memberships(database, former_member)) == len(published_events(database)) == 1
 
 
@@ -221,7 +230,8 @@ def test_replaying_old_rejoin_request_does_not_start_new_membership(
     leave(database, former_member.id, BACK + timedelta(days=30), "unpaid")
     again, new = rejoin(database, former_member)
 
-    assert (again.status, new) == ("left", False)
+    assert again.status == "left"
+    assert new is False
     assert [
         past_membership.number for past_membership in past_memberships(database, former_member)
     ] == [1, 2]
@@ -257,7 +267,9 @@ def test_registration_stays_idempotent_after_member_rejoins(
     with database.transaction() as session:
         again, new = join(session, lock_tree(session), request, vault)
 
-    assert (again.unit, again.joined_on, new) == ("0114", BACK, False)
+    assert again.unit == "0114"
+    assert again.joined_on == BACK
+    assert new is False
 
 
 def test_transfer_cannot_be_dated_before_rejoin(database: Database, former_member: Member) -> None:
@@ -268,4 +280,5 @@ def test_transfer_cannot_be_dated_before_rejoin(database: Database, former_membe
     moved = transfer(database, former_member.id, "1280", BACK)[0]
 
     assert set(refused.value.errors) == {"on"}
-    assert (moved.unit, moved.joined_unit) == ("1280", "0114")
+    assert moved.unit == "1280"
+    assert moved.joined_unit == "0114"

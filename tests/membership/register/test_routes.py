@@ -63,7 +63,8 @@ def test_postal_address_and_language_are_stored(membership: Client) -> None:
     personal = read_personal(membership, member)["personal"]
     values = [personal[name] for name in ("street", "postal_code", "city", "language")]
     assert values == ["Provgatan 1", "211 19", None, "en"]
-    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"language"})
+    assert refused.status_code == 422
+    assert set(refused.json()["errors"]) == {"language"}
 
 
 def test_postcode_is_formatted_only_at_home(membership: Client) -> None:
@@ -87,13 +88,12 @@ def test_second_of_two_concurrent_edits_is_refused(membership: Client) -> None:
     first = patch(membership, member, {"city": "Lund", **read})
     second = patch(membership, member, {"city": "Ystad", **read})
 
-    assert (first.status_code, second.status_code, second.json()["type"]) == (
-        200,
-        409,
-        "stale_revision",
-    )
+    assert first.status_code == 200
+    assert second.status_code == 409
+    assert second.json()["type"] == "stale_revision"
     stored = read_personal(membership, member)
-    assert (stored["personal"]["city"], stored["revision"]) == ("Lund", first.json()["revision"])
+    assert stored["personal"]["city"] == "Lund"
+    assert stored["revision"] == first.json()["revision"]
     assert patch(membership, member, {"revision": stored["revision"]}).status_code == 422
 
 
@@ -113,7 +113,8 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
         ("rejoin", BACK),
     ):
         status, refusal = membership.post(f"{path}/{action}", {**body, "revision": stale})
-        assert (status, refusal["type"]) == (409, "stale_revision")
+        assert status == 409
+        assert refusal["type"] == "stale_revision"
         stale = current["revision"]
         status, current = membership.post(f"{path}/{action}", {**body, "revision": stale})
         assert status == 200, action
@@ -140,8 +141,10 @@ def test_new_vocabulary_word_is_usable_immediately(membership: Client) -> None:
     first, again = (membership.post("/vocabulary", word) for _ in range(2))
     other = membership.post("/vocabulary", {**word, "label": "Ett annat"})
 
-    assert (refused[0], set(refused[1]["errors"])) == (422, {"interests"})
-    assert (first, again) == ((201, word), (200, word))
+    assert refused[0] == 422
+    assert set(refused[1]["errors"]) == {"interests"}
+    assert first == (201, word)
+    assert again == (200, word)
     assert other[0] == 409
     assert membership.post("/members", joining)[0] == 201
 
@@ -179,7 +182,8 @@ def test_invalid_word_returns_422_naming_field(
 
     status, problem = membership.post("/vocabulary", body)
 
-    assert (status, set(problem["errors"])) == (422, fields)
+    assert status == 422
+    assert set(problem["errors"]) == fields
 
 
 def test_former_member_can_rejoin(membership: Client) -> None:
@@ -225,7 +229,9 @@ def test_rejoin_requires_access_to_old_and_new_unit(membership: Client) -> None:
     into = membership.post(f"/members/{there['id']}/rejoin", BACK, token=token)
     within = membership.post(f"/members/{here['id']}/rejoin", BACK, token=token)
 
-    assert (out[0], into[0], within[0]) == (403, 403, 200)
+    assert out[0] == 403
+    assert into[0] == 403
+    assert within[0] == 200
 
 
 @pytest.mark.parametrize(
@@ -248,7 +254,8 @@ def test_invalid_rejoin_returns_422_naming_field(
 
     status, problem = membership.post(f"/members/{member['id']}/rejoin", {**BACK, **changes})
 
-    assert (status, set(problem["errors"])) == (422, fields)
+    assert status == 422
+    assert set(problem["errors"]) == fields
     assert membership.get(f"/members/{member['id']}") == member
 
 
@@ -272,7 +279,8 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Clien
     assert membership.feed_head() == before + 2  # The address and the member changed, once.
     updated = answers[0].json()
     assert updated["interests"] == ["vård"]
-    assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")
+    assert updated["recruited_by"] == "m-9"
+    assert updated["paid_until"] == "2026-12-31"
     log = membership.log.read_text(encoding="utf-8")
     for secret in ("Hemlig", "hemlig@", "Kommunal"):
         assert secret not in answers[0].text + log
@@ -306,7 +314,8 @@ def test_patching_personal_data_needs_scope_and_purpose(membership: Client, chan
     no_purpose = patch(membership, member, body, purpose=None)
     no_write = patch(membership, member, body, scopes="membership:personal membership:read")
 
-    assert (no_scope.status_code, no_write.status_code) == (403, 403)
+    assert no_scope.status_code == 403
+    assert no_write.status_code == 403
     assert no_purpose.status_code == 422
     assert set(no_purpose.json()["errors"]) == {"X-Purpose"}
     assert membership.get(f"/members/{member['id']}") == member
@@ -343,5 +352,6 @@ def test_invalid_patch_returns_422_and_changes_nothing(
 
     answer = patch(membership, member, body)
 
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, {field})
+    assert answer.status_code == 422
+    assert set(answer.json()["errors"]) == {field}
     assert membership.get(f"/members/{member['id']}") == member

@@ -78,10 +78,12 @@ def test_invented_member_does_not_catch_anothers_account(do: Changes) -> None:
         do.join(unit="1281", member_number="1")
         do.join(unit="1281", member_number="2")
 
-    assert [owner(do, "1"), owner(do, "2")] == [member_id, "several_members"]
+    assert owner(do, "1") == member_id
+    assert owner(do, "2") == "several_members"
     with do.database.read_only() as session:
         matching = describe_matching(session, "member_number")
-    assert (matching.missing, matching.repeated) == (1, 2)
+    assert matching.missing == 1
+    assert matching.repeated == 2
 
 
 WAYS: dict[str, Callable[[Changes, UUID], object]] = {
@@ -98,7 +100,8 @@ def test_first_number_is_audited_mailed_and_warned_of(do: Changes, way: str) -> 
     with acting_as(uuid4(), "1280", "registrar"):
         WAYS[way](do, member_id)
 
-    assert (audited(do), number_causes(do)) == ([member_id], ["number_added"])
+    assert audited(do) == [member_id]
+    assert number_causes(do) == ["number_added"]
     assert former_address(do, published_address_changes(do)[-1]) == OWN
     assert "number_added" in [warning.cause for warning in address(do, member_id).warnings]
 
@@ -126,10 +129,8 @@ def test_treasurers_file_gives_no_holder_a_number(do: Changes) -> None:
     preview_rows(do, rows, treasurer).apply()
 
     assert [owner(do, claim) for claim in (*people, "1")] == [None, None, member_id, numbered]
-    assert (audited(do), former_address(do, published_address_changes(do)[-1])) == (
-        [member_id],
-        OWN,
-    )
+    assert audited(do) == [member_id]
+    assert former_address(do, published_address_changes(do)[-1]) == OWN
     assert "number_added" in [warning.cause for warning in address(do, member_id).warnings]
 
 
@@ -150,7 +151,8 @@ def test_voided_merge_reports_number_as_changed(do: Changes) -> None:
     do.void_merge(duplicate)
 
     assert number_causes(do) == ["number_added", "number_changed"]
-    assert (audited(do), owner(do, "666")) == ([target, target], duplicate)
+    assert audited(do) == [target, target]
+    assert owner(do, "666") == duplicate
 
 
 def test_merge_gives_no_holder_another_number(do: Changes) -> None:
@@ -163,7 +165,8 @@ def test_merge_gives_no_holder_another_number(do: Changes) -> None:
             do.merge(*pair)
     do.merge(planted, numbered)
 
-    assert [owner(do, "1"), owner(do, "666")] == [numbered, None]
+    assert owner(do, "1") == numbered
+    assert owner(do, "666") is None
 
 
 def test_voided_merge_gives_no_holder_a_planted_number_back(do: Changes) -> None:

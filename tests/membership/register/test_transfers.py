@@ -38,7 +38,9 @@ def test_transfer_event_names_old_and_new_unit(database: Database, member: Membe
 
     data = {"member_id": str(member.id), "from_unit": "1280", "to_unit": "0114"}
     assert new
-    assert (moved.unit, moved.status, moved.joined_on) == ("0114", "member", date(2024, 5, 6))
+    assert moved.unit == "0114"
+    assert moved.status == "member"
+    assert moved.joined_on == date(2024, 5, 6)
     assert published_events(database) == [("member_transferred", {**data, "on": "2024-08-01"})]
 
 
@@ -58,7 +60,9 @@ def test_replayed_old_transfer_does_not_move_member_back(
 
     repeated, new = transfer(database, member.id, "0114", DAY)
 
-    assert (repeated.unit, repeated.status, new) == ("0115", "left", False)
+    assert repeated.unit == "0115"
+    assert repeated.status == "left"
+    assert new is False
 
 
 def test_every_transfer_is_stored(database: Database, member: Member) -> None:
@@ -82,7 +86,8 @@ def test_registration_stays_idempotent_after_transfer(database: Database, vault:
     with database.transaction() as session:
         again, new = join(session, lock_tree(session), request, vault)
 
-    assert (again.unit, new) == ("0114", False)
+    assert again.unit == "0114"
+    assert new is False
 
 
 def test_transfer_to_current_unit_conflicts(database: Database, member: Member) -> None:

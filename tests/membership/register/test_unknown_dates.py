@@ -92,7 +92,8 @@ def test_inexact_joining_day_is_never_shown_or_welcomed(
         for published_event in published_events(database)
         if published_event[0] == "member_joined"
     ]
-    assert (event.get("joined_on"), event["imported_on"]) == (joined_on, str(clock.today()))
+    assert event.get("joined_on") == joined_on
+    assert event["imported_on"] == str(clock.today())
     with database.read_only() as session:
         tree = load_tree(session)
         export = export_member(session, vault, member.id)["member"]

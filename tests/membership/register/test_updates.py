@@ -162,7 +162,8 @@ def test_one_invalid_field_rejects_whole_update(
 
     after = stored_member(database, member.id)
     assert set(refused.value.errors) == {field}
-    assert (after.personal, after.recruited_by) == (before.personal, "m-7")
+    assert after.personal == before.personal
+    assert after.recruited_by == "m-7"
 
 
 def test_birth_date_cannot_be_after_first_join_date(

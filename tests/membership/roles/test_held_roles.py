@@ -95,11 +95,13 @@ def test_event_is_published_when_role_ends(database: Database, vault: Vault) -> 
 
     ended, new = end(database, held_role, LATER)
 
-    assert (ended.ended_on, new) == (LATER, True)
+    assert ended.ended_on == LATER
+    assert new is True
     (name, data) = published_events(database)[0]
     assert name == "role_ended"
     assert data["ended_on"] == "2024-09-01"
-    assert (data["first"], data["days_since_joined"]) == (True, 26)
+    assert data["first"] is True
+    assert data["days_since_joined"] == 26
 
 
 def test_only_one_role_per_member_is_marked_as_first(database: Database, vault: Vault) -> None:
@@ -121,7 +123,8 @@ def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> Non
 
     again, new = create_role(database, request)
 
-    assert (again.ended_on, new) == (LATER, False)
+    assert again.ended_on == LATER
+    assert new is False
     assert len(published_events(database)) == before
 
 
@@ -327,7 +330,8 @@ def test_roles_are_exported_and_erased_per_member(database: Database, vault: Vau
         erase_roles(session, holder)
         assert export_roles(session, vault, holder) == []
         assert len(export_roles(session, vault, other)) == 1
-    assert (exported["title"], exported["started_on"]) == ("Ordförande", STARTED)
+    assert exported["title"] == "Ordförande"
+    assert exported["started_on"] == STARTED
     assert "member_id" not in exported
 
 

@@ -41,7 +41,9 @@ def test_elected_office_can_be_refilled_after_role_is_voided(
     assert not void(database, held_role.id)
 
     ((name, data),) = published_events(database)
-    assert (name, data["revision"], data["started_on"]) == ("role_voided", 1, str(STARTED))
+    assert name == "role_voided"
+    assert data["revision"] == 1
+    assert data["started_on"] == str(STARTED)
     assert create_role(database, elected_office_request(successor))[1]
     query = RolesQuery(unit="1280", role=None, member_id=holder, open=None, limit=9, cursor=None)
     with database.transaction() as session:

@@ -262,4 +262,5 @@ def test_merge_publishes_the_new_holder_with_a_revision(do: Changes) -> None:
     events = published_events(do.database)
     started = [data for name, data in events if name == "role_started"]
     holders = {data.get("revision"): data["member_id"] for data in started}
-    assert (holders[1], holders[2]) == (str(other), str(duplicate))
+    assert holders[1] == str(other)
+    assert holders[2] == str(duplicate)

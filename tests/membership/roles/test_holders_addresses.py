@@ -74,6 +74,7 @@ def test_address_that_spouse_left_is_warned_of_until_replaced(do: Changes) -> No
     do.edit(spouse, email="egen@example.se")
 
     warned = [address(do, member_id).was_shared for member_id in (chair, spouse, stranger)]
-    assert (warned, address(do, chair).warnings) == ([True, False, False], [])
+    assert warned == [True, False, False]
+    assert address(do, chair).warnings == []
     do.edit(chair, email="ordf@example.se")
     assert not address(do, chair).was_shared

@@ -128,7 +128,8 @@ def test_willing_candidates_are_grouped_by_competence(
 
     assert set(found["ekonomi"]["member_ids"]) == {both, other}
     assert found["juridik"] == {"competence": "juridik", "members": 1, "member_ids": [both]}
-    assert (few["members"], len(few["member_ids"])) == (2, 1)
+    assert few["members"] == 2
+    assert len(few["member_ids"]) == 1
 
 
 def count_segments(database: Database, vault: Vault, day: date = TODAY) -> None:
@@ -225,7 +226,8 @@ def test_share_of_women_ignores_officers_without_stated_gender(
 
     count_segments(database, vault)
 
-    assert (holders(database)["women"], holders(database)["gender_unknown"]) == (0.6, 5)
+    assert holders(database)["women"] == 0.6
+    assert holders(database)["gender_unknown"] == 5
     assert holders(database, "1280")["women"] is None
 
 

@@ -93,7 +93,8 @@ def test_export_has_unmatched_nomination_that_fits_nobody_else(do: Changes) -> N
 
     with acting_as(uuid4(), "1281", "registrar"):
         invented = do.join(unit="1281", name="Nora Norén")
-    assert (exported(nominee), exported(invented)) == (["1280"], [])
+    assert exported(nominee) == ["1280"]
+    assert exported(invented) == []
     do.leave(nominee)
     assert exported(invented) == []
 

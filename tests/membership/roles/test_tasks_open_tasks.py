@@ -147,7 +147,8 @@ def test_suggestions_are_limited_to_newest_members(
         tree = load_tree(session)
         willing_members = consenting_members(session, tree, ["SE"], TaskConsent.tasks)
         first = [row.id for row in willing_members][:2]
-    assert (one.member_ids, one.truncated) == (first, True)
+    assert one.member_ids == first
+    assert one.truncated is True
 
 
 def test_withdrawing_consent_removes_member_from_suggestions(
@@ -200,7 +201,8 @@ def test_merge_keeps_more_recent_consent(database: Database, vault: Vault) -> No
         assert export_consents(session, vault, gone) == []
     with database.read_only() as session:
         (found,) = export_consents(session, vault, third)
-    assert (found["tasks"], found["offices"]) == (True, False)
+    assert found["tasks"] is True
+    assert found["offices"] is False
 
 
 def test_open_tasks_can_be_filtered_by_interest_or_competence(

@@ -42,7 +42,10 @@ def test_role_can_be_started_listed_and_ended(membership: Client) -> None:
     ended = [membership.post(path, {"ended_on": "2024-09-01"}) for _ in range(2)]
     late = membership.post(path, {"ended_on": "2024-09-02"})
 
-    assert (first[0], again[0], other[0], late[0]) == (201, 200, 409, 409)
+    assert first[0] == 201
+    assert again[0] == 200
+    assert other[0] == 409
+    assert late[0] == 409
     unset = dict.fromkeys(("area", "question", "task_id", "ended_on", "grade", "experience"))
     assert first[1] == {**body, **unset, "voided": False, "is_start_known": True}
     assert listed == [first[1]]
@@ -93,7 +96,9 @@ def test_members_are_suggested_for_task_until_it_is_assigned(membership: Client)
     local = role_body(member, unit="1264", role="local", title="Värd", task_id=task["id"])
     assigned = membership.post("/roles", local)
 
-    assert (status, assigned[0], agreed.json()["member_id"]) == (201, 201, member)
+    assert status == 201
+    assert assigned[0] == 201
+    assert agreed.json()["member_id"] == member
     assert shown == [{**task, "member_ids": [member], "truncated": False}]
     assert nominations["candidates"] == [
         {"competence": "ekonomi", "members": 1, "member_ids": [member]}
@@ -128,7 +133,8 @@ def test_invalid_role_returns_422_and_is_not_stored(
     member = post_member_id(membership)
     for changes, fields in BAD_ROLES:
         status, problem = membership.post("/roles", {**role_body(member), **changes})
-        assert (changes, status) == (changes, 422)
+        assert changes == changes
+        assert status == 422
         assert set(problem["errors"]) == fields, changes
     assert membership.get(f"/roles?member_id={member}")["items"] == []
 
@@ -139,6 +145,7 @@ def test_invalid_end_date_names_the_field(membership: Client) -> None:
 
     for body in ({}, {"ended_on": "2024-05-31"}, {"ended_on": TOMORROW}, {"ended_on": 7}):
         status, problem = membership.post(path, body)
-        assert (status, set(problem["errors"])) == (422, {"ended_on"})
+        assert status == 422
+        assert set(problem["errors"]) == {"ended_on"}
     assert membership.post(f"/roles/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
     assert membership.post(f"/mentorships/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404

@@ -79,11 +79,14 @@ def test_expired_holder_keeps_the_role_but_is_not_elected(database: Database, va
     current = holder(database, vault, "chair", mandate_until=day(0))
     holder(database, vault, "registrar")
 
-    assert (expire(database), expire(database)) == (1, 0)
+    assert expire(database) == 1
+    assert expire(database) == 0
 
     [(name, data)] = published_events(database)
-    assert (name, data["role_id"]) == ("role_term_changed", str(expired.id))
-    assert (data["term_changes"], data["elected"]) == ([str(day(-39))], True)
+    assert name == "role_term_changed"
+    assert data["role_id"] == str(expired.id)
+    assert data["term_changes"] == [str(day(-39))]
+    assert data["elected"] is True
     assert elected(database) == {current.id}
     member = stored_member(database, expired.member_id)
     with database.read_only() as session:
@@ -113,7 +116,8 @@ def test_expired_term_asks_the_unit_and_the_unit_above(database: Database, vault
         }
 
     assert facts["1280"].expired_terms == Group(count=1, first_on=day(-1))
-    assert (facts["skane"].expired_terms, facts["skane"].expired_boards) == (None, ["1280"])
+    assert facts["skane"].expired_terms is None
+    assert facts["skane"].expired_boards == ["1280"]
 
 
 def test_turn_of_the_year_gets_the_first_term_in_the_party_to_end(
@@ -130,7 +134,8 @@ def test_turn_of_the_year_gets_the_first_term_in_the_party_to_end(
         tree = load_tree(session)
         own, above = (count_people(session, tree, WeekRequest(unit=u)) for u in ("1280", "skane"))
 
-    assert (own.first_term_ends_on, above.first_term_ends_on) == (first, None)
+    assert own.first_term_ends_on == first
+    assert above.first_term_ends_on is None
     assert not own.records_fees
 
 
@@ -148,7 +153,8 @@ def test_reelection_keeps_the_record_and_the_gap_between_terms(
     events = published_events(database)
     assert [name for name, _ in events] == ["role_term_changed"] * 2
     assert events[-1][1]["term_changes"] == [str(day(-9)), str(day(renewed_on))]
-    assert (elected(database), expire(database)) == ({chair.id}, 0)
+    assert elected(database) == {chair.id}
+    assert expire(database) == 0
 
 
 def test_new_board_replaces_adds_and_vacates_once(database: Database, vault: Vault) -> None:
@@ -206,7 +212,8 @@ def test_bad_board_is_refused_at_the_field_and_saves_nothing(
             elect(database, *seats, outgoing=[outgoing.id])
         assert list(refusal.value.errors) == [field]
 
-    assert (held(database), published_events(database)) == (before, [])
+    assert held(database) == before
+    assert published_events(database) == []
 
 
 @pytest.mark.parametrize("email", [None, "familjen@example.se"])
@@ -262,5 +269,6 @@ def test_new_board_needs_a_fresh_passkey_and_the_unit(membership: Client) -> Non
     assert send("1280", 1)[1]["type"] == "confirmation_needed"
     assert send("1281", 0)[0] == 403
     status, board = send("1280", 0)
-    assert (status, [held_role["role"] for held_role in board["items"]]) == (200, ["chair"])
+    assert status == 200
+    assert [held_role["role"] for held_role in board["items"]] == ["chair"]
     assert send("1280", 0) == (status, board)

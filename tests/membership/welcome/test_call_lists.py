@@ -112,7 +112,8 @@ def test_called_prospect_returns_after_a_pause(
         session.get_one(Prospect, wrote_again).heard_on = TODAY
 
     people = lists(database)
-    assert (set(people["prospects"]), people["done"]) == ({due, wrote_again}, [paused])
+    assert set(people["prospects"]) == {due, wrote_again}
+    assert people["done"] == [paused]
 
 
 @pytest.mark.parametrize("earlier", [0, 1])
@@ -242,4 +243,5 @@ def test_voided_ask_lets_a_backdated_refusal_apply(database: Database, vault: Va
     void(database, mistake)
 
     stored = stored_prospect(database, prospect_id)
-    assert (stored.status, stored.declined_on) == ("declined", TODAY - DAY)
+    assert stored.status == "declined"
+    assert stored.declined_on == TODAY - DAY

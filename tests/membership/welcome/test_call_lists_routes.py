@@ -15,7 +15,8 @@ def test_lists_and_search_are_logged_but_counts_are_not(membership: Client) -> N
         "items"
     ]
 
-    assert (hit["id"], hit["branch_name"]) == (member["id"], "Malmö")
+    assert hit["id"] == member["id"]
+    assert hit["branch_name"] == "Malmö"
     log = membership.access_log(member["id"])
     entries = [(access["what"], access["purpose"]) for access in log]
     assert entries == [("list", "Välkomna"), ("search", "Söka")]
@@ -27,7 +28,8 @@ def test_search_says_when_more_people_match(membership: Client) -> None:
         assert membership.post("/prospects", {**body, "name": f"Bo {number}"})[0] == 201
 
     hits = membership.with_purpose("/call-list/search", {"name": "Bo"}, purpose="Söka").json()
-    assert (len(hits["items"]), hits["truncated"]) == (50, True)
+    assert len(hits["items"]) == 50
+    assert hits["truncated"] is True
 
 
 def test_prospect_with_a_members_id_reveals_no_member(membership: Client) -> None:
@@ -42,4 +44,5 @@ def test_prospect_with_a_members_id_reveals_no_member(membership: Client) -> Non
     ).json()
 
     for (person,) in (listed["items"], hits["items"]):
-        assert (person["contact"]["name"], person["member"]) == ("Lur", None)
+        assert person["contact"]["name"] == "Lur"
+        assert person["member"] is None

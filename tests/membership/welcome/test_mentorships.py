@@ -83,7 +83,9 @@ def test_mentorship_events_do_not_name_the_mentee(database: Database, vault: Vau
     mentorship, new = create_mentorship(database, request)
     ended, over = end(database, mentorship, LATER)
 
-    assert (new, over, ended.ended_on) == (True, True, LATER)
+    assert new is True
+    assert over is True
+    assert ended.ended_on == LATER
     payload = {"mentorship_id": str(request.id), "unit": "1280"}
     assert published_events(database) == [
         ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
@@ -242,7 +244,8 @@ def test_mentorship_export_omits_member_ids(database: Database, vault: Vault) ->
         (seen,) = export_mentorships(session, vault, other)
         erase_mentorships(session, one)
         assert export_mentorships(session, vault, other) == []
-    assert (payload["as"], seen["as"]) == ("mentor", "mentee")
+    assert payload["as"] == "mentor"
+    assert seen["as"] == "mentee"
     assert not {str(one), str(other)} & {str(value) for value in payload.values()}
 
 

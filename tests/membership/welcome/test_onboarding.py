@@ -108,7 +108,8 @@ def test_reordered_or_duplicate_events_give_same_journey(database: Database) -> 
         handle_obligations(database, *events)
 
         result = steps(database, new)["introduction"]
-        assert (result["due_on"], result["offered_on"]) == (date(2024, 6, 6), OFFERED)
+        assert result["due_on"] == date(2024, 6, 6)
+        assert result["offered_on"] == OFFERED
         assert nearest(database, new) is None
 
 

@@ -20,7 +20,8 @@ def test_training_offer_appears_in_journey(system: System) -> None:
 
     journey = system.call("GET", "membership", f"/members/{member}/journey").json()
 
-    assert (joined.status_code, offered.status_code) == (201, 201)
+    assert joined.status_code == 201
+    assert offered.status_code == 201
     assert journey["introduction"]["offered_on"] == today
     assert journey["introduction"]["due_on"] == clock.add_months(clock.today(), 1).isoformat()
     due = clock.add_months(clock.today(), 6).isoformat()

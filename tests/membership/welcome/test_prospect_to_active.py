@@ -122,7 +122,8 @@ def test_imported_members_are_left_out_whatever_their_source(
     row = {"name": "Bo Ek", "unit": "1280", "joined_on": str(JOINED), "source": "digital"}
     Register(database, vault).add(row)
 
-    assert (path(database).imported, steps(database)) == (2, [0] * 6)
+    assert path(database).imported == 2
+    assert steps(database) == [0] * 6
 
 
 def test_member_counts_where_they_joined(database: Database, vault: Vault) -> None:
@@ -141,7 +142,8 @@ def test_rejoin_is_new_only_in_a_later_year(database: Database, vault: Vault) ->
     leave(database, member.id, date(2024, 11, 1))
     rejoin(database, member.id, ANNIVERSARY, "0184")
 
-    assert (steps(database)[1], steps(database, 2025, "0184")[1]) == (1, 1)
+    assert steps(database)[1] == 1
+    assert steps(database, 2025, "0184")[1] == 1
 
 
 def test_merged_duplicate_does_not_count(database: Database, vault: Vault) -> None:

@@ -46,5 +46,8 @@ def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
         willing_member.member_id: willing_member.held_roles
         for willing_member in (*first.items, *rest.items)
     }
-    assert (held, mentees) == ({mentor: 1, mentee: 0}, {mentor: 1})
-    assert (counts.willing, counts.candidates, counts.mentorships) == (2, 0, 1)
+    assert held == {mentor: 1, mentee: 0}
+    assert mentees == {mentor: 1}
+    assert counts.willing == 2
+    assert counts.candidates == 0
+    assert counts.mentorships == 1

@@ -129,13 +129,17 @@ def test_latest_activity_version_is_counted_regardless_of_event_order(
 def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> None:
     hold_activities(metrics, activity(uuid4(), 1, held_on="2025-03-01"), activity(uuid4(), 1))
     result = goal(metrics, "north")
-    assert (result.target, result.value, result.status) == (1, 1, "on_pace")
+    assert result.target == 1
+    assert result.value == 1
+    assert result.status == "on_pace"
 
     hold_activities(
         metrics, activity(uuid4(), 1, "1001-c"), activity(uuid4(), 1, kind="decision_meeting")
     )
     result = goal(metrics, "north")
-    assert (result.value, result.status, result.split) == (2, "met", {"theme_meeting": 2})
+    assert result.value == 2
+    assert result.status == "met"
+    assert result.split == {"theme_meeting": 2}
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
     assert full_board(metrics, "north").counters.items() >= shown.items()
 
@@ -164,7 +168,9 @@ def test_decision_meetings_do_not_raise_next_years_target(metrics: Metrics) -> N
 def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> None:
     hold_activities(metrics, activity(uuid4(), 1))
     result = goal(metrics, "north")
-    assert (result.value, result.target, result.status) == (1, None, "no_target")
+    assert result.value == 1
+    assert result.target is None
+    assert result.status == "no_target"
 
 
 def test_conference_attendance_is_expected_of_every_district_and_branch(metrics: Metrics) -> None:

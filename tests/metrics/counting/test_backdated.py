@@ -203,7 +203,8 @@ def test_unit_closure_cannot_be_dated_before_latest_move(story: Story) -> None:
     with story.membership.read_only() as session:
         unit = get_unit(session, "0003")
         tree = load_tree(session)
-    assert (unit.open, unit.valid_from) == (False, date(2024, 6, 1))
+    assert unit.open is False
+    assert unit.valid_from == date(2024, 6, 1)
     tree.check_active_on("0003", date(2024, 5, 31))
     with pytest.raises(Invalid):
         tree.check_active_on("0003", date(2024, 6, 1))

@@ -105,7 +105,8 @@ def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> Non
     assert board(metrics, "1002")[GOAL].status == "behind"
     deliver(metrics, fulfilled("1002", keys[0], DAYS[9]))
     result = board(metrics, "1002")[GOAL]
-    assert (result.status, result.value) == ("met", len(keys))
+    assert result.status == "met"
+    assert result.value == len(keys)
 
 
 def test_fulfilled_commitments_are_split_by_level(metrics: Metrics) -> None:
@@ -197,7 +198,8 @@ def test_rebuild_reproduces_commitment_counts(metrics: Metrics) -> None:
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
-    assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
+    assert rebuilds.status().state == "done"
+    assert rebuilds.status().error is None
     assert rows(metrics.database) == before
     assert values(metrics, "SE", 2025, 2026) == [2, 2]
 
@@ -237,4 +239,5 @@ def test_fulfilled_commitment_appears_on_goal_board(system: System) -> None:
     assert response.ok, response.text
     system.settle()
     after = fetch_goal(system, GOAL, unit, today.year)
-    assert (after["value"], after["target"]) == (before["value"] + 1, before["target"])
+    assert after["value"] == before["value"] + 1
+    assert after["target"] == before["target"]

@@ -134,7 +134,8 @@ def test_moved_branch_takes_its_members_but_not_past_conversations(database: Dat
     assert totals["south"]["members"] == 10
     assert totals["north"]["conversations.door"] == 4
     assert totals["south"]["conversations.door"] == 3
-    assert (totals["SE"]["members"], totals["SE"]["conversations.door"]) == (10, 7)
+    assert totals["SE"]["members"] == 10
+    assert totals["SE"]["conversations.door"] == 7
 
 
 def test_reversed_increment_has_opposite_amount() -> None:

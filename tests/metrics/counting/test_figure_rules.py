@@ -91,7 +91,8 @@ def test_withdrawn_prospect_is_no_longer_counted(metrics: Metrics) -> None:
         asked(IDS[0], "1001", date(2026, 2, 2)),
     )
     figures = numbers(metrics, "SE")
-    assert (figures["prospects"], figures["prospects_asked"]) == (1, 0)
+    assert figures["prospects"] == 1
+    assert figures["prospects_asked"] == 0
 
 
 def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> None:
@@ -179,7 +180,8 @@ def test_segment_missing_from_latest_report_is_suppressed(
 def test_volunteers_and_workplaces_are_taken_from_latest_report(metrics: Metrics) -> None:
     deliver(metrics, year("north", 2, 12, 3), year("north", 1, 10, 2), year("1001", 1, 4, 1))
     result = numbers(metrics, "north")
-    assert (result["volunteers"], result["workplaces_reached"]) == (12, 3)
+    assert result["volunteers"] == 12
+    assert result["workplaces_reached"] == 3
     assert numbers(metrics, "SE")["volunteers"] is None
     assert "volunteers" not in numbers(metrics, "1001-c")
 
@@ -320,7 +322,8 @@ def test_rebuild_reproduces_figures(metrics: Metrics) -> None:
     before = rows(metrics.database)
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(UUID(int=1))
-    assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
+    assert rebuilds.status().state == "done"
+    assert rebuilds.status().error is None
     assert rows(metrics.database) == before
 
 

@@ -71,10 +71,8 @@ def test_education_percentage_includes_only_current_elected_officers(metrics: Me
 
     deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), leader_obligation(ANNA, 1, None))
     deliver(metrics, elected(ROLE_IDS[1], BO, "1002", DAYS[0]), leader_obligation(BO, 1, None))
-    assert (board(metrics, "SE")[GOAL].value, board(metrics, "SE")[GOAL].status) == (
-        0,
-        "behind",
-    )
+    assert board(metrics, "SE")[GOAL].value == 0
+    assert board(metrics, "SE")[GOAL].status == "behind"
     deliver(metrics, leader_obligation(ANNA, 2, DAYS[5], "met"))
     assert [board(metrics, unit)[GOAL].value for unit in ("SE", "1001", "1002")] == [0.5, 1, 0]
 
@@ -84,7 +82,8 @@ def test_education_percentage_includes_only_current_elected_officers(metrics: Me
         leader_obligation(BO, 2, None, "cancelled"),
     )
     result = board(metrics, "SE")[GOAL]
-    assert (result.value, result.status) == (1, "met")
+    assert result.value == 1
+    assert result.status == "met"
     deliver(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[8]))
     assert board(metrics, "SE")[GOAL].value is None
 
@@ -285,7 +284,8 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
-    assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
+    assert rebuilds.status().state == "done"
+    assert rebuilds.status().error is None
     assert (
         nonzero_counters(metrics, ("",), DAYS[8]),
         nonzero_counters(metrics, ("",), DAYS[9]),
@@ -334,7 +334,9 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     assert response.status_code == 201, response.text
     system.settle()
     result = fetch_goal(system, GOAL, unit, year)
-    assert (result["value"], result["target"], result["status"]) == (1, 1, "met")
+    assert result["value"] == 1
+    assert result["target"] == 1
+    assert result["status"] == "met"
 
 
 def test_imported_veteran_is_not_counted(metrics: Metrics) -> None:

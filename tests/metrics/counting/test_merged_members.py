@@ -136,7 +136,8 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
     rebuilds = Rebuilds(actual.database, actual.metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
-    assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
+    assert rebuilds.status().state == "done"
+    assert rebuilds.status().error is None
     assert actual.counters() == model.counters()
 
 

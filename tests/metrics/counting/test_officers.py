@@ -196,7 +196,8 @@ def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
-    assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
+    assert rebuilds.status().state == "done"
+    assert rebuilds.status().error is None
     assert rows(metrics.database) == before
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
@@ -242,10 +243,13 @@ def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> Non
     assert response.status_code == 201, response.text
     system.settle()
     result = fetch_goal(system, "programme_officers", unit, TODAY.year)
-    assert (result["value"], result["target"], result["status"]) == (1, 1, "met")
+    assert result["value"] == 1
+    assert result["target"] == 1
+    assert result["status"] == "met"
 
     path = f"/roles/{response.json()['id']}/end"
     assert system.call("POST", "membership", path, {"ended_on": "2025-05-01"}).ok
     system.settle()
     result = fetch_goal(system, "programme_officers", unit, TODAY.year)
-    assert (result["value"], result["status"]) == (0, "behind")
+    assert result["value"] == 0
+    assert result["status"] == "behind"

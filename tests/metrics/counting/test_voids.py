@@ -84,7 +84,8 @@ def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: i
 
     for event in list(permutations(events))[order]:
         deliver(metrics, event)
-    assert (asked_by(DAYS[1]), asked_by(DAYS[9])) == (0, 1)
+    assert asked_by(DAYS[1]) == 0
+    assert asked_by(DAYS[9]) == 1
 
     deliver(metrics, ("prospect_ask_voided", second))
     assert asked_by(DAYS[9]) == 0

@@ -103,16 +103,15 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     pump.run("campaign", lambda: True)
     assert LocalFeed(campaign).read(COUNT, 100).head == COUNT + 15
     source = LagReport(metrics.subscription, metrics.feeds).report().sources[0]
-    assert (source.source, source.position, source.behind_events) == (
-        "campaign",
-        COUNT + 15,
-        0,
-    )
+    assert source.source == "campaign"
+    assert source.position == COUNT + 15
+    assert source.behind_events == 0
     before = rows(metrics.database)
     assert rows(metrics.database, *COUNTERS) != counted
 
     rebuilds = Rebuilds(metrics.database, metrics.plan, run_inline)
     rebuilds.begin(uuid4())
     status = rebuilds.status()
-    assert (status.state, status.error) == ("done", None)
+    assert status.state == "done"
+    assert status.error is None
     assert rows(metrics.database) == before

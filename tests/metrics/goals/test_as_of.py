@@ -75,10 +75,8 @@ def test_goal_board_is_correct_for_any_past_date(
             for unit in UNITS:
                 result = {goal.key: goal.value for goal in reader.board(unit).goals}
                 conversations, members = recount(increments, places, unit, day)
-                assert (result["conversations"], result["members_total"]) == (
-                    conversations,
-                    members,
-                )
+                assert result["conversations"] == conversations
+                assert result["members_total"] == members
                 below = reader.breakdown(CONVERSATIONS, unit)
                 for child in below.children:
                     assert child.value == recount(increments, places, child.unit, day)[0]
@@ -124,13 +122,15 @@ def test_day_counter_query_uses_index(filled_session: Session) -> None:
 @pytest.mark.parametrize("path", ["/goals", "/goals/members_total", "/goals/conversations"])
 def test_default_year_is_taken_from_requested_date(client: Client, path: str) -> None:
     result = client.get(f"{path}?as_of=2021-03-04").json()
-    assert (result["year"], result["as_of"]) == (2021, "2021-03-04")
+    assert result["year"] == 2021
+    assert result["as_of"] == "2021-03-04"
 
 
 def test_breakdown_accepts_as_of_date(client: Client) -> None:
     path = "/goals/members_total/breakdown?as_of=2021-03-04"
     result = client.get(path).json()
-    assert (result["year"], len(result["children"])) == (2021, 26)
+    assert result["year"] == 2021
+    assert len(result["children"]) == 26
 
 
 def test_as_of_date_can_be_today(client: Client) -> None:

@@ -110,10 +110,12 @@ def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
         response = system.call("PUT", "metrics", path, body)
         assert response.status_code == 200, response.text
     result = fetch_goal(system, "conversations", "1280", 2029)
-    assert (result["target"], result["local_target"]) == (120, 150)
+    assert result["target"] == 120
+    assert result["local_target"] == 150
     listed = system.call("GET", "metrics", "/targets?unit=1280&year=2029").json()["items"]
     (item,) = [item for item in listed if item["key"] == "conversations"]
-    assert (item["target"], item["local_target"]) == (120, 150)
+    assert item["target"] == 120
+    assert item["local_target"] == 150
 
 
 def test_target_for_departures_is_derived_from_baseline(system: System) -> None:
@@ -124,7 +126,9 @@ def test_target_for_departures_is_derived_from_baseline(system: System) -> None:
     goal = {"key": "members_left", "baseline": {"value": 50, "source": "the branch's own count"}}
     assert system.call("PATCH", "metrics", "/targets/2024/0114", {"goals": [goal]}).ok
     result = fetch_goal(system, "members_left", "0114", 2024)
-    assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
+    assert result["baseline"] == 50
+    assert result["target"] == 40
+    assert result["status"] == "met"
 
 
 def test_default_party_targets_are_taken_from_programme(system: System) -> None:

@@ -45,7 +45,8 @@ def test_old_unhandled_event_marks_counters_stale_until_handled(
     rename(metrics, 2)
     lag = watch.measure()
     assert lag.behind_seconds is not None
-    assert (lag.current, lag.behind_seconds > STALE_AFTER_SECONDS) == (False, True)
+    assert lag.current is False
+    assert lag.behind_seconds > STALE_AFTER_SECONDS
     metrics.handle(metrics.feeds["membership"].entries[-1:])
     assert watch.measure().current
 

@@ -47,7 +47,10 @@ def test_status_treats_lapsed_members_as_having_left(
     members = board(metrics, "north")[MEMBERS.key]
     left = board(metrics, "north", LAST_YEAR)[LEFT.key]
     assert [members.status, left.status] == statuses
-    assert (members.value, members.lapsed, left.value, left.lapsed) == (100, lapsed, 0, lapsed)
+    assert members.value == 100
+    assert members.lapsed == lapsed
+    assert left.value == 0
+    assert left.lapsed == lapsed
     with metrics.database.read_only() as session:
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
         assert reader.goals(["north"], MEMBERS)["north"] == [members]
@@ -88,7 +91,9 @@ def test_breakdown_gives_each_unit_its_members_and_lapses(metrics: Metrics) -> N
         children = {child.unit: child for child in reader.breakdown(MEMBERS, "SE").children}
 
     north = children["north"]
-    assert (north.members, north.lapsed, north.status) == (100, 19, "behind")
+    assert north.members == 100
+    assert north.lapsed == 19
+    assert north.status == "behind"
 
 
 def test_annual_report_keeps_the_marks(metrics: Metrics) -> None:

@@ -36,7 +36,8 @@ def test_unit_starts_with_a_member_or_a_result(
 
     goal = board(metrics, "1001")[GOAL.key]
     assert listed == {"1001": status, "1002": "no_target"}
-    assert (goal.status, goal.rate_needed is None) == (status, status == "not_started")
+    assert goal.status == status
+    assert (goal.rate_needed is None) == (status == "not_started")
 
 
 @pytest.mark.parametrize(("members", "has_target"), [(1, True), (2, False), (2, True)])

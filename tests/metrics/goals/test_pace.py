@@ -104,7 +104,8 @@ def test_percentage_goal_below_target_is_missed_once_year_ends() -> None:
 def test_percentage_goal_without_value_is_not_rated() -> None:
     for today in (MIDDLE, NEXT_YEAR):
         pace = pace_of_goal(OFFERED, None, 1.0, 2025, today)
-        assert (pace.status, pace.gap) == ("no_target", None)
+        assert pace.status == "no_target"
+        assert pace.gap is None
 
 
 def test_goal_value_includes_only_its_own_measures() -> None:
@@ -159,4 +160,6 @@ def test_limit_on_departures_is_20_percent_below_baseline() -> None:
 def test_goal_with_zero_target_is_not_rated(key: str) -> None:
     for value, today in ((0, MIDDLE), (1, MIDDLE), (0, NEXT_YEAR), (1, NEXT_YEAR)):
         pace = pace_of_goal(GOALS[key], value, 0, 2025, today)
-        assert (pace.status, pace.expected, pace.gap) == ("no_target", None, None)
+        assert pace.status == "no_target"
+        assert pace.expected is None
+        assert pace.gap is None

@@ -46,13 +46,15 @@ def count(metrics: Metrics, amounts: dict[str, int], day: date = LAST_YEAR) -> N
 def test_goal_breakdown_includes_only_its_own_measures() -> None:
     goal = new_goal("activities.study_circle")
     measures = {"activities.social": 12, "activities.study_circle": 3}
-    assert (goal.value(measures), goal.split(measures)) == (3, {"study_circle": 3})
+    assert goal.value(measures) == 3
+    assert goal.split(measures) == {"study_circle": 3}
 
 
 def test_deaths_are_listed_but_not_counted_as_departures() -> None:
     goal = GOALS["members_left"]
     measures = {"left.unpaid": 2, "left.death": 1}
-    assert (goal.value(measures), goal.split(measures)) == (2, {"death": 1, "unpaid": 2})
+    assert goal.value(measures) == 2
+    assert goal.split(measures) == {"death": 1, "unpaid": 2}
 
 
 @pytest.mark.parametrize(
@@ -73,7 +75,8 @@ def test_uncalled_newcomer_counts_only_after_their_week(
         (month,) = goal_series(session, tree, goal, "SE", (joined, joined, "month"), today).points
         (result,) = GoalReader(session, tree, Period(2025, today)).goals(["SE"], goal)["SE"]
     assert board(metrics, "1001", 2025, today)[goal.key].value == share
-    assert (month.value, result.value) == (share, share)
+    assert month.value == share
+    assert result.value == share
     assert board(metrics, "1001", 2026, today)[goal.key].split == {}
 
 
@@ -87,8 +90,11 @@ def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -
         goal = GOALS[result.key]
         span = (LAST_YEAR, TODAY, "month")
         points = goal_series(session, load_tree(session), goal, "north", span, TODAY).points
-    assert (result.value, result.target, result.status) == (3, 2, "met")
-    assert (points[0].total, points[-1].total) == (2, 3)
+    assert result.value == 3
+    assert result.target == 2
+    assert result.status == "met"
+    assert points[0].total == 2
+    assert points[-1].total == 3
 
 
 def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:
@@ -108,7 +114,8 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
     with added_goals(clubs, new_goal("conversations", "twin"), *map(new_goal, expected)):
         goals = board(metrics, "north", 2025)
     assert {key: goals[key].value for key in expected} == expected
-    assert (goals["clubs"].value, goals["clubs"].target) == (1, 1)
+    assert goals["clubs"].value == 1
+    assert goals["clubs"].target == 1
     assert goals["twin"].value == goals["conversations"].value == 12
 
 
@@ -140,7 +147,8 @@ def test_goal_is_on_board_only_in_its_years(metrics: Metrics) -> None:
     with metrics.database.read_only() as session:
         span = (LAST_YEAR, LAST_YEAR, "day")
         (point,) = goal_series(session, load_tree(session), goal, "SE", span, TODAY).points
-    assert (point.value, point.expected) == (5, None)
+    assert point.value == 5
+    assert point.expected is None
     with pytest.raises(Invalid):
         goal.check_followed("party", 2028)
 
@@ -166,7 +174,9 @@ def test_default_target_is_absent_in_year_without_target(
             session.add(PanelCount(unit="SE", answers=40, good=10, shown=True, **wave))
     with added_goals(new_goal(counts, "new", years_without_target=[2025], **decisions)):
         without, usual = (board(metrics, unit, year)["new"] for year in (2025, 2026))
-    assert (without.target, without.status, usual.target) == (None, "no_target", target)
+    assert without.target is None
+    assert without.status == "no_target"
+    assert usual.target == target
 
 
 def test_removed_goal_leaves_no_targets_changes_or_statuses(metrics: Metrics) -> None:

@@ -208,12 +208,15 @@ def test_statuses_are_recomputed_only_after_a_write_or_a_new_day(
         service.watch_statuses()
         return bool(service._publish_statuses.called)
 
-    assert [is_recomputed(), is_recomputed()] == [True, False]
+    assert is_recomputed() is True
+    assert is_recomputed() is False
     deliver(Metrics(database), registered("1002"))
-    assert [is_recomputed(), is_recomputed()] == [True, False]
+    assert is_recomputed() is True
+    assert is_recomputed() is False
     tomorrow = clock.today() + timedelta(days=1)
     monkeypatch.setattr(clock, "today", lambda: tomorrow)
-    assert [is_recomputed(), is_recomputed()] == [True, False]
+    assert is_recomputed() is True
+    assert is_recomputed() is False
 
 
 def test_job_that_was_down_over_new_year_closes_the_old_year_once(database: Database) -> None:

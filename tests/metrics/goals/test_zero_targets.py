@@ -19,4 +19,6 @@ def test_zero_target_is_shown_as_none(database: Database, key: str) -> None:
             set_target(session, GOALS[key], 2023, "SE", 0, local=local, by="anna")
         reader = GoalReader(session, tree, Period(2023, date(2024, 1, 1)))
         (goal,) = reader.goals(["SE"], GOALS[key])["SE"]
-    assert (goal.status, goal.target, goal.local_target) == ("no_target", None, None)
+    assert goal.status == "no_target"
+    assert goal.target is None
+    assert goal.local_target is None

@@ -155,7 +155,8 @@ def rebuild(metrics: Metrics) -> Rebuild:
 
 
 def assert_done(status: Rebuild) -> None:
-    assert (status.state, status.error) == ("done", None)
+    assert status.state == "done"
+    assert status.error is None
 
 
 def expected_rows(metrics: Metrics, tmp_path: Path) -> dict[str, Any]:
@@ -358,7 +359,9 @@ def test_rebuild_request_with_same_id_is_idempotent(briefly_counted: Metrics) ->
     key = uuid4()
     assert result.begin(key)[1]
     again, new = result.begin(key)
-    assert (again.id, again.state, new) == (key, "done", False)
+    assert again.id == key
+    assert again.state == "done"
+    assert new is False
 
 
 def test_state_is_idle_before_first_rebuild(empty_metrics: Metrics) -> None:
@@ -374,7 +377,8 @@ def test_crashed_rebuild_does_not_block_next_rebuild(
         models.begin(session, dead)
     ShadowDatabase(briefly_counted.database, dead.hex).create()
     status = rebuilds(briefly_counted).status()
-    assert (status.state, status.error) == ("failed", models.PROCESS_GONE)
+    assert status.state == "failed"
+    assert status.error == models.PROCESS_GONE
     assert_done(rebuild(briefly_counted))
     assert rows(briefly_counted.database) == before
     assert leftover_tables(briefly_counted.database) == []
@@ -554,4 +558,5 @@ def test_counters_are_rebuilt_once_after_counted_events_were_lost(empty_metrics:
     runner.begin_after_loss()
 
     assert rows(metrics.database)["year_counter"] == before
-    assert (runner.status().number, runner.status().state) == (1, "done")
+    assert runner.status().number == 1
+    assert runner.status().state == "done"

@@ -125,7 +125,9 @@ def test_imported_register_gives_earlier_years_no_report(metrics: Metrics) -> No
         ("1001", "commitments.branch", joined, 1),
     )
     empty = report_of(metrics, "1001", 2024)
-    assert (empty.has_data, empty.years, empty.months) == (False, [], [])
+    assert empty.has_data is False
+    assert empty.years == []
+    assert empty.months == []
     assert {(goal.value, goal.status) for goal in empty.goals} == {(None, "not_reported")}
     this_year = report_of(metrics, "1001", 2026)
     assert [(year.last_day, year.values["members_total"]) for year in this_year.years] == [
@@ -149,7 +151,8 @@ def test_moved_branch_is_explained_in_both_districts(metrics: Metrics) -> None:
         ]
     assert report_of(metrics, "1002").moves == []
     before = report_of(metrics, "north", 2024)
-    assert (before.moves, [unit.unit for unit in before.units]) == ([], ["1001", "1002"])
+    assert before.moves == []
+    assert [unit.unit for unit in before.units] == ["1001", "1002"]
     assert goals_of(before)["programme_officers"].target == 2
 
 
@@ -166,7 +169,8 @@ def test_commitments_are_counted_for_started_branches_at_year_end(
         if listed_commitment.key == ONCE
     )
     (local,) = (level for level in commitment.levels if level.level == "branch")
-    assert (local.fulfilled, local.units) == (1, branches)
+    assert local.fulfilled == 1
+    assert local.units == branches
 
 
 def test_panel_shows_years_last_wave_without_small_groups(metrics: Metrics) -> None:
@@ -178,9 +182,13 @@ def test_panel_shows_years_last_wave_without_small_groups(metrics: Metrics) -> N
             session.add(PanelCount(unit="north", answers=4, good=3, shown=False, **wave))
     party, small = (goals_of(report_of(metrics, unit))["voice_matters"] for unit in ("SE", "north"))
     assert party.wave is not None
-    assert (party.value, party.baseline, party.wave.closed_on) == (0.75, 0.25, OCTOBER)
+    assert party.value == 0.75
+    assert party.baseline == 0.25
+    assert party.wave.closed_on == OCTOBER
     assert small.wave is not None
-    assert (small.value, small.split, small.wave.answers) == (None, {}, None)
+    assert small.value is None
+    assert small.split == {}
+    assert small.wave.answers is None
 
 
 def test_first_year_ignores_an_imported_register(metrics: Metrics) -> None:

@@ -23,4 +23,5 @@ def test_earlier_years_keep_departures_from_other_units(system: System) -> None:
 
 def test_first_year_cannot_follow_the_last(system: System) -> None:
     response = system.call("GET", "metrics", "/annual-report?first_year=2024&year=2023")
-    assert (response.status_code, set(response.json()["errors"])) == (422, {"first_year"})
+    assert response.status_code == 422
+    assert set(response.json()["errors"]) == {"first_year"}

@@ -33,10 +33,8 @@ def test_unknown_goal_returns_404(client: Client) -> None:
 def test_series_is_available_as_csv(client: Client) -> None:
     url = f"{EVERY_DAY}.csv?unit=1280&from=2026-12-28&to=2027-01-04&step=week"
     response = client.get(url)
-    assert (response.status_code, response.headers["Content-Type"]) == (
-        200,
-        "text/csv; charset=utf-8",
-    )
+    assert response.status_code == 200
+    assert response.headers["Content-Type"] == "text/csv; charset=utf-8"
     lines = response.text.splitlines()
     assert lines[0] == "label,from,to,value,total,due,on_time_count,expected"
     assert [line.split(",")[0] for line in lines[1:]] == ["2026-W53", "2027-W01"]

@@ -70,7 +70,9 @@ def by_wave(metrics: Metrics, unit: str, key: str = "voice_matters") -> list[Wav
 def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> None:
     answer(metrics, FIRST, north=[4] * 10 + [3] * 10, south=[5] * 5 + [2] * 15)
     shown = board(metrics, "SE", today=date(2025, 9, 1), year=2025)["voice_matters"]
-    assert (shown.value, shown.target, shown.status) == (0.375, None, "no_baseline")
+    assert shown.value == 0.375
+    assert shown.target is None
+    assert shown.status == "no_baseline"
 
     answer(metrics, SECOND, north=[4] * 15 + [3] * 5, south=[5] * 5 + [2] * 15)
 
@@ -115,7 +117,9 @@ def test_wave_from_an_earlier_year_is_not_this_years_result(metrics: Metrics) ->
     then, now = (
         board(metrics, "SE", year, date(2028, 7, 3))["voice_matters"] for year in (2026, 2028)
     )
-    assert (then.value, now.value, now.status) == (1, None, "not_measured")
+    assert then.value == 1
+    assert now.value is None
+    assert now.status == "not_measured"
 
 
 def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
@@ -125,8 +129,11 @@ def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
     shown = board(metrics, "SE")
     part = shown["local_participation"]
     rewarding = shown["rewarding_conversation"]
-    assert (part.value, part.target, part.status) == (0.5, 0.5, "no_clear_change")
-    assert (rewarding.value, rewarding.split["answers"]) == (0.5, 20)
+    assert part.value == 0.5
+    assert part.target == 0.5
+    assert part.status == "no_clear_change"
+    assert rewarding.value == 0.5
+    assert rewarding.split["answers"] == 20
 
 
 def test_each_graded_question_feeds_its_goal(metrics: Metrics) -> None:
@@ -137,7 +144,9 @@ def test_each_graded_question_feeds_its_goal(metrics: Metrics) -> None:
 
 def test_panel_goal_has_no_baseline_before_first_wave(metrics: Metrics) -> None:
     shown = board(metrics, "north")["voice_matters"]
-    assert (shown.value, shown.target, shown.status) == (None, None, "no_baseline")
+    assert shown.value is None
+    assert shown.target is None
+    assert shown.status == "no_baseline"
 
 
 def test_branches_have_no_panel_goals(metrics: Metrics) -> None:
@@ -196,7 +205,8 @@ def test_confidence_intervals_match_published_values() -> None:
     known = {(81, 263): (0.2553, 0.3662), (15, 148): (0.0624, 0.1605), (0, 20): (0, 0.1611)}
     for (good, answers), (low, high) in known.items():
         result = share_interval(good, answers)
-        assert (round(result.low, 4), round(result.high, 4)) == (low, high)
+        assert round(result.low, 4) == low
+        assert round(result.high, 4) == high
     assert is_significant_change(share_interval(48, 80), share_interval(56, 70))
     assert is_significant_change(share_interval(56, 70), share_interval(48, 80))
     assert not is_significant_change(share_interval(5, 10), share_interval(8, 10))
@@ -263,7 +273,8 @@ def test_rebuild_reproduces_panel_waves(metrics: Metrics) -> None:
     before = rows(metrics.database)
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(UUID(int=1))
-    assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
+    assert rebuilds.status().state == "done"
+    assert rebuilds.status().error is None
     assert rows(metrics.database) == before
 
 
@@ -291,10 +302,9 @@ def test_closing_survey_wave_updates_goal_board(system: System) -> None:
     system.settle()
 
     goal = fetch_goal(system, "voice_matters", "SE", TODAY.year)
-    assert (goal["value"], goal["split"]["answers"]) == (1.0, 12)
+    assert goal["value"] == 1.0
+    assert goal["split"]["answers"] == 12
     result = system.call("GET", "metrics", "/goals/voice_matters/waves").json()["waves"]
-    assert (result[-1]["answers"], result[-1]["share"], result[-1]["closed_on"]) == (
-        12,
-        1.0,
-        str(today),
-    )
+    assert result[-1]["answers"] == 12
+    assert result[-1]["share"] == 1.0
+    assert result[-1]["closed_on"] == str(today)

@@ -102,7 +102,8 @@ def test_series_includes_expected_value_for_future_steps(session: Session) -> No
     set_target(session, GOALS["members_recruited"], 2026, "1280", 365, local=False, by="a")
     series = points(session, "members_recruited", "2025-12-31", "2026-12-31", "month")
     assert [p.expected for p in series[:3]] == [None, 31, 59]
-    assert (series[-1].expected, series[-1].value) == (365, None)
+    assert series[-1].expected == 365
+    assert series[-1].value is None
 
 
 def test_series_is_limited_to_max_points(session: Session) -> None:

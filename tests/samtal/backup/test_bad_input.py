@@ -178,7 +178,8 @@ def test_full_disk_leaves_no_partial_backup(source: Installation, tmp_path: Path
     )
     [line] = result.stderr.splitlines()
     assert "with enough free space" in line
-    assert (result.returncode, list(folder.iterdir())) == (1, [])
+    assert result.returncode == 1
+    assert list(folder.iterdir()) == []
 
 
 def test_backup_cannot_name_files_outside_the_folder(source: Installation, backup: Path) -> None:

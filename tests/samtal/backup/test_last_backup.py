@@ -28,6 +28,7 @@ def test_doctor_asks_for_a_backup_after_36_hours(
     assert last_backup.finding(settings)[:3] == (False, "backup", missing)
     last_backup.record(settings, long_ago)
     finding = last_backup.finding(settings)
-    assert (finding.ok, finding.time) == (False, long_ago)
+    assert finding.ok is False
+    assert finding.time == long_ago
     last_backup.record(settings, clock.now() - timedelta(hours=35))
     assert last_backup.finding(settings).ok

@@ -144,7 +144,8 @@ def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, 
         assert "ask for it again" in samtal.samtal("restore", "--replace", tmp_path / "noon")
     with transaction(samtal, "membership") as session:
         member = session.get_one(Member, STAYS)
-        assert (member.status, member.erasure_unit) == ("left", None)
+        assert member.status == "left"
+        assert member.erasure_unit is None
 
 
 @pytest.mark.parametrize("service", ["membership", "campaign"])
@@ -262,7 +263,8 @@ def test_member_is_pseudonymised_again(samtal: Installation, tmp_path: Path) -> 
     samtal.samtal("restore", "--replace", tmp_path / "night")
     with transaction(samtal, "membership") as session:
         (stored,) = (member for member in session.scalars(select(Member)) if member.personal)
-        assert (stored.has_code_name, stored.unit) == (True, "1280")
+        assert stored.has_code_name is True
+        assert stored.unit == "1280"
 
 
 def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_path: Path) -> None:

@@ -70,7 +70,8 @@ def check_counters(samtal: Installation, system: System, members: set[str], logg
     path = f"/goals?unit={BRANCH}&year={YEAR}"
     goals = get(system, "metrics", path)["goals"]
     values = {goal["key"]: goal["value"] for goal in goals}
-    assert (values["conversations"], values["members_recruited"]) == (logged, len(members))
+    assert values["conversations"] == logged
+    assert values["members_recruited"] == len(members)
     samtal.samtal("rebuild")
     assert get(system, "metrics", path)["goals"] == goals
 

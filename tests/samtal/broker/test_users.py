@@ -117,7 +117,8 @@ def test_user_without_password_is_not_created(tmp_path: Path) -> None:
     arguments = ["--passwords", str(tmp_path)]
     document = json.loads(definitions(*arguments).stdout)
     (user,) = document["users"]
-    assert (user["name"], user["tags"]) == ("mail", "")
+    assert user["name"] == "mail"
+    assert user["tags"] == ""
     assert [permission["user"] for permission in document["permissions"]] == ["samtal", *SERVICES]
     (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
     unknown = definitions(*arguments)

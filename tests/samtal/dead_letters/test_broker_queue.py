@@ -86,10 +86,12 @@ def test_show_command_does_not_remove_messages_from_queue(site: Site) -> None:
 def test_retried_message_is_requeued_unchanged(site: Site) -> None:
     site.dead_letter(POISON, b"second")
     assert f"2 messages moved back to {QUEUE}" in site.dead("broker", "retry", "training")
-    assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 2)
+    assert site.waiting(DEAD) == 0
+    assert site.waiting(QUEUE) == 2
     _, properties, body = site.channel.basic_get(QUEUE, auto_ack=True)
     assert body == POISON
-    assert (properties.message_id, properties.delivery_mode) == ("m1", 2)
+    assert properties.message_id == "m1"
+    assert properties.delivery_mode == 2
     assert properties.headers["kept"] == 1
     assert "x-death" not in properties.headers
     assert "0 messages moved back" in site.dead("broker", "retry", "training")
@@ -106,7 +108,8 @@ def test_discard_deletes_message(site: Site) -> None:
     site.dead_letter(POISON)
     assert "add --yes" in site.dead("broker", "discard", "training", ok=False)
     assert "1 message discarded" in site.dead("broker", "discard", "training", "--yes")
-    assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
+    assert site.waiting(DEAD) == 0
+    assert site.waiting(QUEUE) == 0
 
 
 def test_discard_keeps_erasures_and_reaches_what_is_behind_them(site: Site) -> None:

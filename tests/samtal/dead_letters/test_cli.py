@@ -92,7 +92,9 @@ def test_list_begins_with_counts_and_is_bounded(running: ServiceProcess) -> None
     assert "These are the newest 2 of 3." in shown
     assert sum(dead_letter_id in shown for dead_letter_id in ids) == 2
     report = json.loads(samtal(running, "list", "--json", "--limit", "1").stdout)
-    assert (report["total"], len(report["letters"]), report["broker"]) == (3, 1, {})
+    assert report["total"] == 3
+    assert len(report["letters"]) == 1
+    assert report["broker"] == {}
     assert [(group["count"], group["type"]) for group in report["counts"]] == [(3, LOGGED)]
 
 
@@ -191,10 +193,12 @@ def test_discard_asks_for_confirmation_on_terminal(running: ServiceProcess) -> N
     assert "Discard 2 dead letters for good?" in output
     assert len(letters(running)) == 2
     status, output = on_a_terminal(running, "y", "discard", "--all")
-    assert (status, letters(running)) == (0, [])
+    assert status == 0
+    assert letters(running) == []
     poisoned(running)
     status, output = on_a_terminal(running, "n", "discard", "--all", "--yes")
-    assert (status, letters(running)) == (0, [])
+    assert status == 0
+    assert letters(running) == []
     assert "?" not in output
 
 

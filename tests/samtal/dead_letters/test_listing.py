@@ -14,4 +14,5 @@ def test_errors_that_differ_in_ids_count_as_one() -> None:
     others = [letter("Unknown v2"), letter("Unknown v3"), letter(alike[0]["error"], "other.v1")]
     groups = group_letters([*others, *alike])
     assert [group.count for group in groups] == [2, 1, 1, 1]
-    assert (groups[0].newest_id, groups[0].error) == (alike[0]["id"], alike[0]["error"])
+    assert groups[0].newest_id == alike[0]["id"]
+    assert groups[0].error == alike[0]["error"]

@@ -32,14 +32,17 @@ def test_later_run_is_complete_unless_days_are_new(
 ) -> None:
     complete_first_run(tmp_path)
     begun = state.begin(tmp_path, 0.05, 1, today, empty=False)
-    assert (begun.started_on, begun.filled_until) == (FIRST, FIRST)
+    assert begun.started_on == FIRST
+    assert begun.filled_until == FIRST
     assert orjson.loads((tmp_path / DEMO_FILE).read_bytes())["progress"] == progress
 
 
 def test_state_is_reset_if_there_are_no_members(tmp_path: Path) -> None:
     complete_first_run(tmp_path)
     begun = state.begin(tmp_path, 0.05, 2, LATER, empty=True)
-    assert (begun.seed, begun.started_on, begun.filled_until) == (2, LATER, None)
+    assert begun.seed == 2
+    assert begun.started_on == LATER
+    assert begun.filled_until is None
 
 
 def test_only_demo_databases_skip_waiting_for_disk(
@@ -76,7 +79,8 @@ def test_old_interrupted_run_is_refused(tmp_path: Path) -> None:
 def test_scale_and_seed_are_remembered_from_first_run(tmp_path: Path) -> None:
     state.begin(tmp_path, 0.1, 0, FIRST, empty=True)
     loaded = state.begin(tmp_path, None, None, FIRST, empty=False)
-    assert (loaded.scale, loaded.seed) == (0.1, 0)
+    assert loaded.scale == 0.1
+    assert loaded.seed == 0
 
 
 def test_state_of_another_demo_version_is_refused(tmp_path: Path) -> None:

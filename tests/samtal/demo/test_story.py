@@ -63,7 +63,8 @@ def statuses(today: date, key: str, district: str) -> dict[str, str]:
 def test_party_has_2000_members_in_35_branches(today: date) -> None:
     plan = plan_of(today)
     sizes = [board(today).value("members_total", b.code, today.year) or 0 for b in plan.branches]
-    assert (len(plan.districts), len(sizes)) == (26, 35)
+    assert len(plan.districts) == 26
+    assert len(sizes) == 35
     assert 1_900 < sum(sizes) < 2_200
     assert 25 <= min(sizes) <= max(sizes) <= 300
 
@@ -215,7 +216,8 @@ def test_leaders_are_no_longer_expected_to_count_once_their_terms_have_expired()
 
 def test_full_scale_has_the_programmes_figures() -> None:
     plan = plan_of(YEAR_END, 1)
-    assert (len(plan.branches), sum(branch.size for branch in plan.branches)) == (290, 95_000)
+    assert len(plan.branches) == 290
+    assert sum(branch.size for branch in plan.branches) == 95_000
     assert sum(members.yearly_new_members(plan, 2026).values()) == 9_237
     totals = [sum(conversations.yearly_totals(plan, year).values()) for year in plan.years]
     assert totals == [212_000, 1_600_000]

@@ -59,4 +59,5 @@ def test_proxy_is_asked_if_gateway_has_no_tls(settings: Config) -> None:
 
 def test_address_without_tls_needs_no_certificate(settings: Config) -> None:
     [finding] = certificate_findings(replace(settings, public_base_url="http://localhost:8080"))
-    assert (finding.ok, finding.remark) == (True, "unused")
+    assert finding.ok is True
+    assert finding.remark == "unused"

@@ -28,5 +28,6 @@ def test_only_old_images_are_named(
     # Docker gives nanoseconds.
     monkeypatch.setenv("SAMTAL_IMAGES", f"nginx:1.30={nginx:%Y-%m-%dT%H:%M:%S}.123456789Z ")
     [finding] = images.findings()
-    assert (finding.ok, finding.remark) == (True, "note" if named else None)
+    assert finding.ok is True
+    assert finding.remark == ("note" if named else None)
     assert [name for name in ("Samtal's base image", "nginx:1.30") if name in finding.text] == named

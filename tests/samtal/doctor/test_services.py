@@ -70,7 +70,8 @@ def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> 
     ]
     outage["is_lasting"] = False
     [brief] = services.outage_findings(client, ["mail"])
-    assert (brief.ok, brief.remark) == (True, "note")
+    assert brief.ok is True
+    assert brief.remark == "note"
 
 
 def test_restarting_service_is_named_while_it_is_down(
@@ -84,4 +85,5 @@ def test_restarting_service_is_named_while_it_is_down(
         record_start(database, settings)
     database.close()
     [finding] = services.restart_findings(settings, "training")
-    assert (finding.ok, finding.name) == (False, "training restarts")
+    assert finding.ok is False
+    assert finding.name == "training restarts"

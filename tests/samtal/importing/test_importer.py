@@ -139,7 +139,8 @@ def test_options_choose_unit_columns_encoding_and_date_order(
     run_import(running, "members", path, *options, "Ystads arbetarekommun")
 
     (member,) = running.call("GET", "membership", "/members?unit=1286").json()["items"]
-    assert (member["joined_on"], member["source"]) == ("2025-01-02", "import")
+    assert member["joined_on"] == "2025-01-02"
+    assert member["source"] == "import"
 
 
 def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
@@ -168,10 +169,12 @@ def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     for file in (first, second):
         header, whole, *_ = csv.reader(file.read_text("utf-8").splitlines(), delimiter=";")
         assert header == ["\ufeffMedlemsnr", "Namn", "Kommun", "problem"]
-        assert (whole[:3], len(whole)) == (["R-1", "Åsa", "Atlantis"], 4)
+        assert whole[:3] == ["R-1", "Åsa", "Atlantis"]
+        assert len(whole) == 4
         assert file.stat().st_mode & 0o077 == 0
     *_, short, long = first.read_text("utf-8").splitlines()
-    assert (short[:6], long[:6]) == (";;;#3:", ";;;#4:"), "a shifted row keeps only its number"
+    assert short[:6] == ";;;#3:", "a shifted row keeps only its number"
+    assert long[:6] == ";;;#4:", "a shifted row keeps only its number"
 
 
 def test_invalid_member_number_rejects_only_its_row(
@@ -233,7 +236,8 @@ def test_file_with_some_columns_changes_only_those(running: ServiceProcess, tmp_
 
     assert any(line.startswith("Warning: 1 row has only half the name") for line in lines)
     (stored,) = running.call("GET", "membership", "/members?unit=1267").json()["items"]
-    assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")
+    assert stored["paid_until"] == "2030-12-31"
+    assert stored["source"] == "digital"
 
 
 def test_import_on_terminal_waits_for_consent(running: ServiceProcess, tmp_path: Path) -> None:

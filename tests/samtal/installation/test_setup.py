@@ -88,7 +88,8 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     assert "0 created, 1 changed" in samtal(embedded, "import", "members", str(file)).stdout
     assert "1 unchanged" in samtal(embedded, "import", "members", str(file)).stdout
     (member,) = ok(embedded.call("GET", "membership", "/members?unit=2463"))["items"]
-    assert (member["id"], member["joined_on"]) == (member_id, "1998-05-04")
+    assert member["id"] == member_id
+    assert member["joined_on"] == "1998-05-04"
     eventually(lambda: count("members_total", "2463", year) == 1, "the correction is counted")
     assert count("members_total", "2039", year) == count("members_recruited", "2463", year) == 0
     roles = ok(browser.post("/access/me/token", {}))["roles"]
@@ -123,7 +124,8 @@ def test_address_that_may_be_somebody_elses_is_refused(embedded: System, reason:
         departure = {"left_on": str(clock.today()), "reason": "exclusion"}
         ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", departure))
     result = answer(embedded, "Kim Öst", member.email, "y")
-    assert (result.exit_code, token_in(result.stdout)) == (1, "")
+    assert result.exit_code == 1
+    assert token_in(result.stdout) == ""
     assert reason in result.stderr
     assert roles_of(embedded, member) == []
 

@@ -71,7 +71,8 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
         in_process.samtal(keyed, installation.home, installation.env, typed="sesame\n")
         site.secret = samtal("webhook", "rotate-secret", "atlas").split()[0]
         assert "answered 204" in samtal("webhook", "test", "atlas")
-        assert (site.events[-1]["type"], site.key) == ("samtal.webhook_test.v1", "sesame")
+        assert site.events[-1]["type"] == "samtal.webhook_test.v1"
+        assert site.key == "sesame"
         samtal(*change, "--no-header")
         site.status = 403
         assert "answered 403" in samtal("webhook", "test", "atlas", ok=False)

@@ -79,14 +79,16 @@ def test_unfit_file_leaves_both_keys_alone(home: Path, name: str, error: str) ->
     before = config.load().secrets.data_keys
     home.with_name("other").write_text(DATA_KEY)
     assert error in data_key(home.parent / name).output
-    assert (stored_data_keys(home), home.with_name("other").read_text()) == (before, DATA_KEY)
+    assert stored_data_keys(home) == before
+    assert home.with_name("other").read_text() == DATA_KEY
 
 
 def test_full_disk_leaves_no_key_file(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     before = config.load().secrets.data_keys
     monkeypatch.setattr(os, "fsync", Mock(side_effect=OSError(errno.ENOSPC, "No space")))
     assert "No space" in data_key(home.with_name("key")).output
-    assert (stored_data_keys(home), home.with_name("key").exists()) == (before, False)
+    assert stored_data_keys(home) == before
+    assert home.with_name("key").exists() is False
 
 
 def test_existing_register_gets_no_new_key(home: Path) -> None:

@@ -12,7 +12,8 @@ def test_mailbox_prints_newest_messages_to_exact_address(
 ) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
     empty = CliRunner().invoke(command)
-    assert (empty.exit_code, "run this there" in empty.output) == (1, True)
+    assert empty.exit_code == 1
+    assert "run this there" in empty.output
     maildir = Maildir(tmp_path / "mailbox")
     for number, name in enumerate(["va", "va", "eva"]):
         maildir.add(f"To: {name}@example.se\nSubject: Hej\n\ntext{number}\n")

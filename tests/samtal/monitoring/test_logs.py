@@ -36,8 +36,11 @@ def test_request_is_traced_through_all_services(system: System) -> None:
         "all four tell of it",
     )
     first, committed, *others = lines = followed(system, correlation)
-    assert (first["event"], first["status"], first["caller"]) == ("request_answered", 201, "test")
-    assert (first["unit"], first["route"]) == ("SE", "/units")
+    assert first["event"] == "request_answered"
+    assert first["status"] == 201
+    assert first["caller"] == "test"
+    assert first["unit"] == "SE"
+    assert first["route"] == "/units"
     assert first["ms"] > 0
     assert committed["event"] == "events_committed"
     assert committed["type"] == "membership.unit_registered.v1"

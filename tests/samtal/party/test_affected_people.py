@@ -82,7 +82,8 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
         "Cia Lind": "prospect",
         "Siv Berg": "signer",
     }
-    assert (rows["Siv Berg"]["email"], rows["Di Ek"]["country"]) == ("siv@example.se", "DE")
+    assert rows["Siv Berg"]["email"] == "siv@example.se"
+    assert rows["Di Ek"]["country"] == "DE"
     assert rows["Bo Alm"]["what"] == f"{DESCRIPTIONS['export']}; {DESCRIPTIONS['search']}"
     assert "have since been erased: 1." in output
     with database.read_only() as session:

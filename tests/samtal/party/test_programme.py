@@ -19,7 +19,8 @@ pytestmark = pytest.mark.slow
 
 def refused(arguments: list[str], home: Path, programme: Path | str, **env: str) -> str:
     result = process.samtal(arguments, home, {**env, "SAMTAL_PROGRAMME": str(programme)}, ok=False)
-    assert (result.returncode, "Traceback" in result.stderr) == (2, False), result.stderr
+    assert result.returncode == 2, result.stderr
+    assert "Traceback" not in result.stderr, result.stderr
     return result.stderr
 
 
@@ -77,7 +78,8 @@ def test_replaced_programme_is_refused_whole_or_applied(tmp_path: Path) -> None:
     running = process.start(services, home, env)
     try:
         unit = running.call("GET", "membership", "/units/1280").json()
-        assert (unit["name"], unit["version"]) == ("Stora Malmö", 2)
+        assert unit["name"] == "Stora Malmö"
+        assert unit["version"] == 2
     finally:
         running.close()
 

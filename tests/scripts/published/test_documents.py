@@ -118,7 +118,8 @@ def test_new_field_and_manual_edits_require_regenerating_documents(tree: Path) -
     shutil.copy(tree / SCHEMA, tree / OBSOLETE)
     status, output = generate(tree, "--check")
     *stale, last = output.splitlines()
-    assert (status, last) == (1, "Run: scripts/generate-documents")
+    assert status == 1
+    assert last == "Run: scripts/generate-documents"
     assert sorted(stale) == sorted(f"{name} is not current" for name in (SCHEMA, OBSOLETE, *edited))
     assert generate(tree)[0] == 0
     for name in (SCHEMA, *edited):

@@ -19,7 +19,8 @@ def release(root: Path, version: str, *options: str) -> tuple[int, str]:
 def test_development_version_needs_no_record_and_gets_none(tmp_path: Path) -> None:
     assert release(tmp_path, "1.0.0.dev0", "--check") == (0, "")
     status, output = release(tmp_path, "1.0.0.dev0")
-    assert (status, (tmp_path / "docs").exists()) == (1, False)
+    assert status == 1
+    assert (tmp_path / "docs").exists() is False
     assert "is a development version" in output
 
 

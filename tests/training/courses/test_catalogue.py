@@ -86,7 +86,8 @@ def test_replacing_prerequisites_is_idempotent(session: Session, tree: Tree) -> 
     last = course(session, tree, first.id)
     for _ in range(2):
         require_courses(session, last, [second.id])
-    assert (required(session, last), last.version) == ({second.id}, 2)
+    assert required(session, last) == {second.id}
+    assert last.version == 2
     again = {name: getattr(last, name) for name in ("id", "kind", "title", "unit")}
     assert (
         create_course(session, tree, request_of(CourseRequest, {**again, "required": [first.id]}))[

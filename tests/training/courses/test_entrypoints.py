@@ -70,7 +70,8 @@ def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
     circle = client.call("PUT", f"/courses/{first}/required", {"required": [last]})
     assert courses[last]["required"] == [first]
     assert first not in courses
-    assert (circle[0], list(circle[1]["errors"])) == (422, ["required"])
+    assert circle[0] == 422
+    assert list(circle[1]["errors"]) == ["required"]
     assert client.call("PUT", f"/courses/{first}/required", {"required": []}, unit="1281")[0] == 403
 
 
@@ -93,7 +94,8 @@ def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
 )
 def test_invalid_session_returns_field_error(client: Client, changes: Row, field: str) -> None:
     status, answer = client.call("POST", "/sessions", session_body(post_course(client), **changes))
-    assert (status, list(answer["errors"])) == (422, [field])
+    assert status == 422
+    assert list(answer["errors"]) == [field]
 
 
 @pytest.mark.parametrize(
@@ -109,7 +111,8 @@ def test_invalid_session_returns_field_error(client: Client, changes: Row, field
 )
 def test_invalid_member_ids_are_rejected(client: Client, body: Row) -> None:
     status, answer = client.call("POST", f"/sessions/{post_session(client)}/enrolments", body)
-    assert (status, list(answer["errors"])) == (422, ["member_ids"])
+    assert status == 422
+    assert list(answer["errors"]) == ["member_ids"]
 
 
 def test_enrolment_routes_enforce_capacity(client: Client) -> None:
@@ -128,12 +131,16 @@ def test_enrolment_routes_enforce_capacity(client: Client) -> None:
     less = client.call("PATCH", path, {"capacity": 1})[0]
     listed = client.call("GET", f"{path}/enrolments?state=enrolled")[1]["items"]
 
-    assert (first[0], again) == (200, first)
+    assert first[0] == 200
+    assert again == first
     assert [enrolment["state"] for enrolment in first[1]["items"]] == ["enrolled", "waiting"]
     assert [list(errors) for errors in refused] == [["member_ids.1"]] * 2
-    assert (fewer, less) == (422, 409)
-    assert (withdrawn[0], withdrawn[1]["state"]) == (200, "withdrawn")
-    assert (raised["capacity"], raised["version"]) == (3, 2)
+    assert fewer == 422
+    assert less == 409
+    assert withdrawn[0] == 200
+    assert withdrawn[1]["state"] == "withdrawn"
+    assert raised["capacity"] == 3
+    assert raised["version"] == 2
     assert [enrolment["member_id"] for enrolment in listed] == [str(BO), str(CIA)]
 
 
@@ -151,8 +158,10 @@ def test_enrolment_requires_completed_prerequisite(client: Client) -> None:
     client.call("POST", f"/sessions/{before}/enrolments", enrolment_body(ANNA))
     there = client.call("POST", f"/sessions/{before}/completions", completion_body)[0]
 
-    assert (early[0], first in str(early[1]["errors"]["member_ids.0"])) == (422, True)
-    assert (absent[0], list(absent[1]["errors"])) == (422, ["member_id"])
+    assert early[0] == 422
+    assert first in str(early[1]["errors"]["member_ids.0"])
+    assert absent[0] == 422
+    assert list(absent[1]["errors"]) == ["member_id"]
     assert there == 201
     assert (
         client.call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA))[0]
@@ -169,11 +178,13 @@ def test_cancelling_session_withdraws_enrolments(client: Client) -> None:
     (event,) = Calendar.from_ical(read.text).events
 
     assert cancelled[0] == cancelled[1]
-    assert (cancelled[0][1]["status"], cancelled[0][1]["version"]) == ("cancelled", 2)
+    assert cancelled[0][1]["status"] == "cancelled"
+    assert cancelled[0][1]["version"] == 2
     assert client.call("POST", f"{path}/cancel", {"reason": "weather"})[0] == 409
     assert client.call("POST", f"{path}/enrolments", enrolment_body(BO))[0] == 409
     assert client.call("GET", f"{path}/enrolments")[1]["items"][0]["state"] == "withdrawn"
-    assert (event.sequence, str(event["STATUS"])) == (2, "CANCELLED")
+    assert event.sequence == 2
+    assert str(event["STATUS"]) == "CANCELLED"
 
 
 def test_open_session_accepts_enrolments_from_other_units(client: Client) -> None:
@@ -276,10 +287,8 @@ def test_always_open_course_works_end_to_end(client: Client) -> None:
         {},
     ]
     batch = client.call("POST", "/completions/batch", {"items": items}, unit="1280")[1]
-    assert (created, [result["status"] for result in batch["results"]]) == (
-        201,
-        ["exists", "rejected", "rejected"],
-    )
+    assert created == 201
+    assert [result["status"] for result in batch["results"]] == ["exists", "rejected", "rejected"]
 
     voided = [client.call("POST", f"/completions/{completion['id']}/void", {}) for _ in range(2)]
     assert voided[0] == voided[1]

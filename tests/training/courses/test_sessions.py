@@ -78,7 +78,8 @@ def test_session_times_are_validated_across_daylight_saving_change(
     ends_at = datetime.fromisoformat(ends)
     course_session = plan(session, tree, basic_course, starts_at=starts_at, ends_at=ends_at)
     assert course_session.starts_on == starts_at.date()
-    assert (course_session.starts_at, course_session.ends_at) == (starts_at, ends_at)
+    assert course_session.starts_at == starts_at
+    assert course_session.ends_at == ends_at
     # With the times swapped, the session ends before it starts, even if the wall clock shows a
     # later end.
     with pytest.raises(Invalid):
@@ -98,10 +99,12 @@ def test_session_without_times_lasts_whole_calendar_day(
 ) -> None:
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}
     course_session = plan(session, tree, basic_course, mode="remote", **day)
-    assert (course_session.has_begun, course_session.is_over) == (True, False)
+    assert course_session.has_begun is True
+    assert course_session.is_over is False
     for hours, begun, over in ((-15, False, False), (10, True, True)):
         monkeypatch.setattr(clock, "now", lambda hours=hours: NOW + timedelta(hours=hours))
-        assert (course_session.has_begun, course_session.is_over) == (begun, over)
+        assert course_session.has_begun == begun
+        assert course_session.is_over == over
 
 
 def test_session_creation_is_idempotent_even_after_edit(
@@ -140,7 +143,8 @@ def test_changing_start_time_updates_session_date(
         True,
         False,
     ]
-    assert (course_session.starts_on, course_session.version) == (date(2026, 6, 12), 2)
+    assert course_session.starts_on == date(2026, 6, 12)
+    assert course_session.version == 2
     with pytest.raises(Invalid):
         change_session(
             session, tree, course_session, request_of(SessionChange, {"ends_at": STARTS})
@@ -198,8 +202,10 @@ def test_calendar_entry_contains_session_details(
     assert event.start == STARTS
     assert str(event.start.tzinfo) == "Europe/Stockholm"
     assert len(calendar.timezones) == 1
-    assert (event.sequence, str(event["STATUS"])) == (2, "CANCELLED")
-    assert (event["SUMMARY"], event["LOCATION"]) == ("Grundkurs", "Folkets hus, 1281")
+    assert event.sequence == 2
+    assert str(event["STATUS"]) == "CANCELLED"
+    assert event["SUMMARY"] == "Grundkurs"
+    assert event["LOCATION"] == "Folkets hus, 1281"
 
 
 def test_session_without_times_becomes_all_day_calendar_entry(
@@ -208,11 +214,9 @@ def test_session_without_times_becomes_all_day_calendar_entry(
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}
     course_session = plan(session, tree, basic_course, mode="remote", **day)
     result = calendar_entry(tree, course_session, basic_course)
-    assert (result.starts, result.ends, result.cancelled) == (
-        date(2026, 6, 1),
-        date(2026, 6, 2),
-        False,
-    )
+    assert result.starts == date(2026, 6, 1)
+    assert result.ends == date(2026, 6, 2)
+    assert result.cancelled is False
 
 
 def test_calendar_entry_says_how_to_take_part(

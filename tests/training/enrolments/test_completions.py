@@ -91,7 +91,8 @@ def test_repeated_completion_is_idempotent(
 ) -> None:
     first, _ = record_completion(session, booked_session, MEMBER, ENDS, key)
     second, new = record_completion(session, booked_session, MEMBER, ENDS, key)
-    assert (second.id, new) == (first.id, False)
+    assert second.id == first.id
+    assert new is False
     assert len(completions_published(session)) == 1
 
 
@@ -155,7 +156,8 @@ def test_offer_date_takes_precedence_over_completion_date(
         offer_training(session, day)
     assert get_obligation(session, EDUCATION).offered_on == day
     name, last = published(session)[-1]
-    assert (name, last["offered_on"]) == ("obligation_met", "2026-03-01")
+    assert name == "obligation_met"
+    assert last["offered_on"] == "2026-03-01"
     assert last["completed_on"] == str(ENDS)
 
 
@@ -219,7 +221,8 @@ def test_completion_after_merge_is_credited_to_surviving_member(
 ) -> None:
     deliver(session, [merged()])
     completion, new = record_completion(session, booked_session, MEMBER, ENDS)
-    assert (completion.member_id, new) == (OTHER, True)
+    assert completion.member_id == OTHER
+    assert new is True
     assert record_completion(session, booked_session, OTHER, ENDS)[1] is False
 
 

@@ -124,7 +124,8 @@ def test_member_is_known_where_nothing_is_owed(
 
     assert published(session) == []
     member = load_members(session, [MEMBER])[MEMBER]
-    assert (member.unit, member.last_end) == ("1281", date.max)
+    assert member.unit == "1281"
+    assert member.last_end == date.max
 
 
 def test_next_start_adds_new_courses_and_keeps_changed_ones(session: Session) -> None:

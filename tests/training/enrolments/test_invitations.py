@@ -23,8 +23,11 @@ def test_details_agree_with_the_calendar_file(session: Session, tree: Tree) -> N
     planned = plan(session, tree, basic, place="1280", address="Folkets hus")
     details = invitations.details_of(session, tree, planned)
     entry = calendar_entry(tree, planned, basic)
-    assert (details.uid, details.version, details.place) == (entry.uid, entry.sequence, entry.place)
-    assert (details.title, details.description) == ("Grundkurs", "Ta med dator.")
+    assert details.uid == entry.uid
+    assert details.version == entry.sequence
+    assert details.place == entry.place
+    assert details.title == "Grundkurs"
+    assert details.description == "Ta med dator."
 
 
 def test_cancelled_session_keeps_its_participants(
@@ -86,5 +89,6 @@ def test_welcome_is_the_nearest_always_open_introduction(session: Session, tree:
     introduction = invitations.digital_introduction(session, tree, "1280")
     assert introduction is not None
     details = invitations.details_of(session, tree, introduction)
-    assert (details.id, details.starts_on) == (nearest.id, None)
+    assert details.id == nearest.id
+    assert details.starts_on is None
     assert details.link == "https://example.se/intro"

@@ -57,9 +57,11 @@ def test_link_is_shown_only_with_a_seat(session: Session, tree: Tree, basic_cour
     assert seen(ANNA) == (None, None, 1)
     for member_id in (ANNA, BO):
         enrol_self(session, tree, member_id, remote.id)
-    assert (seen(ANNA), seen(BO)) == (("enrolled", LINK, 0), ("waiting", None, 0))
+    assert seen(ANNA) == ("enrolled", LINK, 0)
+    assert seen(BO) == ("waiting", None, 0)
     withdraw_self(session, ANNA, remote.id)
-    assert (seen(ANNA), seen(BO)) == ((None, None, 0), ("enrolled", LINK, 0))
+    assert seen(ANNA) == (None, None, 0)
+    assert seen(BO) == ("enrolled", LINK, 0)
 
 
 def test_closed_session_is_only_for_members_below_its_unit(
@@ -89,7 +91,8 @@ def test_next_session_is_nearest_with_free_seat(
     home = plan(session, tree, basic_course, capacity=1)
     assert next_id() == home.id
     enrol(session, home, BO)
-    assert (next_id(), shown(session, tree, ANNA)[lund.id].km) == (lund.id, 16)
+    assert next_id() == lund.id
+    assert shown(session, tree, ANNA)[lund.id].km == 16
     record_completion(session, plan_day(session, tree, basic_course, HELD_ON), ANNA, HELD_ON)
     assert next_id() is None
 
@@ -114,4 +117,5 @@ def test_former_member_is_refused(session: Session, tree: Tree, basic_course: Co
 def test_completed_course_is_listed(session: Session, tree: Tree, basic_course: Course) -> None:
     record_completion(session, plan_day(session, tree, basic_course, HELD_ON), ANNA, HELD_ON)
     (completed,) = list_own_courses(session, tree, ANNA, "1280").completed
-    assert (completed.title, completed.completed_on) == (basic_course.title, HELD_ON)
+    assert completed.title == basic_course.title
+    assert completed.completed_on == HELD_ON

@@ -110,7 +110,8 @@ def test_concurrent_requests_do_not_exceed_capacity(race_database: Database) -> 
     with ThreadPoolExecutor(8) as pool:
         results = list(pool.map(enrol_one, people(24)))
 
-    assert (results.count("enrolled"), results.count("waiting")) == (5, 19)
+    assert results.count("enrolled") == 5
+    assert results.count("waiting") == 19
     assert (
         list(stored_states(race_database, session_id).values())
         == ["enrolled"] * 5 + ["waiting"] * 19

@@ -203,7 +203,8 @@ def test_session_cannot_start_after_one_of_its_completions(
 
 def test_new_mode_is_announced_as_a_move(session: Session, coming: CourseSession) -> None:
     change(session, coming, mode="remote")
-    assert (coming.mode, make.published(session)[-1][0]) == ("remote", "session_moved")
+    assert coming.mode == "remote"
+    assert make.published(session)[-1][0] == "session_moved"
 
 
 def test_new_day_must_agree_with_the_times(

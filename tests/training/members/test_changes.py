@@ -41,7 +41,9 @@ def test_transfer_moves_obligation_and_publishes_event(session: Session) -> None
 
     assert get_obligation(session, EDUCATION).unit == "0180"
     name, data = published(session, EDUCATION)[-1]
-    assert (name, data["unit"], data["version"]) == ("obligation_moved", "0180", 2)
+    assert name == "obligation_moved"
+    assert data["unit"] == "0180"
+    assert data["version"] == 2
     assert data["status"] == "open"
     assert list(envelopes(session))[-1]["causationid"] == str(move.id)
 
@@ -88,7 +90,9 @@ def test_member_elected_twice_gets_one_leader_education_obligation(
     deliver(session, [elected(date(2026, 2, 1), OFFICE), elected(date(2026, 3, 1), ANOTHER_OFFICE)])
 
     owed = get_obligation(session, LEADERS)
-    assert (owed.opened_on, owed.due_on, owed.status) == (date(2026, 2, 1), None, "open")
+    assert owed.opened_on == date(2026, 2, 1)
+    assert owed.due_on is None
+    assert owed.status == "open"
     assert [name for name, _ in published(session)] == ["obligation_opened"]
     assert mark_overdue(session, date(2036, 1, 1), 500) == 0
 
@@ -136,7 +140,9 @@ def test_leader_education_stays_open_only_while_member_holds_office(
 
     assert obligation_statuses(session) == {LEADERS: "open"}
     name, data = published(session)[-1]
-    assert (name, data["unit"], data["version"]) == ("obligation_reopened", "skane", 3)
+    assert name == "obligation_reopened"
+    assert data["unit"] == "skane"
+    assert data["version"] == 3
 
 
 def test_out_of_order_resignation_still_cancels_leader_education(session: Session) -> None:

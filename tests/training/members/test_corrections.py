@@ -72,10 +72,8 @@ def test_correcting_registration_updates_obligations(session: Session) -> None:
     offer_training(session, date(2026, 2, 1))
 
     deliver(session, [revised(joined(JOINED, unit="1281"))])
-    assert (get_obligation(session, EDUCATION).unit, get_obligation(session, EDUCATION).status) == (
-        "1281",
-        "met",
-    )
+    assert get_obligation(session, EDUCATION).unit == "1281"
+    assert get_obligation(session, EDUCATION).status == "met"
 
     earlier = JOINED - timedelta(days=10)
     deliver(session, [revised(joined(earlier, unit="1281"), 2)])

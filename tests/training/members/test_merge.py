@@ -57,7 +57,9 @@ def test_merge_cancels_obligations_and_publishes_event(session: Session) -> None
     assert obligation_statuses(session) == CANCELLED
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
     name, data = published(session, EDUCATION)[-1]
-    assert (name, data["member_id"], data["version"]) == ("obligation_cancelled", str(MEMBER), 2)
+    assert name == "obligation_cancelled"
+    assert data["member_id"] == str(MEMBER)
+    assert data["version"] == 2
     assert list(envelopes(session))[-1]["causationid"] == str(merge.id)
 
 
@@ -115,7 +117,8 @@ def test_offer_to_duplicate_member_is_credited_to_surviving_member(
     assert obligation_statuses(session) == CANCELLED
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "met"}
     again, new = record_offer(session, lambda unit: True, request_of(OfferRequest, offer))
-    assert (again.id, new) == (stored.id, False)
+    assert again.id == stored.id
+    assert new is False
     withdraw_offer(session, lambda unit: True, stored.id)
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
 
@@ -129,7 +132,8 @@ def test_completion_does_not_reopen_obligations_cancelled_by_merge(
 
     completion, new = factories.record_completion(session, course_session, MEMBER, clock.today())
 
-    assert (completion.member_id, new) == (OTHER, True)
+    assert completion.member_id == OTHER
+    assert new is True
     assert obligation_statuses(session) == CANCELLED
 
 

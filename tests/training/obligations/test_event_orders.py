@@ -200,7 +200,8 @@ def final_state(
         if row.status != "cancelled":
             day = row.offered_on and row.offered_on.isoformat()
             last = newest[str(key)]
-            assert (last["unit"], last.get("offered_on")) == (row.counted_in or row.unit, day)
+            assert last["unit"] == (row.counted_in or row.unit)
+            assert last.get("offered_on") == day
     return {
         key: (row.unit, row.counted_in, row.status, row.opened_on, row.offered_on)
         for key, row in rows.items()

@@ -48,7 +48,9 @@ def test_introduction_obligation_is_due_one_month_after_being_opened(
 
     assert opened(session, tree) == 1
     owed = get_obligation(session, INTRODUCTION)
-    assert (owed.opened_on, owed.due_on, owed.status) == (LONG_AGO, date(2026, 9, 30), "open")
+    assert owed.opened_on == LONG_AGO
+    assert owed.due_on == date(2026, 9, 30)
+    assert owed.status == "open"
     assert [name for name, _ in published(session, INTRODUCTION)] == ["obligation_opened"]
     assert opened(session, tree) == 0
 

@@ -41,7 +41,9 @@ def test_withdrawing_offer_reopens_obligation_and_publishes_event(session: Sessi
     assert withdraw(session, offer)
     assert obligation_statuses(session)[EDUCATION] == "open"
     name, data = published(session, EDUCATION)[-1]
-    assert (name, data["version"], data["status"]) == ("obligation_reopened", 3, "open")
+    assert name == "obligation_reopened"
+    assert data["version"] == 3
+    assert data["status"] == "open"
     assert "offered_on" not in data
     assert "on_time" not in data
 
@@ -82,7 +84,8 @@ def test_second_offer_applies_when_first_is_withdrawn(session: Session) -> None:
     withdraw(session, first)
 
     obligation = get_obligation(session, EDUCATION)
-    assert (obligation.status, obligation.offered_on) == ("met_late", date(2026, 9, 1))
+    assert obligation.status == "met_late"
+    assert obligation.offered_on == date(2026, 9, 1)
 
 
 def test_withdrawing_redundant_offer_publishes_no_event(session: Session) -> None:
@@ -109,7 +112,8 @@ def test_completion_keeps_obligation_met_after_offer_is_withdrawn(
     withdraw(session, offer)
 
     obligation = get_obligation(session, EDUCATION)
-    assert (obligation.status, obligation.offered_on) == ("met", date(2026, 3, 1))
+    assert obligation.status == "met"
+    assert obligation.offered_on == date(2026, 3, 1)
 
 
 def test_withdrawing_offer_after_deadline_makes_obligation_overdue(session: Session) -> None:

@@ -121,7 +121,8 @@ def test_repeated_offer_request_succeeds_after_member_leaves(
     record_offer(session, everywhere, sent)
     deliver(session, [left(LATE)])
     stored, new = record_offer(session, everywhere, sent)
-    assert (stored.id, new) == (sent.id, False)
+    assert stored.id == sent.id
+    assert new is False
 
 
 def test_id_cannot_be_reused_for_different_offer(session: Session) -> None:
@@ -188,7 +189,8 @@ def test_offer_to_rejoined_member_applies_only_to_current_membership(session: Se
         record_offer(session, everywhere, offer_request(DUE))
     stored, _ = record_offer(session, everywhere, offer_request(back))
     chosen = session.get_one(Obligation, stored.obligation_id)
-    assert (chosen.opened_on, chosen.status) == (back, "met")
+    assert chosen.opened_on == back
+    assert chosen.status == "met"
 
 
 @pytest.mark.parametrize("rejoined", [True, False])

@@ -118,7 +118,8 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
         offer_training(session, date(2026, 2, 1), INTRODUCTION, member_id)
     mark_overdue(session, today, 500)
     introductions = summarise(session, tree, SummaryQuery(unit="skane", kind=INTRODUCTION))
-    assert (introductions.open, introductions.met) == (1, 1)
+    assert introductions.open == 1
+    assert introductions.met == 1
     assert summarise(session, tree, SummaryQuery(unit="skane", kind=None)) == SummaryResponse(
         unit="skane",
         open=4,
@@ -148,8 +149,12 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     assert set(by_unit) == {"skane", "stockholms-lan"}
     skane = by_unit["skane"]
     north = by_unit["stockholms-lan"]
-    assert (skane.open, skane.overdue, skane.on_time_share) == (1, 1, 0.0)
-    assert (north.met, north.overdue, north.on_time_share) == (1, 1, 0.5)
+    assert skane.open == 1
+    assert skane.overdue == 1
+    assert skane.on_time_share == 0.0
+    assert north.met == 1
+    assert north.overdue == 1
+    assert north.on_time_share == 0.5
     educations = summarise_parts(session, tree, SummaryQuery(unit="skane", kind=EDUCATION))
     assert {part.unit: part.open for part in educations} == {"1280": 1, "1281": 0}
 

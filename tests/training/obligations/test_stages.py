@@ -47,9 +47,13 @@ def test_member_moves_from_owed_to_offered_to_took_part(
     deliver(session, [left(NOW.date(), gone)])
     held = plan_day(session, tree, basic_course, DAY)
     completion, _ = record_completion(session, held, done, DAY)
-    assert (listed("owed"), listed("offered"), counts()) == ({waiting}, {offered}, (1, 1))
+    assert listed("owed") == {waiting}
+    assert listed("offered") == {offered}
+    assert counts() == (1, 1)
 
     void_completion(session, lambda _: True, completion.id)
-    assert (listed("offered"), counts()) == ({offered, done}, (2, 0))
+    assert listed("offered") == {offered, done}
+    assert counts() == (2, 0)
     name, data = published(session)[-1]
-    assert (name, data.get("completed_on")) == ("obligation_met", None)
+    assert name == "obligation_met"
+    assert data.get("completed_on") is None

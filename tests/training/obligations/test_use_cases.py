@@ -79,7 +79,9 @@ def test_obligations_are_cancelled_when_member_leaves(session: Session) -> None:
     assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
     name, data = published(session, EDUCATION)[-1]
-    assert (name, data["member_id"], data["version"]) == ("obligation_cancelled", str(MEMBER), 2)
+    assert name == "obligation_cancelled"
+    assert data["member_id"] == str(MEMBER)
+    assert data["version"] == 2
 
 
 def test_obligations_are_cancelled_if_departure_arrives_before_registration(

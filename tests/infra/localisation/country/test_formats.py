@@ -33,7 +33,8 @@ def test_phones_are_valid_exactly_if_the_library_says_so(start: str) -> None:
 )
 def test_birth_date_is_read_without_the_library(module: str, number: str, born: date) -> None:
     rules = rules_of(module)
-    assert (rules.has_birth_date, rules.birth_date(rules.normalise(number))) == (True, born)
+    assert rules.has_birth_date is True
+    assert rules.birth_date(rules.normalise(number)) == born
 
 
 def test_countries_are_found_by_code_or_name() -> None:

@@ -76,7 +76,8 @@ def test_irish_pages_have_english_addresses_only(ireland: Any) -> None:
 
 
 def test_irish_phones_and_eircodes_are_read(ireland: Any) -> None:
-    assert (ireland["phone"], ireland["prefix"]) == ("+353871234567", "+353")
+    assert ireland["phone"] == "+353871234567"
+    assert ireland["prefix"] == "+353"
     assert ireland["postal_code"] == "D02 X285"
     assert ireland["cells"] == ["+353871234567", "101"]
     assert ireland["contact"] == "a telephone number"

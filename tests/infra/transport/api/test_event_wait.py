@@ -99,7 +99,8 @@ def test_other_requests_neither_wait_nor_run_twice() -> None:
     service.store_one(KNOWN)
     with pytest.raises(Invalid):
         service.run(work)
-    assert (work.call_count, service.wait.call_count) == (1, 0)
+    assert work.call_count == 1
+    assert service.wait.call_count == 0
 
 
 def test_batch_waits_once_and_stores_each_item_once() -> None:

@@ -45,7 +45,8 @@ def test_results_keep_their_order_across_chunks() -> None:
     assert [(result.index, result.id) for result in response.results] == [
         (number, UUID(int=number)) for number in numbers
     ]
-    assert (response.created, response.exists) == (PART_ITEMS + 1, PART_ITEMS)
+    assert response.created == PART_ITEMS + 1
+    assert response.exists == PART_ITEMS
 
 
 def test_errors_are_limited_to_one_per_item_after_first_100() -> None:

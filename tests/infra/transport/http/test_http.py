@@ -161,7 +161,8 @@ def test_malformed_chunks_return_400(embedded: System, chunks: bytes) -> None:
         connection.shutdown(socket.SHUT_WR)
         answer = HTTPResponse(connection)
         answer.begin()
-        assert (answer.status, answer.headers["Content-Type"]) == (400, PROBLEM)
+        assert answer.status == 400
+        assert answer.headers["Content-Type"] == PROBLEM
 
 
 @pytest.mark.parametrize("has_token", [True, False])
@@ -231,7 +232,8 @@ def test_malformed_request_is_refused_and_not_logged(
 
 def test_invalid_host_header_returns_400(embedded: System) -> None:
     response = requests.get(f"{embedded.url('access')}/", headers={"Host": "a" * 64}, timeout=90)
-    assert (response.status_code, response.json()["title"]) == (400, "Malformed request")
+    assert response.status_code == 400
+    assert response.json()["title"] == "Malformed request"
 
 
 def claims(**changes: Any) -> str:

@@ -24,7 +24,8 @@ def test_only_pages_and_files_without_token_are_undocumented(service: str) -> No
     for method, route in openapi.list_routes(service_class(service)):
         # The token endpoint takes a form, and RFC 6749 describes it.
         if not openapi.is_documented(route) and route.url != "/oauth/token":
-            assert (route.method, route.scope) == ("GET", None), method.__name__
+            assert route.method == "GET", method.__name__
+            assert route.scope is None, method.__name__
     assert not {"/", "/docs", "/web/{name}"} & set(
         openapi.document(service_class(service))["paths"]
     )
@@ -50,7 +51,8 @@ def test_problem_type_lists_the_codes_and_admits_later_ones() -> None:
 
 def test_operation_is_named_after_method_and_path() -> None:
     operation = membership()["paths"]["/members"]["post"]
-    assert (operation["operationId"], operation["tags"]) == ("join", ["members"])
+    assert operation["operationId"] == "join"
+    assert operation["tags"] == ["members"]
 
 
 def test_field_with_default_is_required_only_in_responses() -> None:

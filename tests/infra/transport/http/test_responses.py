@@ -16,7 +16,8 @@ GZIP = {"Accept-Encoding": "gzip"}
 def test_plain_read_is_compressed() -> None:
     response = response_to(Request.from_values(headers=GZIP), BODY, None)
     assert json.loads(gzip.decompress(response.data)) == BODY
-    assert (response.content_encoding, response.headers["Vary"]) == ("gzip", "Accept-Encoding")
+    assert response.content_encoding == "gzip"
+    assert response.headers["Vary"] == "Accept-Encoding"
     # With an ETag, the browser would be allowed to store the response.
     assert "ETag" not in response.headers
 

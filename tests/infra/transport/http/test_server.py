@@ -85,7 +85,8 @@ def test_stop_answers_the_running_request_and_refuses_others(port: int) -> None:
         eventlet.sleep(0.01)
     Porter.may_answer.send()
     answer = client.getresponse()
-    assert (answer.read(), answer.headers["Connection"]) == (b'{"open":true}', "close")
+    assert answer.read() == b'{"open":true}'
+    assert answer.headers["Connection"] == "close"
     client.close()
     stopping.wait()
 

@@ -103,12 +103,15 @@ def test_result_is_returned_and_correlation_id_passed_on(access: ServiceProcess)
 
 def test_problems_keep_their_type_and_fields(access: ServiceProcess) -> None:
     invalid = call(access, "membership.join", **joining(email="none"))
-    assert (invalid["error"], list(invalid["fields"])) == ("Invalid", ["email"])
+    assert invalid["error"] == "Invalid"
+    assert list(invalid["fields"]) == ["email"]
     first, second = (joining(personal_number="19121212-1212") for _ in range(2))
     assert "result" in call(access, "membership.join", **first)
     duplicate = call(access, "membership.join", **second)
-    assert (duplicate["error"], duplicate["member_id"]) == ("Conflict", first["id"])
-    assert (invalid["code"], duplicate["code"]) == ("invalid", "person_registered")
+    assert duplicate["error"] == "Conflict"
+    assert duplicate["member_id"] == first["id"]
+    assert invalid["code"] == "invalid"
+    assert duplicate["code"] == "person_registered"
     assert call(access, "membership.join", "forged")["error"] == "Unauthorized"
     assert call(access, "membership.join", access.token("ops"))["error"] == "Forbidden"
     assert call(access, "membership.get_unit", code="0000")["error"] == "NotFound"

@@ -35,7 +35,8 @@ def test_join_is_replayed_by_id_on_both_ways(callee: Callee, membership: Any) ->
     assert member["id"] == body["id"]
     assert membership.join(**body) == member
     over_http = callee.membership.call("POST", "membership", "/members", body)
-    assert (over_http.status_code, over_http.json()) == (200, member)
+    assert over_http.status_code == 200
+    assert over_http.json() == member
     assert refusal(membership.join, **body | {"source": "union"}).exc_type == "Conflict"
 
 
@@ -92,16 +93,20 @@ def test_error_keeps_its_type_and_names_the_field(
     callee: Callee, membership: Any, method: str, arguments: dict[str, Any], kind: str, text: str
 ) -> None:
     error = refusal(getattr(membership, method), **arguments)
-    assert (error.exc_type, text in error.value) == (kind, True), error
+    assert error.exc_type == kind, error
+    assert text in error.value, error
     line = callee.logged("call_answered")[-1]
-    assert (line["method"], line["error"], line["caller"]) == (method, kind, "test")
+    assert line["method"] == method
+    assert line["error"] == kind
+    assert line["caller"] == "test"
     assert NAME not in error.value + callee.membership.log.read_text(encoding="utf-8")
 
 
 def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
     member = membership.join(**joining(personal_number="19811218-9876"))
     error = refusal(membership.join, **joining(personal_number="19811218-9876"))
-    assert (error.exc_type, f"member_id: {member['id']}" in error.value) == ("Conflict", True)
+    assert error.exc_type == "Conflict"
+    assert f"member_id: {member['id']}" in error.value
     assert error.value.startswith("person_registered: This person is already registered.")
 
 
@@ -127,9 +132,11 @@ def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> 
 def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
     with stock_proxy(callee.uri("ombud"), None, EXCHANGE) as rpc:
         error = refusal(rpc.membership.join, **joining())
-    assert (error.exc_type, "auth_token" in error.value) == ("Unauthorized", True)
+    assert error.exc_type == "Unauthorized"
+    assert "auth_token" in error.value
     line = callee.logged("call_answered")[-1]
-    assert (line["error"], line["code"]) == ("Unauthorized", "unauthorized")
+    assert line["error"] == "Unauthorized"
+    assert line["code"] == "unauthorized"
 
 
 def test_change_needs_a_passkey_and_is_recorded(callee: Callee, membership: Any) -> None:

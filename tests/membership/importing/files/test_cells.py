@@ -126,7 +126,8 @@ def test_fee_is_paid_until_year_end(header: str, text: str, year: int, causes: l
 )
 def test_stated_end_of_fee_is_not_moved_to_year_end(header: str, text: str) -> None:
     cells = read(header, paid_until=text)
-    assert (cells.values, cells.findings) == ({"paid_until": date(2027, 6, 30)}, [])
+    assert cells.values == {"paid_until": date(2027, 6, 30)}
+    assert cells.findings == []
 
 
 @pytest.mark.parametrize(
@@ -174,10 +175,8 @@ def test_header_says_whether_cell_is_a_departure(
     header: str, text: str, values: dict, is_asked: bool
 ) -> None:
     cells = read(header, reason=text)
-    assert (cells.values, [finding.is_open for finding in cells.findings]) == (
-        values,
-        [True] * is_asked,
-    )
+    assert cells.values == values
+    assert [finding.is_open for finding in cells.findings] == [True] * is_asked
 
 
 def test_short_date_gets_back_its_zero() -> None:

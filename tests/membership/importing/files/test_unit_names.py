@@ -57,7 +57,8 @@ def test_every_branch_is_found_by_its_name(form: str) -> None:
 
 def test_districts_are_matched_only_when_allowed() -> None:
     anywhere = UnitNames(UNITS, KINDS)
-    assert (anywhere.code_of("gotland"), anywhere.code_of("Gotland")) == ("gotland", "0980")
+    assert anywhere.code_of("gotland") == "gotland"
+    assert anywhere.code_of("Gotland") == "0980"
     assert anywhere.code_of("Skånes partidistrikt") == "skane"
     assert NAMES.code_of("gotland") == "0980"
 

@@ -102,7 +102,8 @@ def test_incomplete_or_impossible_cell_is_reported(
     register: Register, stored: Row, row: Row, status: str, findings: list[str]
 ) -> None:
     register.add(person(**stored))
-    assert (register.status(person(**row)), register.findings) == (status, findings)
+    assert register.status(person(**row)) == status
+    assert register.findings == findings
 
 
 def test_replayed_row_is_compared_with_current_member_data(register: Register) -> None:
@@ -116,7 +117,8 @@ def test_replayed_row_is_compared_with_current_member_data(register: Register) -
             register.vault,
         )
 
-    assert (register.status(row), register.findings) == ("unchanged", ["newer_here:phone"])
+    assert register.status(row) == "unchanged"
+    assert register.findings == ["newer_here:phone"]
 
 
 def test_row_without_source_keeps_existing_source(register: Register) -> None:
@@ -203,10 +205,8 @@ def test_member_stays_in_association_when_row_specifies_parent_branch(register: 
 def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
     register.add(person())
     statuses = [register.status(person(unit=unit)) for unit in ("0180", "1266", "0180")]
-    assert (statuses, register.findings) == (
-        ["changed", "changed", "unchanged"],
-        ["impossible:unit"],
-    )
+    assert statuses == ["changed", "changed", "unchanged"]
+    assert register.findings == ["impossible:unit"]
 
 
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
@@ -259,7 +259,9 @@ def test_row_matching_two_different_members_is_rejected(register: Register) -> N
 @pytest.mark.parametrize("number", ["7003", None])
 def test_newcomer_in_two_rows_is_created_once(register: Register, number: str | None) -> None:
     first, second = register.store(person(member_number=number), person(member_number=number))
-    assert (first.status, second.status, second.member_id) == ("created", "rejected", None)
+    assert first.status == "created"
+    assert second.status == "rejected"
+    assert second.member_id is None
     assert register.events.count("member_joined") == 1
 
 

@@ -37,7 +37,8 @@ def test_update_changes_only_fields_that_differ(membership: Client) -> None:
     assert membership.import_rows(SVEA) == ["changed"]
 
     member = find_member(membership, email="svea@example.org")
-    assert (member["unit"], member["personal"]["phone"]) == ("1280", "+46701740620")
+    assert member["unit"] == "1280"
+    assert member["personal"]["phone"] == "+46701740620"
 
 
 def test_rejected_row_changes_nothing(membership: Client) -> None:
@@ -79,7 +80,8 @@ def test_importing_former_member_publishes_no_membership(membership: Client) -> 
     assert membership.import_rows(former) == ["created"]
 
     member = find_member(membership, email="per@example.org")
-    assert (member["status"], member["left_on"]) == ("left", "2022-01-31")
+    assert member["status"] == "left"
+    assert member["left_on"] == "2022-01-31"
     events = membership.send("GET", f"/events?after={head}").json()["items"]
     types = {event["type"] for event in events if member["id"] in str(event)}
     assert types <= {"membership.member_changed.v1"}

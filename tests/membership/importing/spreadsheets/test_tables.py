@@ -122,7 +122,8 @@ def test_rows_above_header_are_skipped_and_reported(
 ) -> None:
     table = table_from(tmp_path, f"{above}Namn;Kommun\nBo Ek;1280\n".encode())
     (row,) = table.rows()
-    assert (row.number, row.cells) == (above.count("\n") + 2, {"Namn": "Bo Ek", "Kommun": "1280"})
+    assert row.number == above.count("\n") + 2
+    assert row.cells == {"Namn": "Bo Ek", "Kommun": "1280"}
     assert table.notes == notes
 
 
@@ -169,7 +170,8 @@ def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
 def test_skipped_sheets_are_reported(suffix: str) -> None:
     table = read_table(SAVED / f"members.{suffix}")
     first = next(table.rows())
-    assert (first.number, first.cells["Namn"]) == (5, "Aktuell Provsson")
+    assert first.number == 5
+    assert first.cells["Namn"] == "Aktuell Provsson"
     assert first.cells["Inträdesdatum"] == "2024-03-01"
     assert table.notes[:3] == [
         "Sheet “Medlemmar” is read.",
@@ -254,7 +256,8 @@ def test_table_away_from_the_corner_keeps_its_rows_and_columns(tmp_path: Path) -
         sheet.write_row("C4", ["Åsa", "1280"])
         workbook.add_worksheet("Empty")
     table = read_table(tmp_path / "moved.xlsx")
-    assert (table.header_row, table.columns) == (3, ["", "", "name", "unit"])
+    assert table.header_row == 3
+    assert table.columns == ["", "", "name", "unit"]
     assert [(row.number, row.cells) for row in table.rows()] == [
         (4, {"name": "Åsa", "unit": "1280"})
     ]

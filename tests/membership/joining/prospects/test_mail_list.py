@@ -80,10 +80,8 @@ def test_form_lists_for_calls_at_once_but_for_mail_after_confirmation(
     show_interest(session, vault)
     [person] = recipients(session, vault)
     to_call = list_prospects_to_contact(session, lock_tree(session), ProspectsQuery(unit="1281"))
-    assert ([prospect.id for prospect in to_call.items], listed(session)) == (
-        [person.person_id],
-        [],
-    )
+    assert [prospect.id for prospect in to_call.items] == [person.person_id]
+    assert listed(session) == []
     with pytest.raises(NotFound):
         confirm(session, vault, person.invitation_token)
     confirm(session, vault, person.subscription_token)
@@ -116,7 +114,8 @@ def test_corrected_address_needs_its_own_confirmation(session: Session, vault: V
     confirm(session, vault, before.subscription_token)
     prospect = session.get_one(Prospect, before.person_id)
     change_prospect(session, vault, prospect, ProspectPatch(email="annan@example.se"))
-    assert (listed(session), published(session, "subscription_requested")) == ([], 2)
+    assert listed(session) == []
+    assert published(session, "subscription_requested") == 2
     with pytest.raises(NotFound):
         confirm(session, vault, before.subscription_token)
     confirm_all(session, vault)

@@ -54,7 +54,9 @@ def test_inactive_prospect_is_deleted_after_retention_period(
     after = stored_prospect(database, prospect.id)
     gone = ("consent_at", "conversation_id", "personal", "digest", "email_index", "phone_index")
     assert [getattr(after, name) for name in gone] == [None] * len(gone)
-    assert (after.interests, after.unit, after.source) == ([], "1280", "conversation")
+    assert after.interests == []
+    assert after.unit == "1280"
+    assert after.source == "conversation"
 
 
 def test_contacting_prospect_restarts_retention_period(database: Database, vault: Vault) -> None:
@@ -111,7 +113,8 @@ def test_statistics_still_count_deleted_prospects(database: Database, vault: Vau
 
     assert counted() == before
     create_member(database, vault, prospect_id=untouched.id)
-    assert (counted().prospects, counted().joined) == (3, 1)
+    assert counted().prospects == 3
+    assert counted().joined == 1
 
 
 def test_exported_prospect_does_not_include_recruiter(database: Database, vault: Vault) -> None:
@@ -152,9 +155,13 @@ def test_erasing_member_removes_personal_data_from_linked_prospect(
             erase_prospects(session, member.id)
 
     after = stored_prospect(database, prospect.id)
-    assert (after.member_id, after.digest, after.conversation_id) == (None, None, None)
-    assert (after.interests, after.consent_at) == ([], None)
-    assert (after.status, after.joined_on) == ("joined", member.joined_on)
+    assert after.member_id is None
+    assert after.digest is None
+    assert after.conversation_id is None
+    assert after.interests == []
+    assert after.consent_at is None
+    assert after.status == "joined"
+    assert after.joined_on == member.joined_on
     with pytest.raises(Invalid) as refused:
         create_member(database, vault, prospect_id=prospect.id)
     assert set(refused.value.errors) == {"prospect_id"}
@@ -228,5 +235,6 @@ def test_resubmitting_form_restarts_retention_period(
     monkeypatch.undo()
 
     again = fill_form(database, vault)
-    assert (again.id, again.registered_on) == (first.id, first.registered_on)
+    assert again.id == first.id
+    assert again.registered_on == first.registered_on
     assert delete_old(database, clock.today()) == 0

@@ -66,12 +66,14 @@ def test_prospect_can_become_member_after_being_contacted(membership: Client) ->
     }
     assert membership.post("/members", joining)[0] == 201
     refused = membership.post("/members", joining)
-    assert (refused[0], set(refused[1]["errors"])) == (422, {"prospect_id"})
+    assert refused[0] == 422
+    assert set(refused[1]["errors"]) == {"prospect_id"}
     assert membership.post(path, {**ask, "id": str(uuid4())})[0] == 409
 
     listed = membership.get("/prospects?unit=1280&status=joined")["items"]
     (found,) = [row for row in listed if row["id"] == prospect["id"]]
-    assert (found["joined_on"], found["asks"]) == ("2024-05-01", 1)
+    assert found["joined_on"] == "2024-05-01"
+    assert found["asks"] == 1
 
 
 def test_prospect_list_is_paged_oldest_consent_first(membership: Client) -> None:
@@ -92,7 +94,8 @@ def test_prospect_is_not_deduplicated_for_caller_without_read_scope(membership: 
     body = prospect_body(phone="070-174 06 31")
     known = post_prospect(membership, phone="070-174 06 31", name="Känd")
     same = membership.post("/prospects", body)
-    assert (same[0], same[1]["id"]) == (200, known["id"])
+    assert same[0] == 200
+    assert same[1]["id"] == known["id"]
     token = membership.token("membership:prospect")
     for _ in range(2):
         answer = membership.send("POST", "/prospects", {**body, "id": str(uuid4())}, token)
@@ -137,7 +140,8 @@ def test_new_member_cannot_link_to_prospect_of_another_unit(membership: Client) 
     assert [answer[0] for answer in answers] == [422, 422]
     errors = [answer[1]["errors"] for answer in answers]
     assert errors == [{"prospect_id": ["There is no such prospect."]}] * 2
-    assert (status, [result["errors"] for result in batch["results"]]) == (200, errors)
+    assert status == 200
+    assert [result["errors"] for result in batch["results"]] == errors
     waiting = membership.get("/prospects?unit=0114&status=registered&limit=500")["items"]
     assert prospect["id"] in [waiting_prospect["id"] for waiting_prospect in waiting]
 
@@ -175,11 +179,13 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Client) -> N
     before = membership.get("/prospects?limit=500")
     for field, value in BAD_PROSPECTS:
         status, problem = membership.post("/prospects", prospect_body(**{field: value}))
-        assert (field, status) == (field, 422)
+        assert field == field
+        assert status == 422
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
     status, problem = membership.post("/prospects", {})
-    assert (status, set(problem["errors"])) == (422, {"unit", "consent_at", "source"})
+    assert status == 422
+    assert set(problem["errors"]) == {"unit", "consent_at", "source"}
     assert membership.get("/prospects?limit=500") == before
 
 
@@ -200,7 +206,8 @@ def test_invalid_ask_returns_422(membership: Client, body: Row, fields: set[str]
 
     status, problem = membership.post(f"/prospects/{prospect['id']}/asks", body)
 
-    assert (status, set(problem["errors"])) == (422, fields)
+    assert status == 422
+    assert set(problem["errors"]) == fields
     listed = membership.get("/prospects?unit=0180&limit=500")["items"]
     assert {**prospect, "wishes": []} in listed
 
@@ -269,9 +276,11 @@ def test_daily_jobs_are_not_repeated_after_restart(tmp_path: Path) -> None:
     seen = [after_a_start(tmp_path, first.ports) for _ in range(2)]
 
     for found in seen:
-        assert (found["prospects"], found["stopped"]) == ([kept["id"]], 0)
+        assert found["prospects"] == [kept["id"]]
+        assert found["stopped"] == 0
         (young,) = found["events"]
-        assert (young["count"], young["on"]) == (12, TODAY.isoformat())
+        assert young["count"] == 12
+        assert young["on"] == TODAY.isoformat()
         assert [data["unit"] for data in found["events"]] == ["SE"]
         assert found["log"].count("segments_counted") == 1
 

@@ -32,7 +32,8 @@ def test_repeat_registration_adds_details_to_existing_prospect(
     assert second.id == first.id
     prospect = stored_prospect(database, first.id)
     assert prospect.interests == ["skola", "vård"]
-    assert (prospect.registered_on, prospect.heard_on) == (CONSENT.date(), LATER.date())
+    assert prospect.registered_on == CONSENT.date()
+    assert prospect.heard_on == LATER.date()
     assert decrypt_prospect(vault, prospect)["phone"] == "+46701112233"
     assert (
         create_prospect(database, vault, name=None, email=None, phone="+46701112233").id == first.id

@@ -51,7 +51,8 @@ def register_again(database: Database, vault: Vault, request: ProspectRequest) -
 def test_registering_stores_prospect_and_publishes_event(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault)
 
-    assert (prospect.status, prospect.registered_on) == ("registered", CONSENT_DAY)
+    assert prospect.status == "registered"
+    assert prospect.registered_on == CONSENT_DAY
     data = {"prospect_id": str(prospect.id), "unit": "1280", "source": "conversation"}
     expected = {**data, "registered_on": str(CONSENT_DAY)}
     assert published_events(database) == [("prospect_registered", expected)]
@@ -92,7 +93,8 @@ def test_replayed_registration_returns_stored_prospect(database: Database, vault
     again, new = register_again(database, vault, replace(request, consent_at=in_stockholm))
 
     assert not new
-    assert (again.id, again.consent_at) == (request.id, CONSENT)
+    assert again.id == request.id
+    assert again.consent_at == CONSENT
     assert len(published_events(database)) == 1
 
 
@@ -165,9 +167,13 @@ def test_contacting_prospect_publishes_prospect_asked_event(
     contact, new = ask_prospect(database, prospect.id, SPRING)
 
     assert new
-    assert (contact.prospect_id, contact.unit, contact.by) == (prospect.id, "1280", "v-1")
+    assert contact.prospect_id == prospect.id
+    assert contact.unit == "1280"
+    assert contact.by == "v-1"
     after = stored_prospect(database, prospect.id)
-    assert (after.status, after.asks, after.asked_on) == ("asked", 1, SPRING)
+    assert after.status == "asked"
+    assert after.asks == 1
+    assert after.asked_on == SPRING
     data = {"prospect_id": str(prospect.id), "unit": "1280", "asked_on": "2024-04-01"}
     assert published_events(database) == [("prospect_asked", data)]
 
@@ -182,8 +188,12 @@ def test_prospect_keeps_earliest_contact_date_and_latest_answer(
     ask_prospect(database, prospect.id, SPRING, answer="declined")
 
     after = stored_prospect(database, prospect.id)
-    assert (after.asks, after.asked_on, after.last_asked_on) == (3, SPRING, AUTUMN)
-    assert (after.status, after.answer, after.heard_on) == ("asked", "later", AUTUMN)
+    assert after.asks == 3
+    assert after.asked_on == SPRING
+    assert after.last_asked_on == AUTUMN
+    assert after.status == "asked"
+    assert after.answer == "later"
+    assert after.heard_on == AUTUMN
 
 
 def test_recruitment_contact_is_idempotent_only_for_identical_request(
@@ -196,7 +206,8 @@ def test_recruitment_contact_is_idempotent_only_for_identical_request(
 
     again, new = ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
 
-    assert (again.id, new) == (key, False)
+    assert again.id == key
+    assert new is False
     for prospect_id, changes in (
         (prospect.id, {"asked_on": SUMMER}),
         (prospect.id, {"by": "v-2"}),
@@ -228,7 +239,8 @@ def test_declined_answer_marks_prospect_as_declined(database: Database, vault: V
     ask_prospect(database, prospect.id, SPRING, answer="declined")
 
     after = stored_prospect(database, prospect.id)
-    assert (after.status, after.declined_on) == ("declined", SPRING)
+    assert after.status == "declined"
+    assert after.declined_on == SPRING
     with pytest.raises(Conflict):
         ask_prospect(database, prospect.id, SUMMER)
 
@@ -273,9 +285,13 @@ def test_joining_erases_personal_data_from_prospect_record(
 
     after = stored_prospect(database, prospect.id)
     assert outcome.created
-    assert (after.status, after.member_id) == ("joined", request.id)
-    assert (after.joined_on, after.unit) == (SUMMER, "1280")
-    assert (after.personal, after.email_index, after.phone_index) == (None, None, None)
+    assert after.status == "joined"
+    assert after.member_id == request.id
+    assert after.joined_on == SUMMER
+    assert after.unit == "1280"
+    assert after.personal is None
+    assert after.email_index is None
+    assert after.phone_index is None
     with pytest.raises(Conflict):
         ask_prospect(database, prospect.id, AUTUMN)
     with pytest.raises(Conflict):
@@ -314,7 +330,8 @@ def test_prospect_can_become_only_one_member(database: Database, vault: Vault) -
     (later,) = register_members(database, vault, [join_request(prospect_id=prospect.id)])
 
     assert one.created
-    assert (again.problem, again.created) == (None, False)
+    assert again.problem is None
+    assert again.created is False
     for outcome in (other, later):
         assert set(outcome.problem.errors) == {"prospect_id"}
     assert stored_prospect(database, prospect.id).member_id == first.id
@@ -340,7 +357,8 @@ def test_declined_prospect_can_still_join(database: Database, vault: Vault) -> N
     register_members(database, vault, [join_request(prospect_id=prospect.id)])
 
     after = stored_prospect(database, prospect.id)
-    assert (after.status, after.declined_on) == ("joined", None)
+    assert after.status == "joined"
+    assert after.declined_on is None
 
 
 def test_recruitment_contact_stores_only_expected_columns(database: Database, vault: Vault) -> None:

@@ -34,7 +34,8 @@ def test_only_overdue_members_of_branches_with_recent_fees_are_listed(
         session.flush()
         page = list_debtors(session, load_tree(session), AudienceRequest(units=["SE"]))
 
-    assert ({*page.ids}, page.stale) == ({overdue, lapsing, unconfirmed}, 1)
+    assert {*page.ids} == {overdue, lapsing, unconfirmed}
+    assert page.stale == 1
     assert page.due_on[str(overdue)] == date(2026, 8, 29)
     assert page.due_on[str(lapsing)] == date(2026, 11, 1)
     assert {*page.to_end} == {stale, unconfirmed}

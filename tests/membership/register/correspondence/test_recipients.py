@@ -40,7 +40,9 @@ def test_audience_has_current_members_of_units_and_list(database: Database, vaul
 
     page = audience(database, units=["skane"])
 
-    assert (page.reachable, page.no_address, page.next) == (sorted([old, new]), [without], None)
+    assert page.reachable == sorted([old, new])
+    assert page.no_address == [without]
+    assert page.next is None
     assert audience(database, units=["1281", "0180"]).reachable == sorted([new, elsewhere])
     assert audience(database, member_list="new").reachable == [new]
     assert audience(database, units=["skane"], member_ids=[old, elsewhere]).reachable == [old]
@@ -58,7 +60,9 @@ def test_audience_pages_contain_each_member_once(
     first = audience(database)
     second = audience(database, after=first.next)
 
-    assert (first.reachable, second.reachable, second.next) == (ids[:2], ids[2:], None)
+    assert first.reachable == ids[:2]
+    assert second.reachable == ids[2:]
+    assert second.next is None
 
 
 def test_first_name_follows_surname_with_comma(database: Database, vault: Vault) -> None:
@@ -112,7 +116,8 @@ def test_prospect_who_joined_is_reached_as_member(database: Database, vault: Vau
 
     (recipient,) = recipients(database, vault, prospect.id).recipients
 
-    assert (recipient.person_id, recipient.email) == (prospect.id, "ny@example.se")
+    assert recipient.person_id == prospect.id
+    assert recipient.email == "ny@example.se"
 
 
 def test_prospect_who_joined_is_told_the_members_fee(database: Database, vault: Vault) -> None:

@@ -79,7 +79,8 @@ def test_bounced_address_is_flagged_and_gets_no_mail(any_database: Database, vau
     unreachable = recipients(any_database, vault, *ids).unreachable
     assert [person.obstacle for person in unreachable] == ["bounced_before"] * 2
     page = audience(any_database, member_ids=[member_id, relative])
-    assert (page.bounced_before, page.reachable) == ([member_id], [relative])
+    assert page.bounced_before == [member_id]
+    assert page.reachable == [relative]
 
 
 def test_new_address_is_not_flagged_in_either_order(database: Database, vault: Vault) -> None:
@@ -123,7 +124,8 @@ def test_code_removes_the_flags_of_its_address_only(database: Database, vault: V
         clear_confirmed_bounces(session, confirmed)
 
     page = audience(database)
-    assert (page.reachable, page.bounced_before) == (sorted(couple), [moved])
+    assert page.reachable == sorted(couple)
+    assert page.bounced_before == [moved]
 
 
 def test_code_leaves_the_flag_of_a_member_in_another_unit(database: Database, vault: Vault) -> None:
@@ -179,7 +181,8 @@ def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) 
 
     for person_id in (member_id, veteran_id, prospect_id):
         choose_calls(database, person_id, 1)
-    assert (lists(database), flags(database, prospect_id)) == ({}, {"do_not_call"})
+    assert lists(database) == {}
+    assert flags(database, prospect_id) == {"do_not_call"}
 
     for person_id in (member_id, veteran_id, prospect_id):
         choose_calls(database, person_id, 2)

@@ -113,7 +113,10 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
         week = count_people(session, load_tree(session), WeekRequest(unit="SE")).items[0]
 
     preview = do.preview()
-    assert (preview.to_end, preview.never_paid, preview.officers, preview.unknown) == (6, 3, 1, 1)
+    assert preview.to_end == 6
+    assert preview.never_paid == 3
+    assert preview.officers == 1
+    assert preview.unknown == 1
     assert {lapse_year.year: lapse_year.count for lapse_year in preview.years} == {
         2024: 2,
         2025: 3,
@@ -158,7 +161,8 @@ def test_imported_member_who_rejoins_and_never_pays_lapses(do: Register) -> None
     leave(do.database, returned, LAST_PAID)
     do.rejoin(returned)
 
-    assert (do.preview().never_paid, do.preview().unknown) == (1, 0)
+    assert do.preview().never_paid == 1
+    assert do.preview().unknown == 0
 
 
 def test_payment_before_or_during_the_ending_keeps_the_member(do: Register) -> None:
@@ -169,7 +173,8 @@ def test_payment_before_or_during_the_ending_keeps_the_member(do: Register) -> N
     do.edit(during, paid_until=TODAY)
     do.finish()
 
-    assert (do.departures(), do.progress()) == ({lapsed: LAST_PAID}, ("ended", 1, 0))
+    assert do.departures() == {lapsed: LAST_PAID}
+    assert do.progress() == ("ended", 1, 0)
 
 
 def test_ending_is_limited_to_what_was_previewed(do: Register) -> None:
@@ -180,7 +185,8 @@ def test_ending_is_limited_to_what_was_previewed(do: Register) -> None:
         do.start(request)
 
     request = replace(request, count=2)
-    assert [do.start(request), do.start(request)] == [True, False]
+    assert do.start(request) is True
+    assert do.start(request) is False
     with pytest.raises(Conflict, match="still running"):
         do.start(EndingRequest(unit="1280", count=2))
     do.add(LAST_PAID)
@@ -201,7 +207,8 @@ def test_undo_restores_only_departures_that_are_unchanged(
     do.rejoin(returned)
     do.undo(request)
 
-    assert (set(do.departures()), do.progress()) == ({corrected}, ("undone", 6, 3))
+    assert set(do.departures()) == {corrected}
+    assert do.progress() == ("undone", 6, 3)
 
 
 def test_undo_stops_an_ending_that_is_running(do: Register) -> None:
@@ -212,7 +219,8 @@ def test_undo_stops_an_ending_that_is_running(do: Register) -> None:
     do.advance()
     do.undo(request)
 
-    assert (do.departures(), do.progress()) == ({}, ("undone", 2, 2))
+    assert do.departures() == {}
+    assert do.progress() == ("undone", 2, 2)
 
 
 @pytest.mark.parametrize(("days", "is_kept"), [(29, True), (31, False)])
@@ -258,7 +266,8 @@ def test_published_changes_add_up_to_the_register(any_database: Database, vault:
     lapsed = do.add(LAST_PAID)
     _ = do.add(LAST_PAID)
     late = do.add(date(2026, 12, 31))
-    assert [publish(), publish()] == [2, 0]
+    assert publish() == 2
+    assert publish() == 0
     assert +sums == {
         ("2024-12-01", "unrenewed"): 2,
         ("2024-12-01", "lapsed"): 2,
@@ -285,7 +294,8 @@ def test_bad_member_keeps_ending_open_but_stops_nobody_else(
     monkeypatch.setattr(endings, "end_membership", end_unless_bad)
 
     assert run_job(do.advance) == [KeyError]
-    assert (set(do.departures()), do.progress()) == (set(others), ("ending", 3, 0))
+    assert set(do.departures()) == set(others)
+    assert do.progress() == ("ending", 3, 0)
     monkeypatch.setattr(endings, "end_membership", end_membership)
     assert run_job(do.advance) == []
     assert do.progress() == ("ended", 4, 0)

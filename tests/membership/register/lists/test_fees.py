@@ -85,7 +85,8 @@ def test_payment_confirms_and_is_audited_once(do: Changes) -> None:
         pay(do, member, day)
         with do.database.read_only() as session:
             stored = session.get_one(Member, member)
-            assert (stored.paid_until, bool(stored.confirmed_at)) == (day, bool(audit))
+            assert stored.paid_until == day
+            assert bool(stored.confirmed_at) == bool(audit)
             assert session.scalars(select(AuditEntry.kind)).all() == audit
 
 

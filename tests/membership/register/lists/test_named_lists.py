@@ -141,7 +141,9 @@ def test_pages_by_name_skip_nobody_when_list_shrinks(database: Database, vault: 
     leave(database, zara, clock.today())
     second = listed(database, vault, order="name", limit=2, cursor=first.next)
 
-    assert (first.items, second.items, second.next) == ([bo, zara], [asa, osten], None)
+    assert first.items == [bo, zara]
+    assert second.items == [asa, osten]
+    assert second.next is None
 
 
 @pytest.mark.parametrize(

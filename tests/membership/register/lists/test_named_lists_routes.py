@@ -139,7 +139,8 @@ def test_export_has_addresses_in_order_of_name(membership: Client) -> None:
     rows = [dict(zip(header, row, strict=True)) for row in sheet]
 
     assert [row["Namn"] for row in rows] == ["Bo Provgren", "Vera Provgren", "Åsa Provgren"]
-    assert (rows[2]["Telefon"], rows[2]["Gatuadress"]) == (PHONE, "Storgatan 1")
+    assert rows[2]["Telefon"] == PHONE
+    assert rows[2]["Gatuadress"] == "Storgatan 1"
 
 
 def test_export_needs_the_passkey_again(membership: Client) -> None:

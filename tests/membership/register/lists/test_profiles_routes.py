@@ -73,7 +73,8 @@ def test_profile_shows_recorded_opt_out_only_with_contact_details(membership: Cl
     assert membership.post(f"{path}/opt-out", {"calls": True})[0] == 200
     assert shown_to("welcome_officer") is None
     assert membership.post(f"{path}/opt-out", {"mail": True})[0] == 200
-    assert (shown_to("welcome_officer"), shown_to("study_organiser")) == (str(today()), None)
+    assert shown_to("welcome_officer") == str(today())
+    assert shown_to("study_organiser") is None
 
 
 def test_profile_shows_roles_and_mentor(membership: Client) -> None:
@@ -100,7 +101,8 @@ def test_prospect_profile_has_contact_details_only_with_scope(membership: Client
     prospect = post_prospect(membership, name="Nora Nyfiken", email="nora@example.se")
     path = f"/prospects/{prospect['id']}/profile"
     profile = membership.get(path, token_of_role("programme_officer"), PURPOSE)
-    assert (profile["name"], profile["to_call"]) == ("Nora Nyfiken", None)
+    assert profile["name"] == "Nora Nyfiken"
+    assert profile["to_call"] is None
     contact = membership.get(path, token_of_role("welcome_officer"), PURPOSE)["to_call"]["contact"]
     assert contact["email"] == "nora@example.se"
 
@@ -122,7 +124,8 @@ def test_stale_change_to_prospect_overwrites_nothing(membership: Client, first: 
 
     second = change(membership, prospect, revision=revision, phone=None, interests=[])
 
-    assert (second.status_code, second.json()["type"]) == (409, "stale_revision")
+    assert second.status_code == 409
+    assert second.json()["type"] == "stale_revision"
     assert (
         membership.get(path, token_of_role("welcome_officer"), PURPOSE)["revision"]
         == saved["revision"]

@@ -81,7 +81,8 @@ def test_search_results_are_truncated_to_fifty_matches(membership: Client) -> No
             {"items": [member | {"id": str(uuid4())} for _ in range(count)]},
         )
         response = search(membership, "1281", name="ulf")[1]
-        assert (len(response["items"]), response["truncated"]) == (50, truncated)
+        assert len(response["items"]) == 50
+        assert response["truncated"] == truncated
 
 
 def test_prospect_search_is_limited_to_the_callers_unit(membership: Client) -> None:
@@ -96,7 +97,8 @@ def test_prospect_search_is_limited_to_the_callers_unit(membership: Client) -> N
             ).json()["items"]
             for unit in ("1280", "0180")
         )
-        assert ([hit["contact"] for hit in own], other) == ([person], [])
+        assert [hit["contact"] for hit in own] == [person]
+        assert other == []
     query = "SELECT what, purpose FROM access_log a JOIN prospect p ON p.id = a.member_id"
     with closing(sqlite3.connect(next(membership.log.parent.rglob("membership.db")))) as database:
         assert database.execute(query).fetchall() == [("search", PURPOSE)] * 2

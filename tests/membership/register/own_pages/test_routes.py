@@ -40,12 +40,15 @@ def test_member_changes_own_details_but_not_name(membership: Client) -> None:
     own = Own(membership, city="Umeå")
     status, me = own.call("PATCH", "", {"phone": "070-174 06 11", "interests": ["vård"]})
 
-    assert (status, me["phone"], me["city"]) == (200, "+46701740611", "Umeå")
+    assert status == 200
+    assert me["phone"] == "+46701740611"
+    assert me["city"] == "Umeå"
     assert own.call("GET", "")[1] == me
     assert me["interests"] == ["vård"]
     for name, value in {"name": "Eva", "email": "e@example.se"}.items():
         status, problem = own.call("PATCH", "", {"city": "Lund", name: value})
-        assert (status, list(problem["errors"])) == (422, [name])
+        assert status == 422
+        assert list(problem["errors"]) == [name]
 
 
 def test_own_change_reveals_no_namesake_in_another_unit(membership: Client) -> None:
@@ -116,7 +119,8 @@ def test_leaver_can_do_nothing_more(membership: Client) -> None:
     assert own.call("POST", "/leave", {}) == (200, {"left_on": str(clock.today())})
 
     member = membership.get(f"/members/{own.member['id']}", token=membership.token(unit=BRANCH))
-    assert (member["status"], member["reason"]) == ("left", "own_request")
+    assert member["status"] == "left"
+    assert member["reason"] == "own_request"
     assert {own.take(task)[0], own.call("PATCH", "", {"city": "Lund"})[0]} == {403}
 
 
@@ -134,4 +138,5 @@ def test_role_holder_cannot_leave_with_a_code(membership: Client) -> None:
     assert membership.post("/roles", {**body, "role": "study_organiser"})[0] == 201
 
     status, problem = own.call("POST", "/leave", {})
-    assert (status, "holds a role" in problem["detail"]) == (403, True)
+    assert status == 403
+    assert "holds a role" in problem["detail"]

@@ -148,7 +148,8 @@ def test_unknown_age_is_counted_apart_and_hides_nobody(database: Database, vault
     count(database, vault, TODAY + timedelta(days=1))
 
     counts = published_counts(database)
-    assert (counts["SE", "young_recruited"], counts["SE", "age_unknown_recruited"]) == (10, 10)
+    assert counts["SE", "young_recruited"] == 10
+    assert counts["SE", "age_unknown_recruited"] == 10
 
 
 def test_recruits_are_counted_in_every_segment(database: Database, vault: Vault) -> None:
@@ -304,13 +305,8 @@ def test_published_count_changes_only_after_enough_members_join(
     create_alike(database, vault, 1, unit="1280", **born)
 
     count(database, vault, TODAY + timedelta(days=1))
-    assert (
-        published_counts(database).get(("SE", "young")),
-        published_events(database)[-1][1]["on"],
-    ) == (
-        10,
-        "2025-06-02",
-    )
+    assert published_counts(database).get(("SE", "young")) == 10
+    assert published_events(database)[-1][1]["on"] == "2025-06-02"
     create_alike(database, vault, 3)
     create_alike(database, vault, 2, **born)
 

@@ -152,7 +152,8 @@ def test_fixed_part_is_kept_and_rest_is_divided(session: Session) -> None:
     request = BreakDownRequest(by="population", fixed=parts_of(("north", 2_000)))
     result = break_target_down(reader(session), RECRUITED, "SE", request, by="bo")
     targets = {child.unit: child.target for child in result.children}
-    assert (targets, result.remainder) == ({"north": 2_000, "south": 6_000, "west": 2_000}, 0)
+    assert targets == {"north": 2_000, "south": 6_000, "west": 2_000}
+    assert result.remainder == 0
 
 
 def test_parts_replace_all_child_targets(any_database: Database) -> None:
@@ -185,7 +186,9 @@ def test_register_counts_branches_without_members(session: Session) -> None:
     assert describe_register(reader(session), "SE").branches_without_members == 1
     increment(session, "1001", "members", TODAY, 3)
     register = describe_register(reader(session), "1001")
-    assert (register.members, register.branches, register.branches_without_members) == (3, 1, 0)
+    assert register.members == 3
+    assert register.branches == 1
+    assert register.branches_without_members == 0
 
 
 def test_withdrawing_baseline_restores_programme_figure(database: Database) -> None:
@@ -294,7 +297,9 @@ def test_change_sets_withdraws_or_keeps_each_value(database: Database) -> None:
         request = TargetsChange(goals=[first, second], force=True)
         change_targets(reader(session), "north", request, by="anna")
         listed = list_targets(reader(session), "north")[0]
-    assert (listed.target, listed.local_target, listed.baseline) == (20_000, None, 9)
+    assert listed.target == 20_000
+    assert listed.local_target is None
+    assert listed.baseline == 9
 
 
 def test_withdrawing_target_restores_programme_default(any_database: Database) -> None:

@@ -60,7 +60,8 @@ def test_refused_change_stores_none_of_the_others(
     valid = {"key": "conversations", "target": 7, "baseline": {"value": 5, "source": "Årsmötet"}}
     body = {"goals": [valid, {"key": "members_recruited", **refused}]}
     response = client.request("PATCH", "/targets/2035/gotland", body)
-    assert (response.status_code, list(response.json()["errors"])) == (status, [field])
+    assert response.status_code == status
+    assert list(response.json()["errors"]) == [field]
     assert client.get("/target-changes?unit=gotland&year=2035").json()["items"] == []
 
 
@@ -71,12 +72,14 @@ def test_party_target_is_divided_among_districts(client: Client) -> None:
         assert refused.status_code == 403
     client.request("DELETE", f"{RECRUITED}/SE")
     result = client.request("POST", path, {"by": "population"}).json()
-    assert (result["target"], len(result["children"])) == (10_000, 26)
+    assert result["target"] == 10_000
+    assert len(result["children"]) == 26
     assert sum(child["target"] for child in result["children"]) == 10_000
 
     assigned = {child["unit"]: child["target"] for child in result["children"]}
     refused = client.request("PUT", f"{RECRUITED}/skane", {"target": assigned["skane"] + 1})
-    assert (refused.status_code, refused.json()["left"]) == (409, assigned["skane"])
+    assert refused.status_code == 409
+    assert refused.json()["left"] == assigned["skane"]
     assert refused.json()["goal"] == "members_recruited"
     assert put_target(client, "skane", {"target": assigned["skane"] + 1, "force": True}) == 200
 
@@ -84,8 +87,10 @@ def test_party_target_is_divided_among_districts(client: Client) -> None:
     assert shown["own_part"]["target"] == -1
     listed = client.get("/targets?year=2027").json()["items"]
     recruited = next(item for item in listed if item["key"] == "members_recruited")
-    assert (recruited["broken_down"], recruited["remainder"]) == (10_001, -1)
-    assert (recruited["target_from"], recruited["baseline_source"]) == ("programme", "programme")
+    assert recruited["broken_down"] == 10_001
+    assert recruited["remainder"] == -1
+    assert recruited["target_from"] == "programme"
+    assert recruited["baseline_source"] == "programme"
 
 
 def test_target_history_is_visible_only_to_unit_and_ancestors(client: Client) -> None:
@@ -95,12 +100,10 @@ def test_target_history_is_visible_only_to_unit_and_ancestors(client: Client) ->
         body = {"target": target}
         assert client.request("PUT", path, body).status_code == 200
     last, first = client.get(history).json()["items"]
-    assert (first["previous"], first["value"], last["previous"], last["value"]) == (
-        None,
-        10,
-        10,
-        20,
-    )
+    assert first["previous"] is None
+    assert first["value"] == 10
+    assert last["previous"] == 10
+    assert last["value"] == 20
     assert first["changed_at"] < last["changed_at"]
     assert last["changed_by"]
     for token_unit, status in (("1281", 200), ("skane", 200), ("1280", 403)):

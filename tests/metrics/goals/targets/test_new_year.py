@@ -85,7 +85,9 @@ def test_target_carries_over_until_a_new_one_is_set(
 def test_local_target_carries_over_by_itself(metrics: Metrics) -> None:
     give(metrics, RECRUITED, 2026, "1001", 30, local=True)
     goal = board(metrics, "1001", 2027, NEW_YEAR)[RECRUITED]
-    assert (goal.target, goal.local_target, goal.local_carried_from) == (None, 30, 2026)
+    assert goal.target is None
+    assert goal.local_target == 30
+    assert goal.local_carried_from == 2026
 
 
 def test_target_carries_neither_to_nor_from_an_exempt_year(metrics: Metrics) -> None:
@@ -131,7 +133,9 @@ def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
     merge(metrics, "1002", "1001", 5)
     with added_goals(MORE_MEMBERS):
         goal = board(metrics, "1001", 2027, SUMMER)[MORE_MEMBERS.key]
-        assert (goal.value, goal.target, goal.status) == (10, 10, "behind")
+        assert goal.value == 10
+        assert goal.target == 10
+        assert goal.status == "behind"
         assert target(metrics, MORE_MEMBERS.key, 2028, "1001") == (10, None)
         assert target(metrics, MORE_MEMBERS.key, 2027, "north") == (10, None)
 
@@ -153,7 +157,10 @@ def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> No
     merge(metrics, "c", "d", 5)
     with added_goals(MORE_MEMBERS):
         new, closed = (board(metrics, unit, 2027, SUMMER)[MORE_MEMBERS.key] for unit in "dc")
-    assert (new.value, new.target, closed.target, closed.status) == (15, 15, None, "no_target")
+    assert new.value == 15
+    assert new.target == 15
+    assert closed.target is None
+    assert closed.status == "no_target"
 
 
 def test_branch_that_changes_district_is_not_growth(metrics: Metrics) -> None:

@@ -23,6 +23,7 @@ from infra.database.engine import (
     is_outage,
 )
 from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
+from infra.database.results import Created, Updated
 
 __all__ = [
     "BACKGROUND",
@@ -32,8 +33,10 @@ __all__ = [
     "AdvisoryLock",
     "Base",
     "BigKey",
+    "Created",
     "Database",
     "Row",
+    "Updated",
     "UtcDateTime",
     "advisory_lock",
     "advisory_lock_by_hash",

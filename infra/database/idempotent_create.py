@@ -12,7 +12,7 @@ import orjson
 from sqlalchemy.orm import Mapped, Session
 
 from infra.core.errors import Conflict, Problem
-from infra.database import Base, insert_ignore
+from infra.database import Base, Created, insert_ignore
 from infra.security import context
 
 ID_IN_USE = "The id is taken by something else."
@@ -77,11 +77,11 @@ class CreateResult(Generic[Item]):
             return "rejected"
         return "created" if self.created else "exists"
 
-    def result(self) -> tuple[Item, bool]:
+    def result(self) -> Created[Item]:
         """Return the stored object and whether it is new, or raise the problem."""
         if self.value is None:
             raise self.problem or Conflict("id_in_use", ID_IN_USE)
-        return self.value, self.created
+        return Created(self.value, is_new=self.created)
 
 
 def compared_fields(request: Any, *, without: Sequence[str] = ()) -> list[str]:
@@ -137,8 +137,8 @@ def create_one(
     *,
     check: Callable[[], None] = lambda: None,
     is_replay: Callable[[Row], bool],
-) -> tuple[Row, bool]:
-    """Insert `item` idempotently, and return `(row, is_new)`.
+) -> Created[Row]:
+    """Insert `item` idempotently, and return the stored row.
 
     If the id is new, `check` is called to validate the item. If the id exists, `is_replay` is
     called with the stored row. It must return True if an identical request created that row.
@@ -153,12 +153,12 @@ def create_one(
     if stored is None:
         check()
         if insert_ignore(session, model, [item]):
-            return item, True
+            return Created(item, is_new=True)
         # Another transaction inserted it first, and has committed by now.
         stored = session.get(model, key)
     if stored is None or not was_created_by_caller(stored) or not is_replay(stored):
         raise Conflict("id_in_use", ID_IN_USE)
-    return stored, False
+    return Created(stored, is_new=False)
 
 
 def create_all(

@@ -3,7 +3,7 @@
 from base64 import b64encode
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Annotated, ClassVar
+from typing import Annotated, ClassVar, NamedTuple
 from uuid import UUID
 
 import structlog
@@ -118,8 +118,10 @@ class DeadLetters:
         """Get a dead letter with its error and message. The log has the traceback."""
         with self.database.read_only() as session:
             letter = dead_letters.get(session, self.name, letter_id)
-        body, is_base64 = _as_text(letter.body)
-        return from_attributes(LetterResponse, letter, body=body, body_is_base64=is_base64)
+        body = _as_text(letter.body)
+        return from_attributes(
+            LetterResponse, letter, body=body.text, body_is_base64=body.is_base64
+        )
 
     @http("POST", "/dead-letters/retry", "ops", response=Retried)
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
@@ -149,8 +151,13 @@ def _selection(body: SelectionRequest) -> Selection:
     return Selection(ids=selected.get("ids"), type=selected.get("type"))
 
 
-def _as_text(body: bytes) -> tuple[str, bool]:
+class _BodyText(NamedTuple):
+    text: str
+    is_base64: bool
+
+
+def _as_text(body: bytes) -> _BodyText:
     try:
-        return body.decode(), False
+        return _BodyText(body.decode(), is_base64=False)
     except UnicodeDecodeError:
-        return b64encode(body).decode(), True
+        return _BodyText(b64encode(body).decode(), is_base64=True)

@@ -25,7 +25,7 @@ from samtal.backup import connections, opt_outs
 from samtal.backup.archive import move
 from samtal.backup.finish_restore import cancel_waiting_erasures
 from samtal.installation.migrate import open_database
-from services.access.links.canvasses import CanvassLink, gives_access
+from services.access.links.canvasses import CanvassLink, valid_link_condition
 from services.access.links.revocations import revoke_tokens
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications.models import Application
@@ -102,7 +102,7 @@ def save(settings: Config) -> None:
 def _read(settings: Config) -> Removals:
     with open_database(settings, "access") as database, database.read_only() as session:
         keys = session.scalars(
-            select(Passkey.id).union(select(CanvassLink.id).where(gives_access()))
+            select(Passkey.id).union(select(CanvassLink.id).where(valid_link_condition()))
         ).all()
         fingerprints = connections.read(session)
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
@@ -260,8 +260,8 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
                 left_on = clock.today()
             with without_notice(member):
                 end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
-        _, is_changed = erase_member(session, vault, member, allow_all_units)
-        count += is_changed
+        erased = erase_member(session, vault, member, allow_all_units)
+        count += erased.has_changed
     return count
 
 
@@ -305,7 +305,7 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     removed = set(session.scalars(passkeys)) - valid
     owners = set(session.scalars(select(Passkey.member_id)))
     remove_passkeys(session, Passkey.id.in_(removed))
-    links = select(CanvassLink).where(CanvassLink.created_at <= known_until, gives_access())
+    links = select(CanvassLink).where(CanvassLink.created_at <= known_until, valid_link_condition())
     ended = [link for link in session.scalars(links) if link.id not in valid]
     for link in ended:
         link.revoked_at = clock.now()

@@ -164,14 +164,16 @@ def attacks(attacker: SeededData, victim: SeededData, op: Operation) -> Iterator
     for name in theirs:
         if theirs[name] != good.path[name] and f"{op}: {name}" not in OPEN:
             yield Request({**good.path, name: theirs[name]}, good.body, good.query, f"path {name}")
-    for name, _ in references(attacker.api, op, op.query):
+    for reference in references(attacker.api, op, op.query):
+        name = reference.name
         query = {**good.query, name: str(REFERENCES[name](victim))}
         yield Request(good.path, good.body, query, f"query {name}")
-    for name, is_list in references(attacker.api, op, fields(op)):
+    for reference in references(attacker.api, op, fields(op)):
+        name = reference.name
         body = deepcopy(good.body)
         value = str(REFERENCES[name](victim))
         target = body["items"][0] if op.path.endswith("/batch") else body
-        target[name] = [value] if is_list else value
+        target[name] = [value] if reference.is_list else value
         yield Request(good.path, body, good.query, f"body {name}")
 
 
@@ -183,15 +185,21 @@ def fields(op: Operation) -> dict[str, Any]:
     return dict(body.get("properties", {}))
 
 
-def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, bool]]:
-    """Yield (name, is_list) for each field that refers to another resource."""
+@dataclass(frozen=True)
+class ReferenceField:
+    name: str
+    is_list: bool
+
+
+def references(api: Api, op: Operation, schemas: Any) -> Iterator[ReferenceField]:
+    """Yield each field that refers to another resource."""
     for name, schema in schemas.items():
         is_id = "uuid" in (schema.get("format"), schema.get("items", {}).get("format"))
         if name in NO_REFERENCES or f"{op}: {name}" in OPEN or not (is_id or name in REFERENCES):
             continue
         if name not in REFERENCES:
             pytest.fail(f"Write what {name} of {op} refers to into REFERENCES in {__file__}.")
-        yield name, "items" in schema
+        yield ReferenceField(name, is_list="items" in schema)
 
 
 def own_responses(

@@ -2,7 +2,7 @@
 
 import inspect
 import re
-from typing import get_args
+from typing import NamedTuple, get_args
 
 import pytest
 
@@ -14,18 +14,23 @@ from samtal.installation.run import service_class
 from services.membership.member_details.audit_log import Effect
 from tests.support.process import PROJECT
 
-Guards = tuple[bool, str | None]
-"""A route's `passkey` and `change_log`."""
 
-STRICTEST = (True, "long")
-UNGUARDED = (False, None)
+class Guards(NamedTuple):
+    """The options of `@http` that set a route's safeguards."""
+
+    passkey: bool
+    change_log: str | None
+
+
+STRICTEST = Guards(passkey=True, change_log="long")
+UNGUARDED = Guards(passkey=False, change_log=None)
 EXCEPTIONS: dict[Guards, str] = {
-    (True, "short"): (
+    Guards(passkey=True, change_log="short"): (
         # The audit log has a lasting entry of its own.
         "change_connection create_connection end_lapses invite_again invite_first_chair "
         "record_board replace_connection_secret revoke_connection undo_ended_lapses "
     ),
-    (False, "long"): (
+    Guards(passkey=False, change_log="long"): (
         # The method asks for the passkey if it moves members or changes a departure.
         "change_unit correct_membership "
         # Ordinary work that is published, is hard to undo, or decides who may vote.
@@ -39,7 +44,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "stop_message unpublish_annual_plan void_device_reports withdraw_consultation "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
-    (False, "short"): (
+    Guards(passkey=False, change_log="short"): (
         # The method audits the sensitive cases, and asks for the passkey where one is needed.
         "change_member confirm_member end_role merge_member start_role void_merge void_role "
         # Everyday work.
@@ -88,7 +93,7 @@ UNTRACED = {"answer_consultation", "submit_door_proposal"}
 def find_guards() -> set[tuple[str, Guards]]:
     """Return the name and guards of each route, other than a GET, for officers and systems."""
     return {
-        (name, (entrypoint.route.passkey, entrypoint.route.change_log))
+        (name, Guards(entrypoint.route.passkey, entrypoint.route.change_log))
         for service in SERVICES
         for name, method in inspect.getmembers(service_class(service), inspect.isfunction)
         for entrypoint in getattr(method, "nameko_entrypoints", ())

@@ -255,7 +255,7 @@ class Register(RuleBasedStateMachine):
             birth_date=None,
         )
         with self.transaction() as session:
-            assert new_memberships.join(session, load_tree(session), request, VAULT)[1]
+            assert new_memberships.join(session, load_tree(session), request, VAULT).is_new
         self.count.people.append(person)
 
     @precondition(lambda self: self.count.of_status("member"))
@@ -273,7 +273,7 @@ class Register(RuleBasedStateMachine):
         reason = data.draw(st.sampled_from(DEPARTURE_REASONS))
         with self.transaction() as session:
             request = DepartureRequest(left_on=day, reason=reason)
-            assert end_membership(session, locked(session, Member, person.id), request)[1]
+            assert end_membership(session, locked(session, Member, person.id), request).has_changed
         person.last.left_on = day
         person.last.reason = reason
         person.status = "left"
@@ -294,7 +294,7 @@ class Register(RuleBasedStateMachine):
             request = TransferRequest(unit=home, on=day)
             assert transfer_member(
                 session, load_tree(session), locked(session, Member, person.id), request
-            )[1]
+            ).has_changed
         person.last.places.append((day, home))
 
     @precondition(lambda self: self.count.of_status("left"))
@@ -313,7 +313,7 @@ class Register(RuleBasedStateMachine):
             request = RejoinRequest(unit=home, joined_on=day, source=source)
             assert rejoin_member(
                 session, load_tree(session), locked(session, Member, person.id), request
-            )[1]
+            ).has_changed
         previous = person.last.left_on
         person.memberships.append(Membership(source, [(day, home)], previous_left_on=previous))
         person.status = "member"
@@ -327,7 +327,7 @@ class Register(RuleBasedStateMachine):
         ]
         into = data.draw(st.sampled_from(rest))
         with self.transaction() as session:
-            assert merge_members(session, VAULT, mistake.id, into.id, lambda _: None)[1]
+            assert merge_members(session, VAULT, mistake.id, into.id, lambda _: None).has_changed
         self.count.people.remove(mistake)
         self.merges.append((mistake, into, mistake.tasks))
         into.tasks = into.tasks + mistake.tasks
@@ -342,7 +342,9 @@ class Register(RuleBasedStateMachine):
         merge = data.draw(st.sampled_from(self.reversible_merges()))
         person, into, tasks = merge
         with self.transaction() as session:
-            assert void_merge(session, load_tree(session), VAULT, person.id, lambda _: None)[1]
+            assert void_merge(
+                session, load_tree(session), VAULT, person.id, lambda _: None
+            ).has_changed
         self.merges.remove(merge)
         self.count.people.append(person)
         person.tasks = [task for task in into.tasks if task in tasks]
@@ -381,7 +383,7 @@ class Register(RuleBasedStateMachine):
             mandate_until=None,
         )
         with self.transaction() as session:
-            assert start_role(session, load_tree(session), request)[1]
+            assert start_role(session, load_tree(session), request).is_new
         person.tasks.append(task)
 
     @precondition(lambda self: self.with_tasks())
@@ -390,7 +392,7 @@ class Register(RuleBasedStateMachine):
         person = data.draw(st.sampled_from(self.with_tasks()))
         task = data.draw(st.sampled_from(person.tasks))
         with self.transaction() as session:
-            assert void_role(session, locked(session, HeldRole, task.id))[1]
+            assert void_role(session, locked(session, HeldRole, task.id)).has_changed
         person.tasks.remove(task)
         if person.tasks and not any(other_task.first for other_task in person.tasks):
             min(
@@ -404,7 +406,7 @@ class Register(RuleBasedStateMachine):
         day = min(self.today, person.last.places[0][0] + timedelta(days=days))
         request = MemberCallRequest(called_on=day, answer="no_reply")
         with self.transaction() as session:
-            assert record_call(session, session.get_one(Member, person.id), request)[1]
+            assert record_call(session, session.get_one(Member, person.id), request).is_new
         person.calls[request.id] = day
 
     @precondition(lambda self: self.with_calls())
@@ -498,7 +500,7 @@ class Register(RuleBasedStateMachine):
         with self.transaction() as session:
             assert erase_member(
                 session, VAULT, locked(session, Member, person.id), allow_all_units
-            )[1]
+            ).has_changed
         person.status = "erased"
 
     @rule(data=st.data())
@@ -510,7 +512,7 @@ class Register(RuleBasedStateMachine):
         day = self.some_day(data, since)
         with self.transaction() as session:
             request = UnitPatch(on=day, name=None, parent=wanted, open=None)
-            assert change_unit(session, lock_tree(session), code, request)[1]
+            assert change_unit(session, lock_tree(session), code, request).has_changed
         self.count.parents[code].append((day, wanted))
 
     @rule()

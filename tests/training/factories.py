@@ -11,7 +11,7 @@ import orjson
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
 from infra.domain.organisation.departures import LeftData, MemberData
@@ -188,7 +188,7 @@ def offer_training(
     request = OfferRequest(
         member_id=member_id, session_id=create_open_course(session, kind), offered_on=on
     )
-    offer, _ = record_offer(session, lambda unit: True, request)
+    offer = record_offer(session, lambda unit: True, request).value
     return offer.id
 
 
@@ -260,7 +260,7 @@ def course(session: Session, tree: Tree, *required: UUID, **changes: Any) -> Cou
     """Create a course. The default is a party-wide member education course."""
     fields = {"kind": EDUCATION, "title": "Grundkurs", "unit": "SE"}
     request = request_of(CourseRequest, {**fields, "required": list(required), **changes})
-    return get_row(session, Course, create_course(session, tree, request)[0].id)
+    return get_row(session, Course, create_course(session, tree, request).value.id)
 
 
 def session_fields(course_id: UUID, **changes: Any) -> dict[str, Any]:
@@ -280,7 +280,7 @@ def session_fields(course_id: UUID, **changes: Any) -> dict[str, Any]:
 
 def plan(session: Session, tree: Tree, course: Course, **changes: Any) -> CourseSession:
     request = request_of(SessionRequest, session_fields(course.id, **changes))
-    return get_row(session, CourseSession, plan_session(session, tree, request)[0].id)
+    return get_row(session, CourseSession, plan_session(session, tree, request).value.id)
 
 
 def plan_day(
@@ -321,7 +321,7 @@ def record_completion(
     member_id: UUID,
     on: date,
     key: UUID | None = None,
-) -> tuple[Completion, bool]:
+) -> Created[Completion]:
     return complete_course(
         session,
         lambda _: True,

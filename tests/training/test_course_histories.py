@@ -149,7 +149,7 @@ class History:
         if self._completion_of(member):
             return
         with self._attempt(held.is_cancelled or held.day > TODAY):
-            stored, _ = make.record_completion(self.session, held.row, member, held.day)
+            stored = make.record_completion(self.session, held.row, member, held.day).value
             self.completions.append(ModelCompletion(stored.id, member, held, held.day, held.unit))
             for later in self.sessions:
                 if member in later.seats and later.day > TODAY and later.day.year == TODAY.year:

@@ -11,13 +11,12 @@ from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from sqlalchemy.orm import Session
 
-from infra.database import Base
+from infra.database import Base, Created
 from infra.database.change_log import Action, recording
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.transport.api.declaration import PATH_VARIABLE, Route
-from infra.transport.api.results import Created
 
 REQUEST_PARTS = ("body", "query", "headers", "parameters")
 
@@ -145,7 +144,7 @@ class Arguments:
             action.unit = unit if is_own else action.who_unit
         result = self.method(service, **{name: values[name] for name in self.names})
         if action:
-            stored = result.body if isinstance(result, Created) else result
+            stored = result.value if isinstance(result, Created) else result
             action.unit = action.unit or getattr(stored, "unit", getattr(stored, "code", None))
             if not self.variables:
                 action.record = _id_of(stored) or action.record

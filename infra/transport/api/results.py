@@ -5,7 +5,7 @@ import hashlib
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import chain
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import structlog
 from eventlet import sleep
@@ -13,7 +13,7 @@ from nameko.exceptions import ContainerBeingKilled
 from psycopg2.errors import QueryCanceled
 
 from infra.core.errors import Problem, Unavailable
-from infra.database import is_outage
+from infra.database import Created, is_outage
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.formats import json
@@ -28,16 +28,6 @@ _STREAMS = FairSemaphore(2)
 
 This keeps many concurrent exports from slowing down other requests.
 """
-
-Body = TypeVar("Body")
-
-
-@dataclass(frozen=True, slots=True)
-class Created(Generic[Body]):
-    """The response to an idempotent request: status 201 the first time, and 200 if repeated."""
-
-    body: Body
-    new: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +98,7 @@ def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
 def as_json(result: Any, response_cls: type[Any] | None) -> bytes:
     """Serialise a method's result with `response_cls`."""
     if isinstance(result, Created):
-        result = result.body
+        result = result.value
     if isinstance(result, Page):
         items = [_dumped(item, response_cls) for item in result.items]
         return json.dumps({"items": items, "next": result.next})

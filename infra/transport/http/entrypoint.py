@@ -9,6 +9,7 @@ from nameko.web.handlers import HttpRequestHandler
 from werkzeug.wrappers import Response
 
 from infra.core.errors import Problem
+from infra.database import Created
 from infra.database.paging import Page
 from infra.security.caller import Caller
 from infra.security.context import Client
@@ -16,7 +17,7 @@ from infra.transport.api.admission import Admission
 from infra.transport.api.arguments import Arguments
 from infra.transport.api.declaration import MAX_BODY, SMALL_BODY, ChangeLog, Route, parse_body
 from infra.transport.api.event_wait import with_event_wait
-from infra.transport.api.results import Created, RawResponse
+from infra.transport.api.results import RawResponse
 from infra.transport.http.batch import Batch
 from infra.transport.http.requests import (
     client_address,

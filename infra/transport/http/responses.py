@@ -8,8 +8,9 @@ from typing import Any
 from werkzeug.wrappers import Request, Response
 
 from infra.core.errors import Problem
+from infra.database import Created
 from infra.formats import json
-from infra.transport.api.results import Created, RawResponse, as_json
+from infra.transport.api.results import RawResponse, as_json
 
 MIN_COMPRESSED_BYTES = 500
 SECRET = re.compile(rb'token["=]|secret"|"url"|"link":"|#\w+=')
@@ -29,7 +30,7 @@ def problem_response(problem: Problem) -> Response:
 def response_to(request: Request, result: Any, response_cls: type[Any] | None) -> Response:
     """Convert a service method's result to a response, serialised with `response_cls`."""
     if not isinstance(result, RawResponse):
-        status = 201 if isinstance(result, Created) and result.new else 200
+        status = 201 if isinstance(result, Created) and result.is_new else 200
         body = as_json(result, response_cls)
         compressed = gzip.compress(body, 4, mtime=0) if _may_compress(request, body) else None
         result = RawResponse(body, "application/json", status, compressed=compressed)

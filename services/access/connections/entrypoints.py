@@ -1,12 +1,12 @@
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import UNCHANGED
+from infra.database import UNCHANGED, Created
 from infra.database.paging import Page
 from infra.formats import json
 from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.service import http, timer
-from infra.transport.http import Created, RawResponse
+from infra.transport.http import RawResponse
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection
@@ -37,10 +37,11 @@ class ConnectionEntrypoints(AccessBase):
         check_open_unit(tree, body.unit, KINDS)
         self.require_current_roles()
         with self.database.transaction() as session:
-            connection, is_new, secret = use_cases.create_connection(session, self.caller, body)
-        described = _describe(tree, connection)
-        shown = None if body.secret else secret
-        return Created(from_attributes(schemas.NewConnection, described, secret=shown), is_new)
+            created = use_cases.create_connection(session, self.caller, body)
+        described = _describe(tree, created.connection)
+        shown = None if body.secret else created.secret
+        response = from_attributes(schemas.NewConnection, described, secret=shown)
+        return Created(response, is_new=created.is_new)
 
     @http("PATCH", "/connections/<name>", "access:settings", change_log="short")
     def change_connection(

@@ -1,4 +1,5 @@
 from collections.abc import Iterable
+from dataclasses import dataclass
 from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
@@ -24,6 +25,15 @@ from services.access.roles.holders import holder_ids
 from services.access.sessions.use_cases import check_caller
 
 
+@dataclass(frozen=True)
+class CreatedConnection:
+    """A connection and its client secret. `is_new` is false if the request was a repeat."""
+
+    connection: Connection
+    secret: str
+    is_new: bool
+
+
 def check_manager(session: Session, caller: Caller) -> None:
     """Raise Forbidden if the token is not party-wide, or if its session or role has ended."""
     if caller.unit != ROOT:
@@ -47,8 +57,8 @@ def list_chair_ids(session: Session) -> list[UUID]:
 
 def create_connection(
     session: Session, caller: Caller, request: ConnectionRequest
-) -> tuple[Connection, bool, str]:
-    """Register another system as an API client. Returns (connection, is new, client secret).
+) -> CreatedConnection:
+    """Register another system as an API client.
 
     A request can be repeated only if it supplies the secret. Otherwise the name is in use.
     """
@@ -65,11 +75,11 @@ def create_connection(
         if any(getattr(stored, column) != value for column, value in values.items()):
             text = "A connection has this name already. Use another name."
             raise Conflict("connection_name_in_use", text, {"name": [text]})
-        return stored, False, secret
+        return CreatedConnection(stored, secret, is_new=False)
     connection = Connection(name=request.name, created_at=clock.now(), **values)
     session.add(connection)
     take_over(session, caller, connection, request.name, "created")
-    return connection, True, secret
+    return CreatedConnection(connection, secret, is_new=True)
 
 
 def grants_more(tree: Tree, connection: Connection, request: ConnectionPatch) -> bool:

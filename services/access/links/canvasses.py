@@ -179,10 +179,10 @@ def create_link(
     link = CanvassLink(
         **vars(request), digest=digest(token), opened=0, created_at=now, creator=creator
     )
-    stored, new = create_one(
+    created = create_one(
         session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )
-    return stored, token if new else None
+    return created.value, token if created.is_new else None
 
 
 def expire_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:

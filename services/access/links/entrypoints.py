@@ -10,12 +10,13 @@ from infra.contracts.recipients import (
 )
 from infra.contracts.sign_in import Identity
 from infra.core.errors import Forbidden, NotFound
+from infra.database import Created
 from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import LinkSession
 from infra.service import http, internal_rpc
-from infra.transport.http import Created, RawResponse
+from infra.transport.http import RawResponse
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.dependencies import AccessBase
 from services.access.links import canvasses, consultations, phones
@@ -54,9 +55,8 @@ class LinkEntrypoints(AccessBase):
                 lock_member(session, self.caller.person.member_id)
             check_caller(session, self.caller)
             link, token = canvasses.create_link(session, tree, body, self.caller.subject)
-        return Created(
-            from_attributes(canvasses.CanvassLinkResponse, link, token=token), token is not None
-        )
+        response = from_attributes(canvasses.CanvassLinkResponse, link, token=token)
+        return Created(response, is_new=token is not None)
 
     @http("GET", "/canvass-links", "access:invite")
     def list_canvass_links(

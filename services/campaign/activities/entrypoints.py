@@ -11,7 +11,7 @@ from infra.contracts.public_pages import (
     PublicActivities,
     PublicActivitiesRequest,
 )
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.paging import Page
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.takedowns import CHAIR_SCOPE
@@ -20,7 +20,7 @@ from infra.programme.faults import ProgrammeError
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http, internal_rpc
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import Created, RawResponse, exports
+from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes
 from services.campaign.activities import attendance, kinds, queries, schemas, series, use_cases
@@ -70,11 +70,11 @@ class ActivityEntrypoints(Service):
     ) -> Created[Activity]:
         """Plan an activity."""
         check_may_plan(self.caller, body)
-        activity, is_new = use_cases.plan_activity(session, tree, body)
-        if is_new:
+        created = use_cases.plan_activity(session, tree, body)
+        if created.is_new:
             check_entry(session, tree, body.entry_id, body.unit)
             check_template(session, tree, body.template_id, body.unit)
-        return Created(activity, is_new)
+        return created
 
     @http("GET", "/activities", "campaign:calendar", stable=True)
     def list_activities(
@@ -282,7 +282,7 @@ class ActivityEntrypoints(Service):
     ) -> Created[ActivityKind]:
         """Add a kind of activity for the whole party."""
         self.authorise_unit(session, ROOT)
-        return Created(*kinds.add_kind(session, body))
+        return kinds.add_kind(session, body)
 
     @http(
         "POST",
@@ -299,11 +299,11 @@ class ActivityEntrypoints(Service):
         """
         check_may_plan(self.caller, body)
         with grouped_announcements(session):
-            activity, is_new = series.plan_series(session, tree, body)
-        if is_new:
+            created = series.plan_series(session, tree, body)
+        if created.is_new:
             check_entry(session, tree, body.entry_id, body.unit)
             check_template(session, tree, body.template_id, body.unit)
-        return Created(activity, is_new)
+        return created
 
     @http(
         "PATCH",

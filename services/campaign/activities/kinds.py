@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.paging import Page, page_of_items
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import Fault
@@ -26,7 +26,7 @@ class ActivityKindRequest:
     """The name that people see, in the default language."""
 
 
-def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKind, bool]:
+def add_kind(session: Session, request: ActivityKindRequest) -> Created[ActivityKind]:
     kind = _programme_kinds().get(request.word)
     is_new = False
     if kind is None:
@@ -37,7 +37,7 @@ def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKi
             "word_in_use",
             "The list has this kind with another label. Use that label, or add another kind.",
         )
-    return kind, is_new
+    return Created(kind, is_new=is_new)
 
 
 def list_kinds(session: Session, query: Paging) -> Page[ActivityKind]:

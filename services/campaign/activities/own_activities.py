@@ -123,7 +123,9 @@ def _sign_up_once(
 ) -> Signup:
     if signup := _find_signup(session, activity, member_id):
         return signup
-    return signups.sign_up(session, activity, SignupRequest(member_id=member_id, remote=remote))[0]
+    return signups.sign_up(
+        session, activity, SignupRequest(member_id=member_id, remote=remote)
+    ).value
 
 
 def _find_signup(session: Session, activity: Activity, member_id: UUID) -> Signup | None:

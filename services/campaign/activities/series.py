@@ -12,6 +12,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
+from infra.database import Created
 from infra.database.idempotent_create import ID_IN_USE
 from infra.domain.pictures import delete_picture
 from infra.domain.takedowns import REMOVED
@@ -78,12 +79,12 @@ def nth_day(first: date, every: Interval, number: int) -> date:
     return day if day.month == month.month else day - WEEK
 
 
-def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[Activity, bool]:
+def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> Created[Activity]:
     """Plan all activities in a series, and return the first, whose id is also the series' id."""
     first = from_attributes(ActivityRequest, request)
-    stored, is_new = plan_activity(session, tree, first, request.id, request.every)
+    created = plan_activity(session, tree, first, request.id, request.every)
     dates = select(func.count()).where(Activity.series_id == request.id)
-    if not is_new and session.scalar(dates) != request.count:
+    if not created.is_new and session.scalar(dates) != request.count:
         raise Conflict("id_in_use", ID_IN_USE)
     hours = Hours.between(first.starts_at, first.ends_at)
     first_day = clock.day_of(first.starts_at)
@@ -93,7 +94,7 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
             raise invalid("count", "The series goes on after 2099. Use fewer dates.")
         later = replace(first, id=uuid5(request.id, str(number)), **times)
         plan_activity(session, tree, later, request.id, request.every)
-    return stored, is_new
+    return created
 
 
 def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy import String, cast, delete, exists, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import compared_fields, create_one, digest
 from infra.domain.takedowns import check_not_removed, check_not_reserved
 from infra.events import outbox
@@ -48,7 +48,7 @@ def plan_activity(
     request: ActivityRequest,
     series_id: UUID | None = None,
     series_every: str | None = None,
-) -> tuple[Activity, bool]:
+) -> Created[Activity]:
     """Plan an activity. The activity is public by default, unless its kind is for members only."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
@@ -61,16 +61,16 @@ def plan_activity(
     activity.series_id = series_id
     activity.series_every = series_every
     activity.digest = digest(request, series_id, series_every)
-    stored, is_new = create_one(
+    created = create_one(
         session,
         activity,
         check=lambda: _check_new_activity(session, tree, activity),
         is_replay=lambda stored: stored.digest == activity.digest,
     )
-    if is_new:
-        append_event(session, stored)
-        announce_request(session, stored)
-    return stored, is_new
+    if created.is_new:
+        append_event(session, created.value)
+        announce_request(session, created.value)
+    return created
 
 
 def change_activity(

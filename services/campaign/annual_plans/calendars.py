@@ -95,14 +95,14 @@ def create_token(
     """
     tree.check_active_on(unit, clock.today(), "code")
     token = new_token()
-    calendar_token, is_new = create_one(
+    created = create_one(
         session,
         CalendarToken(
             id=token_id, unit=unit, digest=digest(token), creator=creator, made_at=clock.now()
         ),
         is_replay=lambda stored: stored.unit == unit,
     )
-    return calendar_token, token if is_new else None
+    return created.value, token if created.is_new else None
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:

@@ -4,6 +4,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.paging import Page
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.formats.ical import CONTENT_TYPE, render
@@ -13,7 +14,7 @@ from infra.security.caller import Caller
 from infra.service import Service, http
 from infra.service.token_revocations import check_may_create_link_token
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import Created, RawResponse
+from infra.transport.http import RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.annual_plans import (
@@ -91,7 +92,7 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
     ) -> Created[AnnualPlan]:
         """Create a draft annual plan."""
-        return Created(*use_cases.plan_annual_plan(session, tree, body))
+        return use_cases.plan_annual_plan(session, tree, body)
 
     @http("GET", "/annual-plans", "campaign:read", response=schemas.AnnualPlanResponse)
     def list_annual_plans(
@@ -163,7 +164,7 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
     ) -> Created[AnnualPlan]:
         """Copy an annual plan and its entries to a later period."""
-        return Created(*copy_annual_plan(session, tree, plan, body))
+        return copy_annual_plan(session, tree, plan, body)
 
     @http(
         "POST",
@@ -177,7 +178,7 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
     ) -> Created[AnnualPlanEntry]:
         """Add an entry to an annual plan, which can be a draft or published."""
-        return Created(*add_entry(session, tree, plan, body))
+        return add_entry(session, tree, plan, body)
 
     @http(
         "GET",
@@ -251,8 +252,8 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
         """Create an activity template."""
-        template, new = templates.add_template(session, tree, body)
-        return Created(describe_template(session, template), new)
+        created = templates.add_template(session, tree, body)
+        return Created(describe_template(session, created.value), is_new=created.is_new)
 
     @http(
         "POST",
@@ -266,7 +267,7 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, template: Template, body: VersionRequest
     ) -> Created[TemplateVersion]:
         """Add a version to a template."""
-        return Created(*templates.add_version(session, template, body))
+        return templates.add_version(session, template, body)
 
     @http(
         "POST",
@@ -424,7 +425,7 @@ class AnnualPlanEntrypoints(Service):
         address = None if token is None else f"/campaign/units/{code}/calendar.ics?token={token}"
         return Created(
             from_attributes(CalendarTokenMade, calendar_token, address=address),
-            token is not None,
+            is_new=token is not None,
         )
 
     @http("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)

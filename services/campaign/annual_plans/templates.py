@@ -24,7 +24,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale
 from infra.core.ids import new_id
-from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
+from infra.database import Base, Created, UtcDateTime, insert_ignore, upsert_all
 from infra.database.idempotent_create import (
     ID_IN_USE,
     Replayable,
@@ -266,7 +266,7 @@ class ReviewResponse(ReviewRequest):
 _content = attrgetter("template_id", *compared_fields(VersionRequest))
 
 
-def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tuple[Template, bool]:
+def add_template(session: Session, tree: Tree, request: TemplateRequest) -> Created[Template]:
     """Create a template with its first version."""
     first_version = _new_version(request.id, 1, request)
     template = Template(
@@ -284,17 +284,17 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
         same_template = matches_request(stored, request, without=compared_fields(VersionRequest))
         return same_template and _content(stored_version) == _content(first_version)
 
-    stored, is_new = create_one(session, template, check=check, is_replay=is_replay)
-    if is_new and not insert_ignore(session, TemplateVersion, [first_version]):
+    created = create_one(session, template, check=check, is_replay=is_replay)
+    if created.is_new and not insert_ignore(session, TemplateVersion, [first_version]):
         # The id belongs to a version of another template.
         raise Conflict("id_in_use", ID_IN_USE)
-    return stored, is_new
+    return created
 
 
 def add_version(
     session: Session, template: Template, request: VersionRequest
-) -> tuple[TemplateVersion, bool]:
-    """Add a version to a template, whose row must be locked. Returns (version, created)."""
+) -> Created[TemplateVersion]:
+    """Add a version to a template, whose row must be locked."""
     version = _new_version(template.id, template.version + 1, request)
 
     def check() -> None:
@@ -304,15 +304,15 @@ def add_version(
                 f"A template has at most {MAX_VERSIONS} versions. Create a new template.",
             )
 
-    stored, is_new = create_one(
+    created = create_one(
         session,
         version,
         check=check,
         is_replay=lambda stored: _content(stored) == _content(version),
     )
-    if is_new:
+    if created.is_new:
         template.version += 1
-    return stored, is_new
+    return created
 
 
 def take_down(session: Session, template: Template, part: str) -> None:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, digest, matches_request
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -37,14 +37,14 @@ MAX_ENTRIES = 500
 
 def plan_annual_plan(
     session: Session, tree: Tree, request: AnnualPlanRequest
-) -> tuple[AnnualPlan, bool]:
+) -> Created[AnnualPlan]:
     phases = _phases_as_json(request.phases)
     plan = AnnualPlan(**{**vars(request), "phases": phases}, created_at=clock.now())
     plan.digest = digest(request)
     return create_annual_plan(session, tree, plan)
 
 
-def create_annual_plan(session: Session, tree: Tree, plan: AnnualPlan) -> tuple[AnnualPlan, bool]:
+def create_annual_plan(session: Session, tree: Tree, plan: AnnualPlan) -> Created[AnnualPlan]:
     return create_one(
         session,
         plan,
@@ -121,7 +121,7 @@ def publish_annual_plan(session: Session, plan: AnnualPlan) -> AnnualPlan:
 
 def add_entry(
     session: Session, tree: Tree, plan: AnnualPlan, request: EntryRequest
-) -> tuple[AnnualPlanEntry, bool]:
+) -> Created[AnnualPlanEntry]:
     """Add an entry (an activity that units should hold) to a draft or published annual plan.
 
     The entry uses the latest version of its activity template, unless the request specifies one.
@@ -194,7 +194,7 @@ def change_entry(
 
 def copy_annual_plan(
     session: Session, tree: Tree, plan: AnnualPlan, request: NextAnnualPlanRequest
-) -> tuple[AnnualPlan, bool]:
+) -> Created[AnnualPlan]:
     """Copy an annual plan and its entries, moving all dates forward by `request.years`.
 
     The copy is a draft without the withdrawn entries, and uses the latest template versions.
@@ -212,10 +212,10 @@ def copy_annual_plan(
         # Do not hash the original plan's fields. They can change between a request and its retry.
         digest=digest(request, plan.id),
     )
-    stored, is_new = create_annual_plan(session, tree, copy)
-    if is_new:
+    created = create_annual_plan(session, tree, copy)
+    if created.is_new:
         _copy_entries(session, plan.id, request)
-    return stored, is_new
+    return created
 
 
 def _copy_entries(session: Session, plan_id: UUID, request: NextAnnualPlanRequest) -> None:

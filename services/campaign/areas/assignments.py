@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid, retry_if_stale
+from infra.database import Created, Updated
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.job_records import take_batch
 from infra.events import outbox
@@ -38,8 +39,8 @@ def assign_area(
     *,
     activity_id: UUID | None = None,
     campaign_id: UUID | None = None,
-) -> tuple[AreaAssignment, bool]:
-    """Assign an area to a volunteer. Return the assignment and whether it is new.
+) -> Created[AreaAssignment]:
+    """Assign an area to a volunteer.
 
     Raises Conflict if the area is already assigned. If `campaign_id` is given, it overrides the
     area's own campaign. A campaign that has ended is left out. The caller must lock the area.
@@ -57,15 +58,16 @@ def assign_area(
         activity_id=activity_id,
         campaign_id=_unless_over(session, campaign_id or area.campaign_id, assigned_at),
     )
-    stored, is_new = create_one(
+    created = create_one(
         session,
         assignment,
         check=lambda: _prepare(session, tree, area, assignment, request.assigned_at),
         is_replay=lambda stored: stored.area_id == area.id and is_replay(stored, request),
     )
-    if is_new:
+    if created.is_new:
+        stored = created.value
         outbox.append(session, from_attributes(AreaAssigned, stored, assignment_id=stored.id))
-    return stored, is_new
+    return created
 
 
 def _unless_over(session: Session, campaign_id: UUID | None, instant: datetime) -> UUID | None:
@@ -129,20 +131,18 @@ def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> Non
         raise invalid("assigned_at", message)
 
 
-def release_area(
-    session: Session, area: Area, request: ReleaseRequest
-) -> tuple[AreaAssignment, bool]:
+def release_area(session: Session, area: Area, request: ReleaseRequest) -> Updated[AreaAssignment]:
     """End an area's assignment early. The caller must hold the area's row lock.
 
-    If the request has no `assignment_id`, the area's latest assignment is released. Returns the
-    assignment and a flag that is False if it had already been released.
+    If the request has no `assignment_id`, the area's latest assignment is released. `has_changed`
+    is false if it had already been released.
     """
     now = clock.now()
     assignment = _find_assignment(session, area.id, request.assignment_id)
     if assignment.is_active(now):
         assignment.release_reason = request.reason
         end_assignments(session, [assignment], "released", now)
-        return assignment, True
+        return Updated(assignment, has_changed=True)
     if assignment.end_reason != "released":
         raise Conflict(
             "area_not_assigned",
@@ -153,7 +153,7 @@ def release_area(
             "already_recorded",
             "The area was released before, for another reason. The first reason stays.",
         )
-    return assignment, False
+    return Updated(assignment, has_changed=False)
 
 
 def _find_assignment(session: Session, area_id: UUID, assignment_id: UUID | None) -> AreaAssignment:

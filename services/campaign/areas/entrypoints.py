@@ -2,13 +2,14 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import MAX_BODY, Created
+from infra.transport.http import MAX_BODY
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.activities.use_cases import unlist_area
@@ -38,8 +39,8 @@ class AreaEntrypoints(Service):
         self, session: Session, tree: Tree, body: schemas.AreaRequest
     ) -> Created[schemas.AreaResponse]:
         """Create an area of a unit."""
-        area, new = use_cases.create_area(session, tree, body)
-        return Created(_response(session, area), new)
+        created = use_cases.create_area(session, tree, body)
+        return Created(_response(session, created.value), is_new=created.is_new)
 
     @http("GET", "/areas", "campaign:read")
     def list_areas(
@@ -115,7 +116,7 @@ class AreaEntrypoints(Service):
         self, session: Session, tree: Tree, area: Area, body: schemas.AreaAssignmentRequest
     ) -> Created[AreaAssignment]:
         """Assign a free area to a volunteer."""
-        return Created(*assign_area(session, tree, area, body))
+        return assign_area(session, tree, area, body)
 
     @http(
         "POST",
@@ -129,9 +130,10 @@ class AreaEntrypoints(Service):
         self, session: Session, area: Area, body: schemas.ReleaseRequest
     ) -> AreaAssignment:
         """Release an area before its assignment ends."""
-        assignment, was_active = release_area(session, area, body)
+        released = release_area(session, area, body)
+        assignment = released.value
         check_own(self.caller, assignment.assignee)
-        if was_active:
+        if released.has_changed:
             check_done(session, self.caller, assignment)
         return assignment
 

@@ -7,6 +7,7 @@ from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
+from infra.database import Created
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
@@ -34,7 +35,7 @@ from services.campaign.areas.schemas import (
 from services.campaign.campaigns.campaigns import check_campaign
 
 
-def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Area, bool]:
+def create_area(session: Session, tree: Tree, request: AreaRequest) -> Created[Area]:
     door_count = door_count_of_entrances(request.entrances, request.door_count)
     _check_mode(request.mode, request.entrances)
     polygon = read_polygon(request.polygon.coordinates) if request.polygon else None
@@ -62,12 +63,12 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
             lock_unit(session, area.unit)
             _check_overlap(session, area, polygon)
 
-    stored, is_new = create_one(
+    created = create_one(
         session, area, check=check, is_replay=lambda stored: stored.digest == area.digest
     )
-    if is_new and request.entrances:
+    if created.is_new and request.entrances:
         add_doors(session, area, request.entrances)
-    return stored, is_new
+    return created
 
 
 def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid, retry_if_stale
 from infra.core.ids import new_id
-from infra.database import Base, UtcDateTime, upsert_all
+from infra.database import Base, Created, UtcDateTime, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_related
@@ -174,9 +174,7 @@ class CampaignGoalResponse(CampaignGoalRequest):
     unit: UnitCode
 
 
-def create_campaign(
-    session: Session, tree: Tree, request: CampaignRequest
-) -> tuple[Campaign, bool]:
+def create_campaign(session: Session, tree: Tree, request: CampaignRequest) -> Created[Campaign]:
     check_topics(session, request.topics)
     campaign = Campaign(**vars(request), share_texts=[], arguments=[], digest=digest(request))
     return create_one(

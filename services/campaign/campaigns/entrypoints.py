@@ -2,11 +2,11 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http
 from infra.transport.api.arguments import UNLOCKED, check_related
-from infra.transport.http import Created
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns import campaigns, topics
@@ -52,7 +52,7 @@ class CampaignEntrypoints(Service):
         self, session: Session, tree: Tree, body: CampaignRequest
     ) -> Created[Campaign]:
         """Create a campaign for a unit and all units below it."""
-        return Created(*campaigns.create_campaign(session, tree, body))
+        return campaigns.create_campaign(session, tree, body)
 
     @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, stable=True)
     def list_campaigns(self, session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:

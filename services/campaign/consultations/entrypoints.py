@@ -5,14 +5,14 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_QUESTION, Question, QuestionRequest
 from infra.core.errors import Forbidden, NotFound, retry_if_stale
-from infra.database import UNCHANGED
+from infra.database import UNCHANGED, Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import Service, http, internal_rpc, timer
-from infra.transport.http import Created, RawResponse, exports
+from infra.transport.http import RawResponse, exports
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.consultations import board_answers, drafts, schemas, use_cases
 from services.campaign.consultations.models import Consultation
@@ -42,8 +42,8 @@ class ConsultationEntrypoints(Service):
         self, session: Session, tree: Tree, body: schemas.ConsultationRequest
     ) -> Created[schemas.ConsultationResponse]:
         """Plan a consultation, or start a draft."""
-        consultation, is_new = use_cases.plan_consultation(session, tree, body)
-        return Created(describe_consultation(tree, consultation), is_new)
+        created = use_cases.plan_consultation(session, tree, body)
+        return Created(describe_consultation(tree, created.value), is_new=created.is_new)
 
     @http("GET", "/consultations", "campaign:read")
     def list_consultations(
@@ -348,7 +348,7 @@ class ConsultationEntrypoints(Service):
             use_cases.answer_consultation(
                 session, tree, self.data_cipher(), consultation_id, body, member_id
             )
-        return Created(schemas.ConsultationAnswerResponse(), new=True)
+        return Created(schemas.ConsultationAnswerResponse(), is_new=True)
 
     def _member_with_link(self) -> UUID:
         if self.caller.resource is None:

@@ -5,7 +5,7 @@ from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_member
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import load_tree
 from infra.domain.takedowns import REMOVED
@@ -40,7 +40,7 @@ FORMER_MEMBER = "The owner of this link is no longer a member."
 
 def plan_consultation(
     session: Session, tree: Tree, request: ConsultationRequest
-) -> tuple[Consultation, bool]:
+) -> Created[Consultation]:
     """Create a consultation, or a draft if it has no times. It opens if `opens_at` has passed."""
     now = clock.now()
     draft = Consultation(
@@ -54,20 +54,20 @@ def plan_consultation(
         is_draft=True,
         digest=digest(request),
     )
-    _, is_new = create_one(
+    created = create_one(
         session,
         draft,
         check=lambda: _check_request(tree, request),
         is_replay=lambda stored: stored.digest == draft.digest,
     )
     consultation = session.get_one(Consultation, request.id)
-    if is_new:
+    if created.is_new:
         for text in request.statements or ():
             add_statement(session, consultation, text)
         _ask_units(session, tree, consultation, consultation.units)
         if request.opens_at and request.closes_at:
             _schedule(session, consultation, request.opens_at, request.closes_at)
-    return consultation, is_new
+    return Created(consultation, is_new=created.is_new)
 
 
 def _check_request(tree: Tree, request: ConsultationRequest) -> None:

@@ -4,6 +4,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.idempotent_create import CreateResult
 from infra.database.job_records import take_unless_failed
 from infra.database.paging import Page
@@ -11,7 +12,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
 from infra.transport.api.arguments import UNLOCKED, check_related
-from infra.transport.http import Created, RawResponse, batch, exports
+from infra.transport.http import RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
@@ -87,8 +88,8 @@ class ConversationEntrypoints(Service):
         """
         self._check_reporter(body)
         [outcome] = self._log(session, tree, [body])
-        stored, new = outcome.result()
-        return Created(_response(body, stored), new)
+        created = outcome.result()
+        return Created(_response(body, created.value), is_new=created.is_new)
 
     @http(
         "POST",
@@ -173,8 +174,8 @@ class ConversationEntrypoints(Service):
         body: schemas.CorrectionRequest,
     ) -> Created[schemas.LoggedResponse]:
         """Void a mistaken conversation report and log its replacement."""
-        stored, new = use_cases.correct_conversation(session, tree, conversation.id, body)
-        return Created(_response(body, stored), new)
+        created = use_cases.correct_conversation(session, tree, conversation.id, body)
+        return Created(_response(body, created.value), is_new=created.is_new)
 
     @http("GET", "/me/conversations", "me")
     def list_own_conversations(self, session: Session, query: Paging) -> Page[OwnConversation]:
@@ -188,7 +189,7 @@ class ConversationEntrypoints(Service):
     ) -> Created[OwnConversation]:
         """Report the caller's conversations with voters (up to 100 a day) in the caller's unit."""
         member = signed_in_member(session, self.caller)
-        return Created(*own_conversations.log_conversation(session, tree, member, body))
+        return own_conversations.log_conversation(session, tree, member, body)
 
     @http(
         "POST",
@@ -263,7 +264,7 @@ class ConversationEntrypoints(Service):
         self, session: Session, tree: Tree, body: WorkplaceRequest
     ) -> Created[Workplace]:
         """Add a workplace to the party's list."""
-        return Created(*workplaces.add_workplace(session, tree, body))
+        return workplaces.add_workplace(session, tree, body)
 
     @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, stable=True)
     def list_workplaces(

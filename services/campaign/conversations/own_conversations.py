@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.core.ids import new_id
+from infra.database import Created
 from infra.database.paging import Page, page
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -56,7 +57,7 @@ class OwnConversation:
 
 def log_conversation(
     session: Session, tree: Tree, member: CurrentMember, request: OwnConversationRequest
-) -> tuple[OwnConversation, bool]:
+) -> Created[OwnConversation]:
     """Log a conversation report in the member's unit, enforcing the limits for members."""
     report = ConversationRequest(
         **vars(request), unit=member.require_confirmed_unit(), logged_by=str(member.id)
@@ -68,8 +69,8 @@ def log_conversation(
         [report],
         check_limits=lambda checked_report: _check_limits(session, checked_report),
     )
-    stored, is_new = outcome.result()
-    return describe_report(stored), is_new
+    created = outcome.result()
+    return Created(describe_report(created.value), is_new=created.is_new)
 
 
 def _check_limits(session: Session, report: ConversationRequest) -> None:

@@ -11,7 +11,7 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
-from infra.database import increment_all, insert_ignore
+from infra.database import Created, Updated, increment_all, insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_future
@@ -35,7 +35,7 @@ MEMBER_ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 def log_conversation(
     session: Session, tree: Tree, report: ConversationRequest, corrects: UUID | None = None
-) -> tuple[Conversation, bool]:
+) -> Created[Conversation]:
     return log_conversations(session, tree, [report], corrects)[0].result()
 
 
@@ -211,10 +211,11 @@ def add_participation(session: Session, sums: Mapping[tuple[UUID, str, str], int
 
 def void_conversation(
     session: Session, conversation_id: UUID, reason: str | None
-) -> tuple[Conversation, bool]:
-    """Void a conversation report. Return the report, and False if it was already voided."""
+) -> Updated[Conversation]:
+    """Void a conversation report. `has_changed` is false if it was already voided."""
     conversation = _lock_conversation(session, conversation_id)
-    return conversation, _void_locked(session, conversation, reason)
+    has_changed = _void_locked(session, conversation, reason)
+    return Updated(conversation, has_changed=has_changed)
 
 
 def void_door_reports(session: Session, report_ids: Collection[UUID], reason: str | None) -> None:
@@ -248,7 +249,7 @@ def _void_locked(session: Session, conversation: Conversation, reason: str | Non
 
 def correct_conversation(
     session: Session, tree: Tree, conversation_id: UUID, report: ConversationRequest
-) -> tuple[Conversation, bool]:
+) -> Created[Conversation]:
     """Void a conversation report as a mistake, and store `report` as its replacement."""
     lock_merges(session)
     mistake = _lock_conversation(session, conversation_id)
@@ -274,10 +275,10 @@ def correct_conversation(
             door_report_id=not_none(mistake.door_report_id),
             topic_group=not_none(mistake.topic_group),
         )
-    correction, is_new = log_conversation(session, tree, report, conversation_id)
-    if not is_new:
+    correction = log_conversation(session, tree, report, conversation_id)
+    if not correction.is_new:
         raise Conflict("id_in_use", ID_IN_USE)
-    return correction, True
+    return correction
 
 
 def erase_volunteers(session: Session, member_ids: Collection[UUID]) -> None:

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
+from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
@@ -86,9 +87,7 @@ class ReachedResponse:
     by_workplace: list[ReachedWorkplace]
 
 
-def add_workplace(
-    session: Session, tree: Tree, request: WorkplaceRequest
-) -> tuple[Workplace, bool]:
+def add_workplace(session: Session, tree: Tree, request: WorkplaceRequest) -> Created[Workplace]:
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
         check_name_is_free(session, request.name)

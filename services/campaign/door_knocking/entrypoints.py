@@ -7,12 +7,13 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
+from infra.database import Created
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
-from infra.transport.http import Created, batch
+from infra.transport.http import batch
 from infra.transport.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
@@ -94,12 +95,12 @@ class DoorKnockingEntrypoints(Service):
         check_hand_out(session, self.caller, body)
         lock_merges(session)
         if body.unit is not None:
-            return Created(*hand_out_area_of_unit(session, tree, body.unit, body))
+            return hand_out_area_of_unit(session, tree, body.unit, body)
         activity = session.get(Activity, body.activity_id)
         if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
         self.caller.require_access(tree, activity.unit)
-        return Created(*hand_out_area_of_activity(session, tree, activity, body))
+        return hand_out_area_of_activity(session, tree, activity, body)
 
     @http("POST", "/areas/take-back", "campaign:write", passkey=False, change_log="short")
     def take_back_areas(
@@ -150,13 +151,14 @@ class DoorKnockingEntrypoints(Service):
         DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
         area = get_area_summary(session, area_id, lock=True)
         self.caller.require_access(tree, area.unit)
-        tally, new = log_tally(session, tree, area, body)
+        created = log_tally(session, tree, area, body)
+        tally = created.value
         self._check_own(session, tally)
         dropped = find_dropped_topics(session, [(body, tally)])
         response = from_attributes(
             schemas.LoggedTallyResponse, tally, dropped_topics=dropped.get(tally.id, [])
         )
-        return Created(response, new)
+        return Created(response, is_new=created.is_new)
 
     @http(
         "POST",

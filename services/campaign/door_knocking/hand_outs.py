@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
+from infra.database import Created
 from infra.database.idempotent_create import ID_IN_USE, was_created_by_caller
 from infra.database.queries import is_within
 from infra.localisation import clock
@@ -128,10 +129,10 @@ class HeldAreasQuery:
 
 def hand_out_area_of_unit(
     session: Session, tree: Tree, unit: str, request: HandOutRequest
-) -> tuple[AreaAssignment, bool]:
+) -> Created[AreaAssignment]:
     lock_unit(session, unit)
     if stored := _find_replayed(session, request):
-        return stored, False
+        return Created(stored, is_new=False)
     check_assignment(tree, unit, request.assigned_at, request.until)
     area = _lock_next_area(session, Area.unit == unit, request)
     return assign_area(session, tree, area, request)
@@ -139,10 +140,10 @@ def hand_out_area_of_unit(
 
 def hand_out_area_of_activity(
     session: Session, tree: Tree, activity: Activity, request: HandOutRequest
-) -> tuple[AreaAssignment, bool]:
+) -> Created[AreaAssignment]:
     lock_unit(session, activity.unit)
     if stored := _find_replayed(session, request):
-        return stored, False
+        return Created(stored, is_new=False)
     if not activity.areas:
         raise invalid("activity_id", "The activity has no areas. Add some to it first.")
     if activity.status == "cancelled":

@@ -7,7 +7,7 @@ from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Invalid, invalid
-from infra.database import UtcDateTime
+from infra.database import Created, UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
@@ -51,14 +51,14 @@ class Tally(Replayable):
 
 def log_tally(
     session: Session, tree: Tree, area: AreaSummary, request: TallyRequest
-) -> tuple[Tally, bool]:
+) -> Created[Tally]:
     """Log an area's door totals for a day, with their conversations, and update its progress.
 
     The caller must have locked the area.
     """
     values = {name: value for name, value in vars(request).items() if name != "topics"}
     tally = Tally(**values, area_id=area.id, logged_at=clock.now())
-    stored, is_new = create_one(
+    created = create_one(
         session,
         tally,
         check=lambda: _prepare(session, tree, area, tally),
@@ -67,7 +67,7 @@ def log_tally(
             stored, request, without=["topics"], if_sent=["assignment_id"], area_id=area.id
         ),
     )
-    if is_new:
+    if created.is_new:
         _report_conversations(session, tree, tally, request.topics)
         reached = tally.declined + tally.return_later + tally.conversation
         doors = tally.no_answer + reached
@@ -75,7 +75,7 @@ def log_tally(
         add_progress(session, [RoundProgress(area.id, tally.round, doors, reached, 0)])
         event = from_attributes(VisitsLogged, tally, visited_on=tally.on)
         outbox.append(session, event)
-    return stored, is_new
+    return created
 
 
 def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:

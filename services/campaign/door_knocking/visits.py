@@ -56,6 +56,22 @@ class DoorVisit(NamedTuple):
     outcome: str
 
 
+class DoorCount(NamedTuple):
+    """What one door adds to the progress of a round."""
+
+    is_visited: bool
+    is_reached: bool
+
+
+class VisitRank(NamedTuple):
+    """A visit's sort key. The visit that sorts last sets the door's state."""
+
+    round: int
+    is_final: bool
+    visited_at: datetime
+    outcome: str
+
+
 class Doors:
     """An in-memory copy of doors and their visits, excluding voided visits.
 
@@ -101,15 +117,15 @@ class Doors:
         return self._change(self._doors[visit.door_id], visits, visit.round)
 
     def _change(self, door: Door, visits: list[DoorVisit], round_number: int) -> RoundProgress:
-        doors, reached = _count_door(self._visits[door.id], round_number)
-        doors_now, reached_now = _count_door(visits, round_number)
+        before = _count_door(self._visits[door.id], round_number)
+        after = _count_door(visits, round_number)
         self._visits[door.id] = visits
         last = max(visits, key=_rank, default=NEVER)
         door.round, door.visited_at, door.outcome = last
+        added_doors = after.is_visited - before.is_visited
+        added_reached = after.is_reached - before.is_reached
         # Conversations are counted from their own reports, so 0 is added here.
-        return RoundProgress(
-            door.area_id, round_number, doors_now - doors, reached_now - reached, 0
-        )
+        return RoundProgress(door.area_id, round_number, added_doors, added_reached, 0)
 
     def _add_door(self, request: VisitRequest) -> Door:
         ordinal = self._counts[request.area_id] + 1
@@ -138,15 +154,19 @@ def _valid_visits(session: Session, ids: Collection[UUID]) -> defaultdict[UUID, 
     return visits
 
 
-def _count_door(visits: Iterable[DoorVisit], round_number: int) -> tuple[bool, bool]:
+def _count_door(visits: Iterable[DoorVisit], round_number: int) -> DoorCount:
     """Return whether the door was visited in the round, and whether it was answered."""
     outcomes = {visit.outcome for visit in visits if visit.round == round_number}
-    return bool(outcomes), bool(outcomes - {"no_answer"})
+    return DoorCount(is_visited=bool(outcomes), is_reached=bool(outcomes - {"no_answer"}))
 
 
-def _rank(visit: DoorVisit) -> tuple[int, bool, datetime, str]:
-    """Return a visit's sort key. The visit that sorts last sets the door's state."""
-    return visit.round, visit.outcome in FINAL_OUTCOMES, visit.visited_at, visit.outcome
+def _rank(visit: DoorVisit) -> VisitRank:
+    return VisitRank(
+        round=visit.round,
+        is_final=visit.outcome in FINAL_OUTCOMES,
+        visited_at=visit.visited_at,
+        outcome=visit.outcome,
+    )
 
 
 def log_visits(

@@ -86,8 +86,9 @@ def void_conversation_at_door(
     session: Session, conversation_id: UUID, reason: str | None
 ) -> Conversation:
     """Void a conversation report and, if it came from a visit, the visit too."""
-    conversation, was_valid = void_conversation(session, conversation_id, reason)
-    if was_valid and conversation.door_report_id is not None:
+    voided = void_conversation(session, conversation_id, reason)
+    conversation = voided.value
+    if voided.has_changed and conversation.door_report_id is not None:
         visit = session.get(Visit, conversation.door_report_id)
         if visit is not None and conversation.area_id is not None:
             areas = area_summaries(session, [conversation.area_id], lock=True)

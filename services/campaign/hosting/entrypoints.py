@@ -5,10 +5,10 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound, invalid
+from infra.database import Created
 from infra.domain.organisation.roles import boards_of_caller
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
-from infra.transport.http import Created
 from infra.validation.fields import Text
 from infra.validation.query_strings import UnitQuery
 from services.campaign.hosting import offers, queries
@@ -36,8 +36,8 @@ class HostingEntrypoints(Service):
         """Offer to host an activity. Nothing is public until an officer accepts."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
-        offer, is_new = offers.make_offer(session, tree, member, body)
-        return Created(describe_offer(session, offer), is_new)
+        created = offers.make_offer(session, tree, member, body)
+        return Created(describe_offer(session, created.value), is_new=created.is_new)
 
     @http("DELETE", "/me/host-offers/<uuid:offer_id>", "me", manual_auth=("offer_id",))
     def withdraw_host_offer(self, session: Session, offer_id: UUID) -> HostOfferResponse:

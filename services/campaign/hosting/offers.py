@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
-from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
+from infra.database import AdvisoryLock, Base, Created, UtcDateTime, advisory_lock
 from infra.database.idempotent_create import create_one, digest_of, matches_request
 from infra.database.job_records import take_batch
 from infra.events import outbox
@@ -101,8 +101,8 @@ def select_templates(tree: Tree, member: CurrentMember) -> Select[Template]:
 
 def make_offer(
     session: Session, tree: Tree, member: CurrentMember, request: HostOfferRequest
-) -> tuple[HostOffer, bool]:
-    """Store an offer, and return it with whether it is new. Call `lock_merges` first."""
+) -> Created[HostOffer]:
+    """Store an offer. Call `lock_merges` first."""
     home = member.require_confirmed_unit()
     unit = tree.branch_of(home) or home
     expires_at = min(request.starts_at, clock.now() + RETENTION.host_offers)
@@ -154,7 +154,7 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
         open=True,
         template_id=offer.template_id,
     )
-    activity = get_activity(session, plan_activity(session, tree, request)[0].id)
+    activity = get_activity(session, plan_activity(session, tree, request).value.id)
     activity.is_hosted = True
     activity.leader_id = offer.member_id
     activity.leader_answer = "accepted"

@@ -4,11 +4,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_AUTHORS, Authors, AuthorsRequest
+from infra.database import Created
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http, internal_rpc, timer
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import Created
 from infra.validation.query_strings import Paging, UnitQuery
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import check_organiser
@@ -34,7 +34,7 @@ class ProposalEntrypoints(Service):
         lock_merges(session)
         member = signed_in_member(session, self.caller)
         cipher = self.data_cipher()
-        return Created(*submissions.receive_from_member(session, tree, cipher, member, body))
+        return submissions.receive_from_member(session, tree, cipher, member, body)
 
     @http("GET", "/me/proposals", "me", untraced=True)
     def list_own_proposals(
@@ -62,7 +62,7 @@ class ProposalEntrypoints(Service):
         self, session: Session, tree: Tree, body: schemas.DoorProposalRequest
     ) -> Created[Proposal]:
         """Pass on what voters said at the doors. Only the unit and the week are stored with it."""
-        return Created(*submissions.receive_from_doors(session, tree, body))
+        return submissions.receive_from_doors(session, tree, body)
 
     @http(
         "POST",
@@ -80,7 +80,7 @@ class ProposalEntrypoints(Service):
         body: ProposalRequest,
     ) -> Created[Proposal]:
         """Record a proposal from a meeting that has begun, for the unit that held it."""
-        return Created(*submissions.receive_from_meeting(session, tree, activity, body))
+        return submissions.receive_from_meeting(session, tree, activity, body)
 
     @http(
         "POST",
@@ -94,7 +94,7 @@ class ProposalEntrypoints(Service):
     ) -> Created[Proposal]:
         """Record a proposal from a meeting that the caller leads."""
         activity = get_accepted(session, signed_in_member(session, self.caller).id, activity_id)
-        return Created(*submissions.receive_from_meeting(session, tree, activity, body))
+        return submissions.receive_from_meeting(session, tree, activity, body)
 
     @http("GET", "/proposals", "campaign:read")
     def list_proposals(

@@ -9,6 +9,7 @@ from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
+from infra.database import Created
 from infra.database.idempotent_create import ID_IN_USE, compared_fields, create_one
 from infra.database.job_records import take_batch
 from infra.domain.takedowns import REMOVED
@@ -47,8 +48,8 @@ _request_values = attrgetter(
 
 def receive_from_member(
     session: Session, tree: Tree, cipher: Cipher, member: CurrentMember, request: ProposalRequest
-) -> tuple[Proposal, bool]:
-    """Store a confirmed member's proposal for their branch. Return it, and whether it is new.
+) -> Created[Proposal]:
+    """Store a confirmed member's proposal for their branch.
 
     Naming a smaller unit, such as the member's club, could reveal who wrote it.
     """
@@ -59,16 +60,16 @@ def receive_from_member(
         if not set_author(session, cipher, proposal, member.id):
             raise _too_many(SLOTS_PER_WEEK)
 
-    stored, is_new = _store(session, tree, proposal, take_slot)
-    if read_author(cipher, stored.author) != member.id:
+    created = _store(session, tree, proposal, take_slot)
+    if read_author(cipher, created.value.author) != member.id:
         raise Conflict("id_in_use", ID_IN_USE)
-    return stored, is_new
+    return created
 
 
 def receive_from_meeting(
     session: Session, tree: Tree, activity: Activity, request: ProposalRequest
-) -> tuple[Proposal, bool]:
-    """Store a proposal from a meeting that has begun. Return it, and whether it is new."""
+) -> Created[Proposal]:
+    """Store a proposal from a meeting that has begun."""
     if activity.status == "cancelled" or activity.starts_at > clock.now():
         raise Conflict(
             "meeting_not_held", "The meeting is cancelled or has not begun. Choose another."
@@ -80,8 +81,8 @@ def receive_from_meeting(
 
 def receive_from_doors(
     session: Session, tree: Tree, request: DoorProposalRequest
-) -> tuple[Proposal, bool]:
-    """Store what a volunteer heard at the doors. Return the proposal, and whether it is new."""
+) -> Created[Proposal]:
+    """Store what a volunteer heard at the doors."""
     return _store(session, tree, _build(request, "doors", request.unit))
 
 
@@ -122,7 +123,7 @@ def _store(
     tree: Tree,
     proposal: Proposal,
     admit: Callable[[Session, Proposal], None] = _check_unit_limit,
-) -> tuple[Proposal, bool]:
+) -> Created[Proposal]:
     """Store a proposal once. `admit` is called for a new one, and raises if it is over a limit."""
 
     def check() -> None:
@@ -132,7 +133,7 @@ def _store(
         admit(session, proposal)
 
     lock_proposals(session)
-    stored, is_new = create_one(
+    created = create_one(
         session,
         proposal,
         check=check,
@@ -141,9 +142,10 @@ def _store(
             and proposal.topic in ("", stored.topic)
         ),
     )
-    if is_new:
+    if created.is_new:
+        stored = created.value
         outbox.append(session, ProposalReceived(unit=stored.unit, source=stored.source))
-    return stored, is_new
+    return created
 
 
 def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: UUID) -> None:

@@ -14,6 +14,7 @@ from infra.contracts.recipients import (
 )
 from infra.contracts.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
 from infra.core.errors import Conflict
+from infra.database import Created
 from infra.database.idempotent_create import digest
 from infra.database.paging import Page
 from infra.database.queries import get_row
@@ -25,7 +26,6 @@ from infra.formats.markdown import format_text
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import event_handler, http, internal_rpc, timer
-from infra.transport.http import Created
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest
 from services.mail.dependencies import MailBase
@@ -261,8 +261,9 @@ class MailingEntrypoints(MailBase):
         is_to_board = (message.audience or {}).get("member_list") == "board"
         message.board_only = is_to_board and message.unit in boards_of_caller(self.caller)
         with self.database.transaction() as session:
-            stored, is_new = use_cases.create_message(session, tree, message)
-            return Created(use_cases.with_results(session, [stored])[0], is_new)
+            created = use_cases.create_message(session, tree, message)
+            response = use_cases.with_results(session, [created.value])[0]
+            return Created(response, is_new=created.is_new)
 
     def _preview_reminder(self, tree: Tree, unit: str) -> fee_reminders.FeeReminderPreview:
         party = self.lookups().party_name(self.settings.mail.party)

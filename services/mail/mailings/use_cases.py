@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 from infra.config import Config
 from infra.contracts.recipients import Recipient
 from infra.core.errors import Conflict, NotFound, Unavailable
+from infra.database import Created
 from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter
@@ -73,7 +74,7 @@ def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
     )
 
 
-def create_message(session: Session, tree: Tree, message: Message) -> tuple[Message, bool]:
+def create_message(session: Session, tree: Tree, message: Message) -> Created[Message]:
     if is_automatic_id(message.id):
         raise Conflict(
             "id_reserved",

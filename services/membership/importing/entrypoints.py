@@ -5,13 +5,14 @@ from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden
+from infra.database import Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.formats import csv
 from infra.programme.tree import ROOT, Tree, check_open_unit
 from infra.security.caller import Caller
 from infra.service import http, timer
-from infra.transport.http import Created, RawResponse, exports
+from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.importing import column_mappings, queries, sample, schemas, use_cases
@@ -95,8 +96,9 @@ class ImportingEntrypoints(EntrypointsBase):
         if self.settings.is_demo:
             sample.check_size(body.size)
         check_open_unit(tree, body.unit)
-        upload, new = use_cases.create_import(session, vault, self.caller, body)
-        return Created(queries.describe_import(vault, self.caller, upload), new)
+        created = use_cases.create_import(session, vault, self.caller, body)
+        response = queries.describe_import(vault, self.caller, created.value)
+        return Created(response, is_new=created.is_new)
 
     @http(
         "POST",

@@ -6,7 +6,7 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, TooLarge, invalid
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import is_within
 from infra.localisation import clock
@@ -43,7 +43,7 @@ REREADABLE = ("reading", "read", "previewing", "previewed", "failed")
 
 def create_import(
     session: Session, vault: Vault, caller: Caller, request: schemas.ImportRequest
-) -> tuple[Import, bool]:
+) -> Created[Import]:
     if request.size > MAX_FILE_BYTES:
         text = (
             f"The file is larger than {MAX_FILE_BYTES // 10**6} MB, which is enough for 100,000 "

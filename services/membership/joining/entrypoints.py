@@ -10,6 +10,7 @@ from infra.contracts.recipients import (
     ApplicantRequest,
 )
 from infra.contracts.sign_in import IDENTIFY_JOINER, Joiner, JoinerRequest
+from infra.database import Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.mailed_codes import wrong_code
@@ -19,7 +20,6 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
 from infra.service import http, internal_rpc, timer
-from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -98,7 +98,8 @@ class JoiningEntrypoints(EntrypointsBase):
         already registered.
         """
         may_reuse = "membership:read" in self.caller.scopes
-        prospect, new = use_cases.register_prospect(session, tree, body, vault, may_reuse=may_reuse)
+        created = use_cases.register_prospect(session, tree, body, vault, may_reuse=may_reuse)
+        prospect = created.value
         # Log this as an access. Members are left out of the prospect list, so the caller can
         # infer whether this person is a member.
         same = [*find_members_by_contact(session, tree, prospect)]
@@ -107,7 +108,7 @@ class JoiningEntrypoints(EntrypointsBase):
             same.append(prospect.id)
         who = self.caller.subject
         log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
-        return Created(prospect, new)
+        return created
 
     @http("GET", "/prospects", "membership:read", stable=True)
     def list_prospects(
@@ -192,7 +193,7 @@ class JoiningEntrypoints(EntrypointsBase):
         body: schemas.AskRequest,
     ) -> Created[RecruitmentContact]:
         """Record that a prospect was asked to join."""
-        return Created(*contact_prospect(session, prospect, body))
+        return contact_prospect(session, prospect, body)
 
     @http(
         "POST",

@@ -295,7 +295,7 @@ def _new_prospect(
         email=request.email,
         phone=_usable_phone(session, vault, request),
     )
-    prospect, _ = register_prospect(
+    created = register_prospect(
         session,
         tree,
         new,
@@ -305,7 +305,7 @@ def _new_prospect(
         notice_version=notice_version,
         language=request.language,
     )
-    return prospect
+    return created.value
 
 
 def _prospect_id(request: InterestRequest) -> UUID:

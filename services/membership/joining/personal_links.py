@@ -123,7 +123,7 @@ def register_confirmed_prospect(
     request = ProspectRequest(
         unit=unit, consent_at=clock.now(), source=source, name=name, email=email
     )
-    prospect, _ = register_prospect(
+    created = register_prospect(
         session,
         tree,
         request,
@@ -132,7 +132,7 @@ def register_confirmed_prospect(
         notice_version=notice_version,
         language=language,
     )
-    return prospect
+    return created.value
 
 
 def _secret(vault: Vault) -> bytes:

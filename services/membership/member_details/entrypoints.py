@@ -3,11 +3,11 @@ from operator import attrgetter
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.programme.tree import ROOT, Tree
 from infra.service import event_handler, http
-from infra.transport.http import Created
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details import privacy_notice, queries, vocabulary
 from services.membership.member_details.member import Member
@@ -60,7 +60,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
     def add_vocabulary_word(self, session: Session, body: WordRequest) -> Created[VocabularyWord]:
         """Add an interest or competence to the vocabulary that the whole party shares."""
         self.authorise_unit(session, ROOT)
-        return Created(*vocabulary.add_word(session, body))
+        return vocabulary.add_word(session, body)
 
     @http("GET", "/privacy-notice", None)
     def get_privacy_notice(

@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Enum, String, cast, or_, select, true
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, Invalid, unknown_reference
-from infra.database import Base, insert_ignore
+from infra.database import Base, Created, insert_ignore
 from infra.database.paging import Page, page_of_items
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, QueryBool, Text
@@ -121,18 +121,18 @@ class VocabularyQuery(Paging):
     """Only words of this kind."""
 
 
-def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bool]:
+def add_word(session: Session, request: WordRequest) -> Created[VocabularyWord]:
     label = request.label or request.word
     word = VocabularyWord(kind=request.kind, word=request.word, label=label)
     is_known = (request.kind, request.word) in PROGRAMME_LABELS
-    new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], "word"))
+    is_new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], "word"))
     stored = _all_words(session)[request.kind, request.word]
     if stored.label != label:
         raise Conflict(
             "word_in_use",
             "The vocabulary has this word with another label. Use that label, or add another word.",
         )
-    return stored, new
+    return Created(stored, is_new=is_new)
 
 
 def add_interests(session: Session, words: Iterable[str]) -> None:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any
+from typing import Annotated, Any, NamedTuple
 
 from marshmallow import fields, validate
 from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select, tuple_
@@ -303,11 +303,17 @@ def recheck_commitments(session: Session) -> None:
     queue_commitment_checks(session, years | {(unit, ONE_TIME_YEAR) for unit in units})
 
 
-def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
-    """Return (key, was stored as yearly) for each commitment that a unit has fulfilled."""
+class StoredCommitment(NamedTuple):
+    key: str
+    is_yearly: bool
+
+
+def stored_commitments(session: Session) -> set[StoredCommitment]:
+    """Return the commitments that any unit has fulfilled, as they were stored at the time."""
     recorded = select(Commitment.key, Commitment.year != ONE_TIME_YEAR)
     published = select(PublishedCommitment.key, PublishedCommitment.year != ONE_TIME_YEAR)
-    return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}
+    rows = session.execute(recorded.union(published))
+    return {StoredCommitment(key, bool(is_yearly)) for key, is_yearly in rows}
 
 
 def has_changes(session: Session) -> bool:

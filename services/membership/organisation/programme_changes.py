@@ -20,7 +20,11 @@ from infra.programme.model import Unit as ListedUnit
 from infra.programme.tree import KINDS, Node, Tree
 from infra.programme.vocabulary import LEADERSHIP
 from services.membership.member_details.member import Member
-from services.membership.organisation.commitments import recheck_commitments, stored_as_yearly
+from services.membership.organisation.commitments import (
+    StoredCommitment,
+    recheck_commitments,
+    stored_commitments,
+)
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import (
     FIRST_DAY,
@@ -213,9 +217,9 @@ def _role_faults(
 
 
 def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault]:
-    stored = stored_as_yearly(session)
+    stored = stored_commitments(session)
     for key, commitment in programme.commitments.items():
-        if (key, not commitment.yearly) in stored:
+        if StoredCommitment(key, is_yearly=not commitment.yearly) in stored:
             message = "Is changed, but units have fulfilled it. Change it back, or use a new key."
             yield Fault(f"commitments.{key}.yearly", message)
 

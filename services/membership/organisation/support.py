@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from typing import Annotated, Any, TypedDict
+from typing import Annotated, Any, NamedTuple, TypedDict
 from uuid import UUID
 
 from sqlalchemy import (
@@ -26,7 +26,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
-from infra.database import Base
+from infra.database import Base, Created
 from infra.database.idempotent_create import create_one, sent_values
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
@@ -188,8 +188,8 @@ def create_support_agreement(
     request: SupportAgreementRequest,
     vault: Vault,
     can_access: UnitAccessCheck,
-) -> tuple[SupportAgreement, bool]:
-    """Record an agreement to support a unit. Returns (agreement, created).
+) -> Created[SupportAgreement]:
+    """Record an agreement to support a unit.
 
     If the caller has access to the unit's parent, the parent is credited with giving the support.
     This can fulfil one of the parent's commitments (duties that the party gives its units).
@@ -211,12 +211,12 @@ def create_support_agreement(
         check_not_before("until", request.until, request.agreed_on, "the agreement was made")
         tree.check_active_on(request.unit, request.agreed_on)
 
-    stored, is_new = create_one(
+    created = create_one(
         session, agreement, check=check, is_replay=lambda stored: stored.digest == agreement.digest
     )
-    if is_new:
-        _count_support_agreement(session, stored, 1)
-    return stored, is_new
+    if created.is_new:
+        _count_support_agreement(session, created.value, 1)
+    return created
 
 
 def void_support_agreement(session: Session, agreement: SupportAgreement) -> None:
@@ -330,9 +330,23 @@ def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     )
 
 
-def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
+class _NeedOrder(NamedTuple):
+    """A sort key. Units without members come last, and the greatest need comes first."""
+
+    is_empty: bool
+    negated_need: int
+    share_of_last_years_members: float
+    unit: str
+
+
+def _neediest_first(need: NeedResponse) -> _NeedOrder:
     share = need.members / need.members_a_year_ago if need.members_a_year_ago else 1.0
-    return not need.members, -need.need, share, need.unit
+    return _NeedOrder(
+        is_empty=not need.members,
+        negated_need=-need.need,
+        share_of_last_years_members=share,
+        unit=need.unit,
+    )
 
 
 def _activities(

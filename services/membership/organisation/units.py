@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, NotFound, invalid
-from infra.database import insert_ignore
+from infra.database import Created, Updated, insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -136,8 +136,8 @@ def lock_tree(session: Session) -> Tree:
     return load_tree(session)
 
 
-def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[Unit, bool]:
-    """Add a unit. Returns the unit and whether it is new.
+def register_unit(session: Session, tree: Tree, request: UnitRequest) -> Created[Unit]:
+    """Add a unit.
 
     `tree` must come from `lock_tree`.
     """
@@ -146,7 +146,7 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
         is_same = all(getattr(known, name) == getattr(request, name) for name in UNIT_FIELDS)
         if not (is_same and known.open and request.on in (None, known.valid_from)):
             raise Conflict("unit_code_in_use", "Another unit has this code. Choose another.")
-        return known, False
+        return Created(known, is_new=False)
     if request.kind == "party":
         raise invalid("kind", "The party exists already. Use another kind.")
     if request.kind not in PROGRAMME.levels:
@@ -161,11 +161,11 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
     check_not_future("on", day)
     check_open_unit(tree, request.parent, [PARENT_LEVEL[request.kind]], "parent")
     insert_units(session, [request], day)
-    return get_unit(session, request.code), True
+    return Created(get_unit(session, request.code), is_new=True)
 
 
-def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> tuple[Unit, bool]:
-    """Rename, move or close a unit. Returns (unit, changed).
+def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> Updated[Unit]:
+    """Rename, move or close a unit.
 
     The `tree` argument must come from `lock_tree`.
 
@@ -183,7 +183,7 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     history = parent_history(session, code)
     moves = versions_after_move(history, on, request.parent) if request.parent else []
     if name == unit.name and not closing and not moves:
-        return unit, False
+        return Updated(unit, has_changed=False)
     if not unit.open:
         raise Conflict("unit_closed", "The unit is closed.")
     check_not_future("on", on)
@@ -198,7 +198,7 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
         update_unit(session, unit, valid_from, name=name, parent=parent, open=not closing)
     if closing:
         end_roles_of_unit(session, unit.code, on)
-    return unit, True
+    return Updated(unit, has_changed=True)
 
 
 def get_unit(session: Session, code: str) -> Unit:

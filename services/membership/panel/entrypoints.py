@@ -10,13 +10,13 @@ from infra.contracts.recipients import (
     Question,
     QuestionRequest,
 )
+from infra.database import Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import http, internal_rpc, timer
-from infra.transport.http import Created
 from infra.validation.query_strings import Paging
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -46,8 +46,8 @@ class PanelEntrypoints(EntrypointsBase):
     ) -> Created[schemas.WaveResponse]:
         """Plan a wave (one round of the member survey)."""
         self.authorise_unit(session, ROOT)
-        wave, new = use_cases.plan_wave(session, body)
-        return Created(_with_counts(session, wave), new)
+        created = use_cases.plan_wave(session, body)
+        return Created(_with_counts(session, created.value), is_new=created.is_new)
 
     @http("GET", "/panel/waves", "membership:read")
     def list_waves(self, session: Session, query: Paging) -> Page[schemas.WaveResponse]:
@@ -75,8 +75,9 @@ class PanelEntrypoints(EntrypointsBase):
         The sample is drawn among the members with a working e-mail address. The mail service sends
         each of them a link, so the caller gets no token.
         """
-        draw, new = invite_sample(session, tree, wave, body)
-        return Created(from_attributes(schemas.InvitationsResponse, draw), new)
+        created = invite_sample(session, tree, wave, body)
+        response = from_attributes(schemas.InvitationsResponse, created.value)
+        return Created(response, is_new=created.is_new)
 
     @http("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", passkey=False)
     def close_wave(
@@ -91,7 +92,7 @@ class PanelEntrypoints(EntrypointsBase):
     ) -> Created[schemas.PanelTaken]:
         """Answer the member survey, using the single-use token from an invitation."""
         use_cases.record_answer(session, vault, body)
-        return Created(schemas.PanelTaken(taken=True), new=True)
+        return Created(schemas.PanelTaken(taken=True), is_new=True)
 
     @internal_rpc(GET_QUESTION["membership"], "membership:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
-from infra.database import Base, insert_ignore
+from infra.database import Base, Created, insert_ignore
 from infra.domain.cell_suppression import MIN_PANEL_ANSWERS
 from infra.domain.organisation.apportion import apportion
 from infra.events import outbox
@@ -47,11 +47,11 @@ class Draw(Base):
 
 def invite_sample(
     session: Session, tree: Tree, wave: Wave, request: InvitationsRequest
-) -> tuple[Draw, bool]:
+) -> Created[Draw]:
     """Invite a random sample of members to a survey wave (one run of the member survey).
 
-    Only confirmed members with a working e-mail address are drawn, each once per wave. Returns
-    (draw, created): repeating a seed returns the earlier draw. The wave's row must be locked.
+    Only confirmed members with a working e-mail address are drawn, each once per wave. Repeating a
+    seed returns the earlier draw. The wave's row must be locked.
     """
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:
@@ -59,7 +59,7 @@ def invite_sample(
             raise Conflict(
                 "seed_in_use", "The seed was used before with another size. Use another seed."
             )
-        return earlier, False
+        return Created(earlier, is_new=False)
     _check(session, wave, request.size)
     # Use a secret seed, or the caller could search for a seed that picks certain members.
     secret = secrets.randbits(128)
@@ -69,7 +69,7 @@ def invite_sample(
     session.add(draw)
     _store_sample(session, draw, members)
     outbox.append(session, PanelSampleDrawn(wave_id=wave.id, draw_id=draw.id))
-    return draw, True
+    return Created(draw, is_new=True)
 
 
 def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByDistrict:

@@ -15,7 +15,7 @@ from infra.contracts.recipients import (
     Question,
 )
 from infra.core.errors import Conflict, NotFound, invalid
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.job_records import take_first
 from infra.database.paging import Page, page
@@ -34,7 +34,7 @@ from services.membership.panel.schemas import PanelRequest, WaveRequest, WaveRes
 from services.membership.panel.tokens import claimed_wave, hash_token, new_token, signed_unit
 
 
-def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
+def plan_wave(session: Session, request: WaveRequest) -> Created[Wave]:
     def check() -> None:
         if request.closes_on < clock.today():
             raise invalid("closes_on", "The day is in the past. Use today's date or a later one.")

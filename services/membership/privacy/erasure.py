@@ -8,6 +8,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
+from infra.database import Updated
 from infra.database.changes import note_changed
 from infra.database.queries import get_row
 from infra.events import outbox
@@ -111,11 +112,11 @@ class ErasedProspectResponse:
 
 def erase_member(
     session: Session, vault: Vault, member: Member, can_access: UnitAccessCheck
-) -> tuple[Member, bool]:
+) -> Updated[Member]:
     """Erase the personal data of a former member and of their merged duplicates.
 
-    Returns (member, changed). `changed` is False if everything was already erased, or if an
-    officer asks before `earliest_erasure_day`. The request is then stored for a job to carry out.
+    `has_changed` is False if everything was already erased, or if an officer asks before
+    `earliest_erasure_day`. The request is then stored for a job to carry out.
 
     Dates, units, source and reason for leaving are kept for statistics. Keyed hashes of details
     such as the personal number are kept, so that an old import cannot restore the person.
@@ -130,10 +131,11 @@ def erase_member(
     may_wait = context.current().person is not None and member.status == "left"
     if may_wait and clock.today() < earliest_erasure_day(session, member):
         _store_request(session, member, can_access)
-        return member, False
-    if changed := erase_records(session, vault, member, can_access):
+        return Updated(member, has_changed=False)
+    has_changed = erase_records(session, vault, member, can_access)
+    if has_changed:
         record(session, "member_erased", member.unit, [member.id])
-    return member, changed
+    return Updated(member, has_changed=has_changed)
 
 
 def _store_request(session: Session, member: Member, can_access: UnitAccessCheck) -> None:

@@ -158,8 +158,8 @@ def _admit(
     member.name_phone_index = None
     if not is_verified:
         member.confirmed_at = None
-    _, created = NewMembershipRules(session, tree, [new], visible_unit).accept(new)
-    if not created:
+    accepted = NewMembershipRules(session, tree, [new], visible_unit).accept(new)
+    if not accepted.is_new:
         return False
     store_new_memberships(session, vault, [new])
     record_change_without_notice(session, [member.id], "joining")

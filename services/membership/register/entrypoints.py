@@ -7,12 +7,12 @@ from sqlalchemy.orm import Session
 
 from infra.config import DEMO_CALLER
 from infra.core.errors import Conflict, Forbidden, invalid
+from infra.database import Created
 from infra.database.change_log import record_effects
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.programme.tree import Tree
 from infra.service import http, timer
-from infra.transport.http import Created
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
@@ -94,18 +94,19 @@ class RegisterEntrypoints(EntrypointsBase):
                 self.caller.require(PERSONAL_SCOPE)
             check_joined_recently(body)
         try:
-            member, new = join(session, tree, body, vault, partial(self.caller.can_access, tree))
+            created = join(session, tree, body, vault, partial(self.caller.can_access, tree))
         except Duplicate as duplicate:
             if PERSONAL_SCOPE in self.caller.scopes:
                 duplicate.more["member_id"] = duplicate.member_id
             raise
+        member = created.value
         if not self.caller.can_access(tree, member.unit):
             # Do not return the member for a replayed request. That would reveal their new unit
             # and membership status.
             raise Conflict(
                 "member_moved", "The member was registered, and has moved to another unit."
             )
-        return Created(describe_member(member), new)
+        return Created(describe_member(member), is_new=created.is_new)
 
     @http("POST", "/members/batch", "membership:write", stable=True, passkey=False)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
@@ -354,9 +355,9 @@ class RegisterEntrypoints(EntrypointsBase):
             member = merges.merge_as_rejoin(session, tree, vault, member_id, body, require_access)
         else:
             revisions = (body.revision, body.into_revision)
-            member, _ = merges.merge_members(
+            member = merges.merge_members(
                 session, vault, member_id, body.into, require_access, revisions=revisions
-            )
+            ).value
         return describe_member(member)
 
     @http(
@@ -374,7 +375,7 @@ class RegisterEntrypoints(EntrypointsBase):
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         require_access = partial(self.caller.require_access, tree)
-        member, _ = void_merge(session, tree, vault, member_id, require_access)
+        member = void_merge(session, tree, vault, member_id, require_access).value
         return describe_member(member)
 
     @http("GET", "/union-contacts", "membership:union")

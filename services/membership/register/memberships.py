@@ -8,6 +8,7 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
+from infra.database import Updated
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import SOURCES
@@ -61,11 +62,11 @@ class RejoinRequest(Revised):
 
 def end_membership(
     session: Session, member: Member, request: DepartureRequest, *, who_unit: str | None = None
-) -> tuple[Member, bool]:
+) -> Updated[Member]:
     """End a membership, along with the member's roles and mentorships.
 
-    Returns (member, changed), where `changed` is False for a replayed request. The member must be
-    locked. In the audit log, `who_unit` replaces the unit of the caller's token.
+    `has_changed` is False for a replayed request. The member must be locked. In the audit log,
+    `who_unit` replaces the unit of the caller's token.
     """
     left_on = request.left_on
     reason = request.reason
@@ -78,12 +79,12 @@ def end_membership(
             PastMembership.reason == reason,
         )
         if session.scalar(select(is_replay)):
-            return member, False
+            return Updated(member, has_changed=False)
     if member.status == "member":
         check_may_change(session, member)
     with note_membership(session, member), with_notice(session, member):
-        new = member.leave(left_on, reason)
-    if new:
+        has_changed = member.leave(left_on, reason)
+    if has_changed:
         outbox.append(
             session,
             MemberLeft(
@@ -95,7 +96,7 @@ def end_membership(
             ),
         )
         end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
-    return member, new
+    return Updated(member, has_changed=has_changed)
 
 
 def end_roles_and_mentorships(
@@ -117,11 +118,11 @@ def end_roles_and_mentorships(
 
 def transfer_member(
     session: Session, tree: Tree, member: Member, request: TransferRequest
-) -> tuple[Member, bool]:
-    """Move a member to another unit. Return (member, changed).
+) -> Updated[Member]:
+    """Move a member to another unit.
 
-    `changed` is False for a replayed request. A transfer does not count as joining or leaving the
-    party. The member keeps only the roles in the new unit and its ancestors.
+    `has_changed` is False for a replayed request. A transfer does not count as joining or leaving
+    the party. The member keeps only the roles in the new unit and its ancestors.
 
     The member must be locked.
     """
@@ -131,7 +132,7 @@ def transfer_member(
         Transfer.member_id == member.id, Transfer.to_unit == unit, Transfer.on == on
     )
     if session.scalar(select(is_replay)):
-        return member, False
+        return Updated(member, has_changed=False)
     check_may_change(session, member)
     from_unit = member.unit
     with note_membership(session, member), with_notice(session, member):
@@ -149,7 +150,7 @@ def transfer_member(
         [held_role for held_role in held_roles if not tree.within(unit, held_role.unit)],
         on,
     )
-    return member, True
+    return Updated(member, has_changed=True)
 
 
 def rejoin_member(
@@ -159,13 +160,13 @@ def rejoin_member(
     request: RejoinRequest,
     *,
     imported: bool = False,
-) -> tuple[Member, bool]:
-    """Readmit a former member. Return (member, changed).
+) -> Updated[Member]:
+    """Readmit a former member.
 
-    `changed` is False for a replayed request. The member must be locked.
+    `has_changed` is False for a replayed request. The member must be locked.
     """
     if _is_rejoin_replay(session, member, request):
-        return member, False
+        return Updated(member, has_changed=False)
     check_may_change(session, member)
     member.check_no_code_name()
     past = _past_membership(session, member)
@@ -193,7 +194,7 @@ def rejoin_member(
         imported=imported or None,
     )
     outbox.append(session, event)
-    return member, True
+    return Updated(member, has_changed=True)
 
 
 def _past_membership(session: Session, member: Member) -> PastMembership:

@@ -9,6 +9,7 @@ from sqlalchemy import Date, Uuid, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
+from infra.database import Updated
 from infra.database.queries import get_row
 from infra.events import outbox
 from infra.programme.tree import Tree
@@ -58,11 +59,11 @@ from services.membership.welcome.onboarding import return_courses
 
 def void_merge(
     session: Session, tree: Tree, vault: Vault, member_id: UUID, require_access: RequireUnit
-) -> tuple[Member, bool]:
+) -> Updated[Member]:
     """Undo a merge, restoring the member's details, memberships, roles and consents.
 
-    Data added after the merge stays with the member who was the merge target. Returns (restored
-    member, changed). `changed` is False if there was no merge to undo.
+    Data added after the merge stays with the member who was the merge target. Returns the restored
+    member. `has_changed` is False if there was no merge to undo.
     """
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
@@ -70,7 +71,7 @@ def void_merge(
     member = members[member_id]
     require_access(member.unit)
     if member.status in MERGEABLE_STATUSES:
-        return member, False
+        return Updated(member, has_changed=False)
     merge = session.get(MergeDetails, member_id)
     if into_id is None or merge is None:
         raise Conflict(
@@ -104,7 +105,7 @@ def void_merge(
         with without_notice(target):
             void_rejoin(session, target)
     mark_different(session, member_id, into_id)
-    return member, True
+    return Updated(member, has_changed=True)
 
 
 def _return_consents(

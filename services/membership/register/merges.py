@@ -13,7 +13,7 @@ from sqlalchemy import LargeBinary, delete, exists, func, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, NotFound, invalid
-from infra.database import Base
+from infra.database import Base, Updated
 from infra.database.queries import get_row
 from infra.events import outbox
 from infra.localisation import clock
@@ -177,8 +177,8 @@ def merge_members(
     *,
     revisions: tuple[str | None, str | None] = (None, None),
     rejoined_after: date | None = None,
-) -> tuple[Member, bool]:
-    """Merge a duplicate member into the target member `into_id`. Return (duplicate, changed).
+) -> Updated[Member]:
+    """Merge a duplicate member into the target member `into_id`. Return the duplicate.
 
     Personal data that the target lacks is copied from the duplicate. Raises Duplicate if the target
     would then match a third member. `revisions` are the versions of the two records that the caller
@@ -192,7 +192,7 @@ def merge_members(
         raise NotFound("There is no such member.")
     require_access(member.unit)
     if member.status == "merged" and member.merged_into == into_id:
-        return member, False
+        return Updated(member, has_changed=False)
     target = _check_mergeable(session, member, members.get(into_id), require_access)
     for affected_member, revision in zip((member, target), revisions, strict=True):
         check_revision(affected_member, revision)
@@ -215,7 +215,7 @@ def merge_members(
     if member.confirmed_at is not None:
         # Confirm as of now: with the earlier time, both records could answer an open consultation.
         confirm_member(session, target)
-    return member, True
+    return Updated(member, has_changed=True)
 
 
 def merge_as_rejoin(

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Problem, invalid
 from infra.core.ids import new_id
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, sent_values
 from infra.database.queries import is_among, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -85,18 +85,18 @@ def join(
     request: MemberRequest,
     vault: Vault,
     can_access: UnitAccessCheck = allow_all_units,
-) -> tuple[Member, bool]:
-    """Register a member. Return (member, created).
+) -> Created[Member]:
+    """Register a member.
 
-    `created` is False for a replayed request. Raises Duplicate if the person matches a current or
+    `is_new` is False for a replayed request. Raises Duplicate if the person matches a current or
     former member who is visible to the caller.
     """
     [new] = prepare_new_memberships(session, vault, [request])
     rules = NewMembershipRules(session, tree, [new], caller_unit(), can_access)
-    member, created = rules.accept(new)
-    if created:
+    created = rules.accept(new)
+    if created.is_new:
         store_new_memberships(session, vault, [new])
-    return member, created
+    return created
 
 
 def join_all(
@@ -112,7 +112,8 @@ def join_all(
     outcomes = []
     for new in memberships:
         try:
-            outcomes.append(CreateResult(new.member.id, *rules.accept(new)))
+            created = rules.accept(new)
+            outcomes.append(CreateResult(new.member.id, created.value, created=created.is_new))
         except Problem as problem:
             outcomes.append(CreateResult(new.member.id, problem=problem))
     accepted = [new for new, outcome in zip(memberships, outcomes, strict=True) if outcome.created]
@@ -183,12 +184,12 @@ class NewMembershipRules:
         chosen_ids = [request.id for request, _ in memberships if request.id]
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
-    def accept(self, new: NewMembership) -> tuple[Member, bool]:
-        """Validate a new member. Return (member, True), or (stored member, False) on a retry."""
+    def accept(self, new: NewMembership) -> Created[Member]:
+        """Validate a new member. On a retry, return the stored member, who is not new."""
         request, member = new
         earlier = self._by_id.get(member.id)
         if earlier is not None and earlier.digest == member.digest:
-            return earlier, False
+            return Created(earlier, is_new=False)
         check_days_and_unit(self._tree, request)
         if request.interests or request.competences:
             check_known_words(self._words, request)
@@ -202,7 +203,7 @@ class NewMembershipRules:
         self._check_new_person(member)
         self._by_id[member.id] = member
         self._matches.add(member)
-        return member, True
+        return Created(member, is_new=True)
 
     def _check_new_person(self, member: Member) -> None:
         indexes = identifying_indexes(member)

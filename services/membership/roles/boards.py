@@ -152,7 +152,7 @@ def _is_same(held_role: HeldRole, seat: RoleRequest) -> bool:
 
 def _fill_seat(session: Session, tree: Tree, seat: RoleRequest, held: HeldRole | None) -> HeldRole:
     if held is None:
-        return start_role(session, tree, seat)[0]
+        return start_role(session, tree, seat).value
     first_day = max(seat.started_on, held.started_on)
     check_not_before("mandate_until", seat.mandate_until, first_day, "the term starts")
     renew_term(session, held, seat.started_on, seat.mandate_until)

@@ -3,14 +3,13 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.paging import Page
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
 from infra.service import http, timer
 from infra.service.token_revocations import TokenRevocations
-from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -69,7 +68,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         recently.
         """
         self._check_appointer(body.role)
-        return Created(*held_roles.start_role(session, tree, body))
+        return held_roles.start_role(session, tree, body)
 
     @http(
         "POST",
@@ -193,7 +192,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self, session: Session, tree: LockedTree, body: tasks.TaskRequest
     ) -> Created[LocalTask]:
         """Define a task for a unit."""
-        return Created(*tasks.add_task(session, tree, body))
+        return tasks.add_task(session, tree, body)
 
     @http(
         "PATCH",
@@ -311,7 +310,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     ) -> Created[Nomination]:
         """Nominate somebody by name. The response does not reveal whether they are a member."""
         member = get_own_member(session, lock=True)
-        return Created(*nominees.nominate(session, tree, vault, member, body))
+        return nominees.nominate(session, tree, vault, member, body)
 
     @http("GET", "/nominees", NOMINATIONS_SCOPE)
     def list_nominees(

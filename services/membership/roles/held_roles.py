@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, Problem
 from infra.core.ids import new_id
+from infra.database import Created, Updated
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, is_within
@@ -226,8 +227,8 @@ def start_role(
     imported: bool = False,
     is_start_known: bool = True,
     veteran: bool = False,
-) -> tuple[HeldRole, bool]:
-    """Give a member a role, which also confirms their membership. Return (role, created)."""
+) -> Created[HeldRole]:
+    """Give a member a role, which also confirms their membership."""
     is_elected = request.role in PROGRAMME.roles and PROGRAMME.roles[request.role].elected
     requested = HeldRole(
         **vars(request),
@@ -239,7 +240,7 @@ def start_role(
         voided=False,
     )
     try:
-        held_role, new = create_one(
+        created = create_one(
             session,
             requested,
             check=lambda: _check_and_complete(session, tree, request, requested),
@@ -251,7 +252,8 @@ def start_role(
         if conflict.code == "id_in_use":
             check_role_is_free(session, requested)
         raise
-    if new:
+    if created.is_new:
+        held_role = created.value
         uninvited = imported or (
             request.role in OFFICER_ROLES and is_shared(session, request.member_id)
         )
@@ -264,19 +266,19 @@ def start_role(
         end_roles(session, _lock_same_office(session, held_role), held_role.started_on)
         confirm_member(session, session.get_one(Member, held_role.member_id))
         queue_commitment_checks(session, [(held_role.unit, ONE_TIME_YEAR)])
-    return held_role, new
+    return created
 
 
-def end_role(session: Session, held_role: HeldRole, ended_on: date) -> tuple[HeldRole, bool]:
-    """End a member's role. Return (role, changed).
+def end_role(session: Session, held_role: HeldRole, ended_on: date) -> Updated[HeldRole]:
+    """End a member's role.
 
-    `changed` is False if the role had already ended on that day. The role must be locked.
+    `has_changed` is False if the role had already ended on that day. The role must be locked.
     """
     check_chair_remains(session, [held_role])
-    new = held_role.end(ended_on)
-    if new:
+    has_changed = held_role.end(ended_on)
+    if has_changed:
         _publish_ends(session, [held_role])
-    return held_role, new
+    return Updated(held_role, has_changed=has_changed)
 
 
 def end_roles(
@@ -406,14 +408,14 @@ def _ended(held_role: HeldRole) -> RoleEnded:
     return from_attributes(RoleEnded, held_role, role_id=held_role.id, ended_on=ended_on)
 
 
-def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
-    """Mark a member's role as entered by mistake. Returns (role, whether it changed).
+def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:
+    """Mark a member's role as entered by mistake.
 
     If it was flagged as the member's first role, the earliest remaining role gets the flag. The
     caller must have locked the role.
     """
     if held_role.voided:
-        return held_role, False
+        return Updated(held_role, has_changed=False)
     check_chair_remains(session, [held_role])
     with correcting_role(session, held_role):
         # Clear `single_role` and give the role zero length, so that lists and conflict checks
@@ -424,7 +426,7 @@ def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
         held_role.ended_on = held_role.started_on
     record_roles(session, "role_voided", held_role)
     flag_first_role(session, held_role.member_id)
-    return held_role, True
+    return Updated(held_role, has_changed=True)
 
 
 def resume_roles(

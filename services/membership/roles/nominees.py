@@ -27,7 +27,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, Forbidden, TooManyRequests, invalid
 from infra.core.ids import new_id
-from infra.database import Base
+from infra.database import Base, Created
 from infra.database.idempotent_create import create_one, sent_values
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
@@ -128,7 +128,7 @@ class ListedNomination:
 
 def nominate(
     session: Session, tree: Tree, vault: Vault, member: Member, request: NominationRequest
-) -> tuple[Nomination, bool]:
+) -> Created[Nomination]:
     """Store an election nomination made by `member`, whose row the caller must have locked."""
     if member.confirmed_at is None:
         raise Forbidden(

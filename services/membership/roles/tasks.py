@@ -12,6 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
+from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
@@ -106,7 +107,7 @@ class OpenTaskResponse:
     truncated: bool
 
 
-def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalTask, bool]:
+def add_task(session: Session, tree: Tree, request: TaskRequest) -> Created[LocalTask]:
     def check() -> None:
         check_words(session, request)
         check_open_unit(tree, request.unit)

@@ -26,7 +26,7 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
-from infra.database import UtcDateTime
+from infra.database import Created, UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.queries import get_row
@@ -136,8 +136,8 @@ class WelcomeVoided(MembershipEvent, subject="member/{member_id}"):
 
 def record_call(
     session: Session, member: Member, request: MemberCallRequest
-) -> tuple[MemberCall, bool]:
-    """Store a phone call. Returns (call, created). The caller must have locked the member."""
+) -> Created[MemberCall]:
+    """Store a phone call. The caller must have locked the member."""
     check_not_future("called_on", request.called_on)
 
     def check() -> None:
@@ -161,10 +161,10 @@ def record_call(
         return matches_request(stored, request, member_id=member.id)
 
     with publish_welcomes(session, member):
-        stored, is_new = create_one(session, call, check=check, is_replay=is_replay)
-    if is_new and request.answer in TALKED_ANSWERS:
+        created = create_one(session, call, check=check, is_replay=is_replay)
+    if created.is_new and request.answer in TALKED_ANSWERS:
         confirm_member(session, member)
-    return stored, is_new
+    return created
 
 
 def void_call(session: Session, call_id: UUID, require_access: RequireUnit) -> MemberCall:

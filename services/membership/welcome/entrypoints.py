@@ -3,12 +3,12 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import event_handler, http
-from infra.transport.http import Created
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -135,7 +135,7 @@ class WelcomeEntrypoints(EntrypointsBase):
 
         The access token's subject is recorded as the person who called.
         """
-        return Created(*record_call(session, member, body))
+        return record_call(session, member, body)
 
     @http(
         "POST",
@@ -173,7 +173,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, body: mentorships.MentorshipRequest
     ) -> Created[Mentorship]:
         """Start a mentorship."""
-        return Created(*mentorships.start_mentorship(session, tree, body))
+        return mentorships.start_mentorship(session, tree, body)
 
     @http(
         "POST",

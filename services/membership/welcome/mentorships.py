@@ -10,6 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
+from infra.database import Created, Updated
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, is_within
@@ -159,29 +160,27 @@ def involves(member_id: UUID) -> ColumnElement[bool]:
 
 def start_mentorship(
     session: Session, tree: Tree, request: MentorshipRequest
-) -> tuple[Mentorship, bool]:
-    mentorship, new = create_one(
+) -> Created[Mentorship]:
+    created = create_one(
         session,
         Mentorship(**vars(request)),
         check=lambda: _check(session, tree, request),
         is_replay=lambda stored: matches_request(stored, request),
     )
-    if new:
-        outbox.append(session, _started(mentorship), MentorAlerted(member_id=request.mentor_id))
-    return mentorship, new
+    if created.is_new:
+        outbox.append(session, _started(created.value), MentorAlerted(member_id=request.mentor_id))
+    return created
 
 
-def end_mentorship(
-    session: Session, mentorship: Mentorship, ended_on: date
-) -> tuple[Mentorship, bool]:
-    """End a mentorship. Return (mentorship, changed).
+def end_mentorship(session: Session, mentorship: Mentorship, ended_on: date) -> Updated[Mentorship]:
+    """End a mentorship.
 
-    `changed` is False if the mentorship had already ended on that day. Lock the mentorship first.
+    `has_changed` is False if it had already ended on that day. Lock the mentorship first.
     """
-    new = mentorship.end(ended_on)
-    if new:
+    has_changed = mentorship.end(ended_on)
+    if has_changed:
         outbox.append(session, _ended(mentorship))
-    return mentorship, new
+    return Updated(mentorship, has_changed=has_changed)
 
 
 def end_mentorships(session: Session, mentorships: Sequence[Mentorship], on: date) -> None:

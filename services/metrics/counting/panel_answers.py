@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date
+from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import Select, String, func, select
@@ -115,15 +116,20 @@ def _published_counts(units: Collection[str]) -> Select[str, str, int, int]:
     return select(*columns).where(PanelCount.unit.in_(units), PanelCount.shown)
 
 
-def _grades(data: PanelData) -> Iterator[tuple[str, bool]]:
-    yield "local_participation", data.participated
+class _Grade(NamedTuple):
+    goal: str
+    is_good: bool
+
+
+def _grades(data: PanelData) -> Iterator[_Grade]:
+    yield _Grade("local_participation", is_good=data.participated)
     # Only members who participated in an activity get this question.
     if data.rewarding is not None:
-        yield "rewarding_conversation", data.rewarding >= MIN_GOOD_GRADE
-    yield "voice_matters", data.voice_matters >= MIN_GOOD_GRADE
-    yield "influence_local", data.influence_local >= MIN_GOOD_GRADE
-    yield "influence_regional", data.influence_regional >= MIN_GOOD_GRADE
-    yield "influence_national", data.influence_national >= MIN_GOOD_GRADE
+        yield _Grade("rewarding_conversation", is_good=data.rewarding >= MIN_GOOD_GRADE)
+    yield _Grade("voice_matters", is_good=data.voice_matters >= MIN_GOOD_GRADE)
+    yield _Grade("influence_local", is_good=data.influence_local >= MIN_GOOD_GRADE)
+    yield _Grade("influence_regional", is_good=data.influence_regional >= MIN_GOOD_GRADE)
+    yield _Grade("influence_national", is_good=data.influence_national >= MIN_GOOD_GRADE)
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:

@@ -1,5 +1,5 @@
+from infra.database import Created
 from infra.service import Service, http, timer
-from infra.transport.http import Created
 from services.metrics.dependencies import RebuildProvider
 from services.metrics.rebuilds.models import Rebuild, RebuildRequest, RebuildResponse
 
@@ -10,7 +10,7 @@ class RebuildEntrypoints(Service):
     @http("POST", "/rebuild", "ops", response=RebuildResponse)
     def begin_rebuild(self, body: RebuildRequest) -> Created[Rebuild]:
         """Rebuild the counters from the event feeds. Fails if another rebuild is running."""
-        return Created(*self.rebuilds.begin(body.id))
+        return self.rebuilds.begin(body.id)
 
     @http("GET", "/rebuild", "ops", response=RebuildResponse)
     def get_rebuild(self) -> Rebuild:

@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
-from infra.database import DATABASE_ERRORS, Database
+from infra.database import DATABASE_ERRORS, Created, Database
 from infra.events import losses
 from infra.localisation import clock
 from infra.observability.error_text import summary
@@ -42,8 +42,8 @@ class Rebuilds:
         self._stopping = False
         self._thread: Any = None
 
-    def begin(self, rebuild_id: UUID) -> tuple[Rebuild, bool]:
-        """Start a rebuild and return `(rebuild, is_new)`.
+    def begin(self, rebuild_id: UUID) -> Created[Rebuild]:
+        """Start a rebuild.
 
         The call is idempotent for the same id. Raises Conflict if another rebuild is running in any
         process.
@@ -53,7 +53,7 @@ class Rebuilds:
         try:
             with self._database.transaction() as session:
                 if rebuild := session.scalar(select(Rebuild).where(Rebuild.id == rebuild_id)):
-                    return rebuild, False
+                    return Created(rebuild, is_new=False)
                 if release is None:
                     raise Conflict(
                         "rebuild_running", "Another rebuild is running. Wait until it has ended."
@@ -61,7 +61,7 @@ class Rebuilds:
                 rebuild = models.begin(session, rebuild_id)
             is_started = True
             self._thread = self._spawn(partial(self.run, rebuild_id, release))
-            return rebuild, True
+            return Created(rebuild, is_new=True)
         finally:
             if release is not None and not is_started:
                 release()

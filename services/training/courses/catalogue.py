@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.core.ids import new_id
-from infra.database import AdvisoryLock, advisory_lock, insert_ignore
+from infra.database import AdvisoryLock, Created, advisory_lock, insert_ignore
 from infra.database.changes import note_changed
 from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
@@ -126,7 +126,7 @@ MAX_REQUIRED_IN_TOTAL = 500
 """The maximum number of direct and indirect prerequisites of a course."""
 
 
-def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple[Course, bool]:
+def create_course(session: Session, tree: Tree, request: CourseRequest) -> Created[Course]:
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
         _check_required(session, request.id, request.required)
@@ -143,13 +143,13 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         version=1,
         digest=digest(replace(request, required=sorted(request.required))),
     )
-    stored, new = create_one(
+    created = create_one(
         session, course, check=check, is_replay=lambda stored: stored.digest == course.digest
     )
-    if new:
+    if created.is_new:
         _insert_requirements(session, course.id, request.required)
         sync_self_paced_session(session, course)
-    return stored, new
+    return created
 
 
 def first_course_id(key: str) -> UUID:

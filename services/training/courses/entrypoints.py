@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.config import Config
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.paging import Page
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
@@ -17,7 +17,7 @@ from infra.programme.faults import ProgrammeError
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.service import Service, event_handler, http
-from infra.transport.http import Created, RawResponse
+from infra.transport.http import RawResponse
 from infra.validation.schema import from_attributes
 from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession
@@ -54,9 +54,9 @@ class CourseEntrypoints(Service):
         self, session: Session, tree: Tree, body: catalogue.CourseRequest
     ) -> Created[catalogue.CourseResponse]:
         """Create a course with its prerequisites."""
-        course, new = catalogue.create_course(session, tree, body)
-        (response,) = _course_responses(session, [course])
-        return Created(response, new)
+        created = catalogue.create_course(session, tree, body)
+        (response,) = _course_responses(session, [created.value])
+        return Created(response, is_new=created.is_new)
 
     @http("PATCH", "/courses/<uuid:course_id>", "training:write", passkey=False, change_log="short")
     def change_course(
@@ -104,8 +104,9 @@ class CourseEntrypoints(Service):
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
         """Plan a session of a course."""
-        course_session, new = sessions.plan_session(session, tree, body)
-        return Created(_session_responses(session, [course_session])[0], new)
+        created = sessions.plan_session(session, tree, body)
+        (response,) = _session_responses(session, [created.value])
+        return Created(response, is_new=created.is_new)
 
     @http(
         "PATCH",

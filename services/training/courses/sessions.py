@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.occasions import Mode
 from infra.core.errors import invalid
 from infra.core.ids import new_id
+from infra.database import Created
 from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, is_within
@@ -241,9 +242,7 @@ def venue_of(tree: Tree, course_session: CourseSession) -> str | None:
     return ", ".join(filter(None, parts)) or None
 
 
-def plan_session(
-    session: Session, tree: Tree, request: SessionRequest
-) -> tuple[CourseSession, bool]:
+def plan_session(session: Session, tree: Tree, request: SessionRequest) -> Created[CourseSession]:
     planned = _new_session(request)
     planned.digest = digest(request)
 

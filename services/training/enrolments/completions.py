@@ -23,7 +23,7 @@ from infra.core.errors import (
     unknown_member,
 )
 from infra.core.ids import new_id
-from infra.database import insert_ignore
+from infra.database import Created, insert_ignore
 from infra.database.changes import track_changes
 from infra.database.idempotent_create import CreateResult, was_created_by_caller
 from infra.database.paging import Page, page
@@ -162,8 +162,8 @@ def complete_course(
     can_access: UnitAccessCheck,
     course_session: CourseSession,
     request: CompletionRequest,
-) -> tuple[Completion, bool]:
-    """Record that a member completed a course. Returns (completion, created)."""
+) -> Created[Completion]:
+    """Record that a member completed a course."""
     item = from_attributes(SessionCompletionRequest, request, session_id=course_session.id)
     return complete_courses(session, can_access, [item])[0].result()
 

@@ -20,12 +20,13 @@ from infra.contracts.occasions import (
 )
 from infra.contracts.weeks import GET_TRAINING_WEEK, TrainingWeek, WeekRequest
 from infra.core.errors import unknown_member
+from infra.database import Created
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http, internal_rpc, timer
-from infra.transport.http import Created, batch
+from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
@@ -178,7 +179,7 @@ class EnrolmentEntrypoints(Service):
         """
         course_session = get_row(session, CourseSession, session_id)
         can_access = partial(self.caller.can_access, tree)
-        return Created(*completions.complete_course(session, can_access, course_session, body))
+        return completions.complete_course(session, can_access, course_session, body)
 
     @http(
         "GET", "/completions", "training:read", response=completions.CompletionResponse, stable=True

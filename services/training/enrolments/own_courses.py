@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
@@ -127,15 +127,24 @@ def _own_sessions(
     ]
 
 
+class _SuggestionRank(NamedTuple):
+    """A sort key that puts the best session to suggest first. False sorts before True."""
+
+    lacks_seat: bool
+    lacks_enrolment: bool
+    lacks_distance: bool
+    km: int
+
+
 def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
     """Suggest a session of the basic course: the member's own, or else the nearest available."""
 
-    def rank(course_session: OwnSession) -> tuple[bool, bool, bool, int]:
-        return (
-            course_session.state != "enrolled",
-            course_session.state is None,
-            course_session.km is None,
-            course_session.km or 0,
+    def rank(course_session: OwnSession) -> _SuggestionRank:
+        return _SuggestionRank(
+            lacks_seat=course_session.state != "enrolled",
+            lacks_enrolment=course_session.state is None,
+            lacks_distance=course_session.km is None,
+            km=course_session.km or 0,
         )
 
     possible = [

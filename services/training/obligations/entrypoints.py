@@ -6,13 +6,14 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, event_handler, http, timer
-from infra.transport.http import Created, RawResponse, batch, exports
+from infra.transport.http import RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.schema import EmptyRequest
@@ -102,7 +103,7 @@ class ObligationEntrypoints(Service):
         A member's first offer of a kind of training fulfils the party's obligation to offer it.
         """
         can_access = partial(self.caller.can_access, tree)
-        return Created(*offers.record_offer(session, can_access, body))
+        return offers.record_offer(session, can_access, body)
 
     @http("POST", "/offers/batch", "training:write", passkey=False, change_log="short")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
@@ -128,8 +129,7 @@ class ObligationEntrypoints(Service):
         The member is then owed an offer again, unless they had another or completed a course.
         """
         can_access = partial(self.caller.can_access, tree)
-        offer, _ = offers.withdraw_offer(session, can_access, offer_id)
-        return offer
+        return offers.withdraw_offer(session, can_access, offer_id).value
 
     @http(
         "POST",

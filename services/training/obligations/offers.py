@@ -23,7 +23,7 @@ from infra.core.errors import (
     unknown_reference,
 )
 from infra.core.ids import new_id
-from infra.database import insert_ignore
+from infra.database import Created, Updated, insert_ignore
 from infra.database.idempotent_create import CreateResult, create_all, matches_request
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -94,7 +94,7 @@ OfferedSessions = dict[UUID, tuple[CourseSession, str]]
 
 def record_offer(
     session: Session, can_access: UnitAccessCheck, request: OfferRequest
-) -> tuple[Offer, bool]:
+) -> Created[Offer]:
     return record_offers(session, can_access, [request])[0].result()
 
 
@@ -171,13 +171,8 @@ def offer_seats(
     return stored
 
 
-def withdraw_offer(
-    session: Session, can_access: UnitAccessCheck, offer_id: UUID
-) -> tuple[Offer, bool]:
-    """Withdraw a training offer.
-
-    Returns (offer, True), or (offer, False) if the offer was already withdrawn.
-    """
+def withdraw_offer(session: Session, can_access: UnitAccessCheck, offer_id: UUID) -> Updated[Offer]:
+    """Withdraw a training offer, unless it is already withdrawn."""
     offer = get_row(session, Offer, offer_id)
     member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
     obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
@@ -185,11 +180,11 @@ def withdraw_offer(
     # Another request may have withdrawn the offer while this one waited for the lock.
     session.refresh(offer)
     if offer.withdrawn_at is not None:
-        return offer, False
+        return Updated(offer, has_changed=False)
     offer.withdrawn_at = clock.now()
     session.flush()
     recompute_obligations(session, obligations, member_states(session, [member_id]))
-    return offer, True
+    return Updated(offer, has_changed=True)
 
 
 def withdraw_offers(

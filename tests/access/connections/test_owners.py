@@ -66,7 +66,7 @@ class Chair:
         sync_suspensions(self.session)
 
     def connect(self) -> str:
-        return create_connection(self.session, self.caller, REQUEST)[2]
+        return create_connection(self.session, self.caller, REQUEST).secret
 
     def add_webhook(self) -> Webhook:
         webhook, _ = use_cases.create(self.session, self.caller, CIPHER, "fees")

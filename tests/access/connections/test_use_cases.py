@@ -103,7 +103,8 @@ def test_wrong_secret_does_not_count_as_use(session: Session) -> None:
 
 
 def test_each_change_takes_effect_and_is_published_once(session: Session) -> None:
-    assert [create_connection(session, MANAGER, FEES)[1] for _ in range(2)] == [True, False]
+    assert create_connection(session, MANAGER, FEES).is_new is True
+    assert create_connection(session, MANAGER, FEES).is_new is False
     with pytest.raises(Conflict):
         create_connection(session, MANAGER, replace(FEES, secret=OTHER_SECRET))
     for patch in (ConnectionPatch(scopes=["metrics:read"]), ConnectionPatch(secret=OTHER_SECRET)):

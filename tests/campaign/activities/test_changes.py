@@ -87,9 +87,9 @@ def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> No
         "leader_asked",
         "activity_moved",
     ]
-    replayed, new = plan_activity(session, units.load_tree(session), request)
-    assert replayed == activity
-    assert new is False
+    replayed = plan_activity(session, units.load_tree(session), request)
+    assert replayed.value == activity
+    assert replayed.is_new is False
     with pytest.raises(Conflict):
         plan_activity(session, units.load_tree(session), replace(request, title="Vården i Malmö"))
 
@@ -133,7 +133,7 @@ def test_invalid_change_is_refused_with_field_error(
 
 def test_areas_can_be_changed_for_door_knocking_activity(session: Session) -> None:
     activity = make_activity(session, kind="door_knocking")
-    area, _ = create_area(session, units.load_tree(session), area_request())
+    area = create_area(session, units.load_tree(session), area_request()).value
 
     apply_change(session, activity, areas=[area.id])
 

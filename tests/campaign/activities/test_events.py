@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
 import pytest
@@ -29,9 +29,17 @@ pytestmark = pytest.mark.frozen(now=NOW)
 LINK = "https://example.se/mote"
 
 
-def recorded(session: Session) -> list[tuple[str, bool]]:
+class RecordedSignup(NamedTuple):
+    person_id: str
+    is_waiting: bool
+
+
+def recorded(session: Session) -> list[RecordedSignup]:
     events = published_data(session, "signup_recorded")
-    return [(event.get("member_id") or event["prospect_id"], event["waiting"]) for event in events]
+    return [
+        RecordedSignup(event.get("member_id") or event["prospect_id"], is_waiting=event["waiting"])
+        for event in events
+    ]
 
 
 def test_new_signups_are_published_but_replays_are_not(session: Session) -> None:

@@ -18,8 +18,8 @@ pytestmark = pytest.mark.frozen(now=NOW)
 def test_new_activity_can_use_a_custom_kind(session: Session) -> None:
     added = ActivityKindRequest(word="book_circle", label="Bokcirkel")
 
-    assert add_kind(session, added)[1]
-    assert not add_kind(session, added)[1]
+    assert add_kind(session, added).is_new
+    assert not add_kind(session, added).is_new
     assert make_activity(session, kind="book_circle").kind == "book_circle"
     assert published_events(session)[0][1]["kind"] == "book_circle"
     with pytest.raises(Conflict):

@@ -46,13 +46,13 @@ def test_replay_returns_stored_signup(session: Session) -> None:
     signup_id = uuid4()
     request = SignupRequest(id=signup_id, member_id=ANNA, prospect_id=None, remote=None)
 
-    first, new = activities_signups.sign_up(session, activity, request)
-    again, replay_is_new = activities_signups.sign_up(session, activity, request)
+    first = activities_signups.sign_up(session, activity, request)
+    again = activities_signups.sign_up(session, activity, request)
 
-    assert new is True
-    assert replay_is_new is False
-    assert again.id == signup_id
-    assert first.number == 1
+    assert first.is_new is True
+    assert again.is_new is False
+    assert again.value.id == signup_id
+    assert first.value.number == 1
     with pytest.raises(Conflict):
         activities_signups.sign_up(session, activity, replace(request, member_id=BO))
     with pytest.raises(Conflict):

@@ -80,11 +80,11 @@ def test_replayed_request_returns_stored_activity_even_after_rescheduling(
     later = ActivityChange(ends_at=at("2026-06-02T19:00:00+00:00"))
     change_activity(session, tree, activity, later)
 
-    replayed, new = plan_activity(session, tree, request)
+    replayed = plan_activity(session, tree, request)
 
-    assert replayed.id == activity.id
-    assert new is False
-    assert replayed.version == 2
+    assert replayed.value.id == activity.id
+    assert replayed.is_new is False
+    assert replayed.value.version == 2
     with pytest.raises(Conflict):
         plan_activity(session, tree, replace(request, title="Vården i Malmö"))
 
@@ -123,7 +123,7 @@ def test_validation_error_names_the_invalid_field(
 def test_activity_can_use_only_areas_within_its_unit(session: Session) -> None:
     tree = units.load_tree(session)
     own, above = (
-        create_area(session, tree, area_request(unit=unit))[0].id for unit in ("1280", "skane")
+        create_area(session, tree, area_request(unit=unit)).value.id for unit in ("1280", "skane")
     )
     canvass: Row = {"kind": "door_knocking", "areas": [own]}
 

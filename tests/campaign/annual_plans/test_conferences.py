@@ -65,11 +65,11 @@ def conference_for_unit(session: Session, unit: str = "SE", year: int = 2026) ->
 def test_only_one_conference_per_year_is_allowed(session: Session) -> None:
     request = activity_request(unit="SE", kind="conference", starts_at=MAY, ends_at=NOW)
     tree = units.load_tree(session)
-    first, _ = plan_activity(session, tree, request)
+    first = plan_activity(session, tree, request).value
 
-    second, new = plan_activity(session, tree, request)
-    assert second.id == first.id
-    assert new is False
+    second = plan_activity(session, tree, request)
+    assert second.value.id == first.id
+    assert second.is_new is False
     assert conference(session, NEXT_YEAR).held_on.year == 2027
     with pytest.raises(Conflict):
         conference(session, MAY + timedelta(days=90))

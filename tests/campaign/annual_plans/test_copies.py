@@ -33,23 +33,24 @@ def test_copied_entries_use_latest_template_versions(session: Session) -> None:
     session.flush()
     request = next_annual_plan_request()
 
-    created, new = copy_annual_plan(session, unit_tree_of(session), plan, request)
-    again, newer = copy_annual_plan(session, unit_tree_of(session), plan, request)
+    created = copy_annual_plan(session, unit_tree_of(session), plan, request)
+    copy = created.value
+    again = copy_annual_plan(session, unit_tree_of(session), plan, request)
 
-    assert new is True
-    assert newer is False
-    assert again.id == created.id
-    assert created.starts_on == date(2031, 1, 1)
-    assert created.ends_on == date(2034, 12, 31)
-    assert created.previous_id == plan.id
-    assert created.published_at is None
-    assert created.title == "Nästa"
-    assert created.phases[1] == {
+    assert created.is_new is True
+    assert again.is_new is False
+    assert again.value.id == copy.id
+    assert copy.starts_on == date(2031, 1, 1)
+    assert copy.ends_on == date(2034, 12, 31)
+    assert copy.previous_id == plan.id
+    assert copy.published_at is None
+    assert copy.title == "Nästa"
+    assert copy.phases[1] == {
         "name": "Valrörelse",
         "from_on": "2034-01-01",
         "to_on": "2034-09-08",
     }
-    (copied,) = entries_of_annual_plan(session, created.id)
+    (copied,) = entries_of_annual_plan(session, copy.id)
     assert copied.from_on == date(2031, 3, 1)
     assert copied.to_on == date(2031, 3, 31)
     assert copied.template_id == source_template.id
@@ -68,15 +69,15 @@ def test_annual_plan_can_be_given_a_conference_when_copied(session: Session) -> 
         session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[]
     )
 
-    created, _ = copy_annual_plan(
+    copy = copy_annual_plan(
         session,
         unit_tree_of(session),
         plan,
         next_annual_plan_request(years=1, conference_id=conference.id),
-    )
+    ).value
 
-    assert created.starts_on == date(2029, 2, 28)
-    assert created.conference_id == conference.id
+    assert copy.starts_on == date(2029, 2, 28)
+    assert copy.conference_id == conference.id
     with pytest.raises(Invalid):
         copy_annual_plan(
             session,

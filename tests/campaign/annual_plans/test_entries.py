@@ -32,17 +32,17 @@ def test_entry_keeps_its_original_template_version(session: Session) -> None:
     plan = make_annual_plan(session)
     source_template = make_template(session)
     request = entry_request(source_template.id)
-    created, new = add_entry(session, unit_tree_of(session), plan, request)
+    created = add_entry(session, unit_tree_of(session), plan, request)
     add_version(session, source_template, version_request())
 
-    again, newer = add_entry(session, unit_tree_of(session), plan, request)
+    again = add_entry(session, unit_tree_of(session), plan, request)
     later = make_entry(session, plan.id, template_id=source_template.id)
     earlier = make_entry(session, plan.id, template_id=source_template.id, version=1)
 
-    assert new is True
-    assert newer is False
-    assert again.id == created.id
-    assert created.version == 1
+    assert created.is_new is True
+    assert again.is_new is False
+    assert again.value.id == created.value.id
+    assert created.value.version == 1
     assert later.version == 2
     assert earlier.version == 1
 

@@ -58,7 +58,7 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
     def improve(session: Session) -> int:
         return add_version(
             session, get_row(session, Template, template_id, lock=True), version_request()
-        )[0].version
+        ).value.version
 
     assert run_overlapping(postgresql, improve, improve).result() == 3
 
@@ -71,15 +71,22 @@ def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> N
     token_id = uuid4()
     later = next_annual_plan_request(years=1)
     works: list[Work] = [
-        lambda session: add_entry(
-            session,
-            unit_tree_of(session),
-            get_row(session, AnnualPlan, plan_id, lock=True),
-            request,
-        )[1],
-        lambda session: copy_annual_plan(
-            session, unit_tree_of(session), get_row(session, AnnualPlan, plan_id, lock=True), later
-        )[1],
+        lambda session: (
+            add_entry(
+                session,
+                unit_tree_of(session),
+                get_row(session, AnnualPlan, plan_id, lock=True),
+                request,
+            ).is_new
+        ),
+        lambda session: (
+            copy_annual_plan(
+                session,
+                unit_tree_of(session),
+                get_row(session, AnnualPlan, plan_id, lock=True),
+                later,
+            ).is_new
+        ),
         lambda session: (
             create_token(session, unit_tree_of(session), "1280", token_id)[1] is not None
         ),

@@ -77,13 +77,13 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
     created = make_template(session)
     request = version_request()
 
-    version, new = add_version(session, created, request)
+    added = add_version(session, created, request)
     again = add_version(session, created, request)
 
-    assert version.version == 2
-    assert new is True
-    assert again[0].version == 2
-    assert again[1] is False
+    assert added.value.version == 2
+    assert added.is_new is True
+    assert again.value.version == 2
+    assert again.is_new is False
     assert created.version == 2
     assert get_version(session, created.id, 1).title == "Öppet möte om skolan"
     assert [row.version for row in list_versions(session, created.id)] == [2, 1]

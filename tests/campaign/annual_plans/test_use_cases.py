@@ -45,14 +45,14 @@ def phases(*days: tuple[str, str]) -> list[AnnualPlanPhase]:
 def test_replay_returns_stored_annual_plan(session: Session) -> None:
     request = annual_plan_request()
 
-    created, new = plan_annual_plan(session, unit_tree_of(session), request)
-    again, newer = plan_annual_plan(session, unit_tree_of(session), request)
+    created = plan_annual_plan(session, unit_tree_of(session), request)
+    again = plan_annual_plan(session, unit_tree_of(session), request)
 
-    assert new is True
-    assert newer is False
-    assert again.id == created.id
-    assert [phase["name"] for phase in created.phases] == ["Lyssna", "Valrörelse"]
-    assert created.published_at is None
+    assert created.is_new is True
+    assert again.is_new is False
+    assert again.value.id == created.value.id
+    assert [phase["name"] for phase in created.value.phases] == ["Lyssna", "Valrörelse"]
+    assert created.value.published_at is None
     with pytest.raises(Conflict):
         plan_annual_plan(session, unit_tree_of(session), replace(request, title="Ett annat"))
     with pytest.raises(Conflict):

@@ -60,9 +60,10 @@ def invalid_fields(database: Database, area_id: UUID, **changes: Any) -> dict[st
 def test_published_assignment_event_does_not_reveal_assignee(
     database: Database, area_id: UUID
 ) -> None:
-    assignment, new = assign(database, area_id, until=NOW + HOUR - MINUTE, mode="tally")
+    created = assign(database, area_id, until=NOW + HOUR - MINUTE, mode="tally")
+    assignment = created.value
 
-    assert new
+    assert created.is_new
     assert active_assignment(database, area_id).assignee == "volontär 7"
     assert assignment.unit == "1280"
     assert assignment.round == 1
@@ -96,7 +97,7 @@ def test_replayed_request_returns_stored_assignment(
     elsewhere = make_area(database, 1)
     for instant in (NOW, NOW + DAY):
         freeze_clock(monkeypatch, instant)
-        assert not assign(database, area_id, **request)[1]
+        assert not assign(database, area_id, **request).is_new
         with pytest.raises(Conflict):
             assign(database, area_id, **{**request, "mode": "tally", "until": NOW + 2 * DAY})
         with pytest.raises(Conflict):
@@ -110,7 +111,7 @@ def test_assignment_end_time_accepts_any_time_zone(database: Database, area_id: 
     assign(database, area_id, **request)
 
     assert active_assignment(database, area_id).until == NOW + 2 * HOUR
-    assert not assign(database, area_id, **request)[1]
+    assert not assign(database, area_id, **request).is_new
 
 
 @pytest.mark.parametrize(
@@ -134,19 +135,19 @@ def test_assignment_must_end_within_next_ninety_days(
 
 
 def test_assignment_can_last_ninety_days(database: Database, area_id: UUID) -> None:
-    assert assign(database, area_id, until=NOW + 90 * DAY)[1]
+    assert assign(database, area_id, until=NOW + 90 * DAY).is_new
 
 
 def test_area_can_be_reassigned_the_instant_it_expires(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first, _ = assign(database, area_id)
+    first = assign(database, area_id).value
     freeze_clock(monkeypatch, first.until - timedelta(microseconds=1))
     assert find_assignment(database, area_id) is not None
     freeze_clock(monkeypatch, first.until)
     assert find_assignment(database, area_id) is None
 
-    second, _ = assign(database, area_id, assignee="volontär 8", until=first.until + DAY)
+    second = assign(database, area_id, assignee="volontär 8", until=first.until + DAY).value
 
     told = published_events(database, "area_released")
     assert [(data["assignment_id"], data["reason"]) for _, data in told] == [
@@ -160,20 +161,22 @@ def test_area_can_be_reassigned_the_instant_it_expires(
 def test_releasing_area_early_is_idempotent(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assignment, _ = assign(database, area_id, until=NOW + 3 * DAY)
+    assignment = assign(database, area_id, until=NOW + 3 * DAY).value
     freeze_clock(monkeypatch, NOW + HOUR)
 
-    released, new = release(database, area_id, reason="done")
+    released = release(database, area_id, reason="done")
     freeze_clock(monkeypatch, NOW + 2 * HOUR)
     replays = [
         release(database, area_id, reason="done", assignment_id=named)
         for named in (None, assignment.id)
     ]
 
-    assert new
-    assert released.ended_at == NOW + HOUR
-    assert released.end_reason == "released"
-    assert [(replayed.ended_at, new) for replayed, new in replays] == [(NOW + HOUR, False)] * 2
+    assert released.has_changed
+    assert released.value.ended_at == NOW + HOUR
+    assert released.value.end_reason == "released"
+    for replayed in replays:
+        assert replayed.value.ended_at == NOW + HOUR
+        assert replayed.has_changed is False
     ((_, told),) = published_events(database, "area_released")
     assert told == {
         "area_id": str(area_id),
@@ -185,29 +188,29 @@ def test_releasing_area_early_is_idempotent(
     }
     with pytest.raises(Conflict):
         release(database, area_id, reason="unfinished")
-    assert assign(database, area_id, assignee="volontär 8")[1]
+    assert assign(database, area_id, assignee="volontär 8").is_new
 
 
 def test_replayed_release_does_not_end_newer_assignment(database: Database, area_id: UUID) -> None:
-    first, _ = assign(database, area_id)
+    first = assign(database, area_id).value
     release(database, area_id)
-    second, _ = assign(database, area_id)
+    second = assign(database, area_id).value
 
-    assert not release(database, area_id, assignment_id=first.id)[1]
+    assert not release(database, area_id, assignment_id=first.id).has_changed
     assert active_assignment(database, area_id).id == second.id
 
 
 def test_expired_or_unknown_assignment_cannot_be_released(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    elsewhere, _ = assign(database, make_area(database, 1))
+    elsewhere = assign(database, make_area(database, 1)).value
     with pytest.raises(Conflict):
         release(database, area_id)
     for named in (uuid4(), elsewhere.id):
         with pytest.raises(Invalid) as raised:
             release(database, area_id, assignment_id=named)
         assert set(raised.value.errors) == {"assignment_id"}
-    assignment, _ = assign(database, area_id)
+    assignment = assign(database, area_id).value
     freeze_clock(monkeypatch, assignment.until)
     with pytest.raises(Conflict):
         release(database, area_id)
@@ -217,7 +220,7 @@ def test_expired_or_unknown_assignment_cannot_be_released(
 def test_assignment_lookup_works_in_any_time_zone(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first, _ = assign(database, area_id)
+    first = assign(database, area_id).value
     freeze_clock(monkeypatch, NOW + HOUR)
     release(database, area_id)
 
@@ -237,7 +240,7 @@ def test_later_assignment_wins_when_clock_skew_causes_overlap(
     freeze_clock(monkeypatch, NOW + MINUTE)
     release(database, area_id)
     freeze_clock(monkeypatch, NOW + MINUTE / 2)
-    second, _ = assign(database, area_id)
+    second = assign(database, area_id).value
 
     assert assignment_id_at(database, area_id, NOW + MINUTE / 2) == second.id
 
@@ -254,10 +257,10 @@ def test_area_of_closed_unit_cannot_be_assigned(database: Database, area_id: UUI
 def test_assignments_of_erased_member_are_released_and_anonymised(
     database: Database, area_id: UUID
 ) -> None:
-    first, _ = assign(database, area_id, assignee=str(MEMBER))
+    first = assign(database, area_id, assignee=str(MEMBER)).value
     release(database, area_id, reason="done")
-    second, _ = assign(database, area_id, assignee=str(MEMBER))
-    other, _ = assign(database, make_area(database, 1), assignee=str(OTHER))
+    second = assign(database, area_id, assignee=str(MEMBER)).value
+    other = assign(database, make_area(database, 1), assignee=str(OTHER)).value
     clear_outbox(database)
 
     for _ in range(2):
@@ -285,11 +288,12 @@ def test_assignment_can_be_backdated(database: Database, area_id: UUID) -> None:
     saturday = {"assigned_at": NOW - 2 * DAY, "until": NOW - 2 * DAY + 3 * HOUR}
     request = assignment_fields(**saturday)
 
-    assignment, new = assign(database, area_id, **request)
+    created = assign(database, area_id, **request)
+    assignment = created.value
 
-    assert new is True
+    assert created.is_new is True
     assert assignment.assigned_at == NOW - 2 * DAY
-    assert not assign(database, area_id, **request)[1]
+    assert not assign(database, area_id, **request).is_new
     assert assignment_id_at(database, area_id, NOW - 2 * DAY + HOUR) == assignment.id
     assert find_assignment(database, area_id) is None
     assert published_names(database) == ["area_assigned"]
@@ -306,13 +310,13 @@ def test_assignment_cannot_be_backdated_too_far(database: Database, area_id: UUI
 
     until = "The area was assigned until 2026-02-24T16:00:00.000000Z. Begin then or later."
     assert refused == {"assigned_at": [until]}
-    assert assign(database, area_id, assigned_at=NOW - 6 * DAY)[1]
+    assert assign(database, area_id, assigned_at=NOW - 6 * DAY).is_new
 
 
 def test_assignment_lookup_tolerates_ten_minutes_of_clock_skew(
     database: Database, area_id: UUID
 ) -> None:
-    first = assign(database, area_id, until=NOW + HOUR)[0].id
+    first = assign(database, area_id, until=NOW + HOUR).value.id
 
     assert assignment_id_at(database, area_id, NOW - 10 * MINUTE) == first
     assert assignment_id_at(database, area_id, NOW + HOUR + 9 * MINUTE) == first

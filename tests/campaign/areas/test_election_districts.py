@@ -174,8 +174,8 @@ def test_whole_district_is_handed_out_after_other_areas(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW - MINUTE)
-    district, _ = submit_area(database, exclusive=False)
+    district = submit_area(database, exclusive=False).value
     freeze_clock(monkeypatch, NOW)
-    drawn, _ = submit_area(database)
+    drawn = submit_area(database).value
 
-    assert [hand_out(database)[0].area_id for _ in range(2)] == [drawn.id, district.id]
+    assert [hand_out(database).value.area_id for _ in range(2)] == [drawn.id, district.id]

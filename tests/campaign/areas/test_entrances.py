@@ -46,11 +46,12 @@ def invalid_fields(database: Database, **changes: Any) -> set[str]:
 def test_door_count_is_derived_from_entrances(database: Database) -> None:
     request = area_fields(polygon=None, door_count=None, entrances=TWO)
 
-    area, new = submit_area(database, **request)
+    created = submit_area(database, **request)
+    area = created.value
     replay = submit_area(database, **request)
 
-    assert new is True
-    assert replay[1] is False
+    assert created.is_new is True
+    assert replay.is_new is False
     assert area.door_count == 5
     assert next_doors(database, area.id) == ["1.1.1", "1.2.1", "2.1.1", "2.1.2", "2.1.3"]
 
@@ -58,7 +59,7 @@ def test_door_count_is_derived_from_entrances(database: Database) -> None:
 def test_floors_can_differ_in_their_doors(database: Database) -> None:
     entrance = {"label": "12 A, lgh 0901-0904", "floors": 3, "doors_by_floor": [0, 2, 1]}
 
-    area, _ = submit_area(database, door_count=None, entrances=[load(Entrance, entrance)])
+    area = submit_area(database, door_count=None, entrances=[load(Entrance, entrance)]).value
 
     assert area.door_count == 3
     assert area.entrances == [entrance]
@@ -91,7 +92,7 @@ def test_volunteer_gets_all_doors_of_large_area(
     """
     freeze_clock(monkeypatch, NOW)
     tower = Entrance(label="Tornet", floors=25, doors=40)
-    area_id = submit_area(database, polygon=None, door_count=None, entrances=[tower])[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=[tower]).value.id
     assign(database, area_id, assignee="volontär 7")
     with database.read_only() as session:
         (held,) = list_held_areas(session, units.load_tree(session), "1280", "volontär 7")
@@ -103,7 +104,7 @@ def test_all_areas_assigned_to_volunteer_are_listed(
 ) -> None:
     freeze_clock(monkeypatch, NOW)
     for _ in range(21):
-        assign(database, submit_area(database, polygon=None)[0].id, assignee="volontär 7")
+        assign(database, submit_area(database, polygon=None).value.id, assignee="volontär 7")
     with database.read_only() as session:
         assert len(list_held_areas(session, units.load_tree(session), "1280", "volontär 7")) == 21
 
@@ -119,7 +120,7 @@ def test_only_labels_can_change_while_area_is_assigned(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW)
-    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO).value.id
     low = Entrance(label="12 A", floors=1, doors=2)
     assert change_entrances(database, area_id, low).door_count == 2
     assign(database, area_id)
@@ -143,7 +144,7 @@ def test_doors_are_corrected_after_visits_without_changing_the_counts(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW)
-    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO).value.id
     assign(database, area_id)
     outcomes = {"2.1.1": "conversation", "2.1.3": "return_later"}
     log_batch(
@@ -179,7 +180,7 @@ def test_visit_to_removed_door_is_refused_with_area_error(
     conversation is lost.
     """
     freeze_clock(monkeypatch, NOW)
-    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO).value.id
     assign(database, area_id)
     freeze_clock(monkeypatch, NOW + HOUR)
     release(database, area_id)
@@ -193,8 +194,8 @@ def test_visit_to_removed_door_is_refused_with_area_error(
 
 def test_areas_without_polygon_never_overlap(database: Database) -> None:
     for _ in range(2):
-        assert submit_area(database, polygon=None, entrances=TWO)[1]
-    assert submit_area(database)[1]
+        assert submit_area(database, polygon=None, entrances=TWO).is_new
+    assert submit_area(database).is_new
 
 
 def test_area_with_invalid_door_count_or_entrances_is_refused(database: Database) -> None:

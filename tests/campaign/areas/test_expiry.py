@@ -31,7 +31,7 @@ def run_expiry(database: Database, days: float, limit: int = 100) -> int:
 def assign_new_area(database: Database, column: int, days: float) -> UUID:
     """Create an area, assign it for `days` days, and return the assignment id."""
     area_id = make_area(database, column, exclusive=False)
-    return assign(database, area_id, until=NOW + days * DAY)[0].id
+    return assign(database, area_id, until=NOW + days * DAY).value.id
 
 
 def published_assignment_ids(database: Database, name: str) -> list[str]:
@@ -64,7 +64,7 @@ def test_expiry_job_skips_assignment_that_was_already_replaced(
     any_database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = make_area(any_database, exclusive=False)
-    first, _ = assign(any_database, area_id, until=NOW + HOUR - MINUTE)
+    first = assign(any_database, area_id, until=NOW + HOUR - MINUTE).value
     freeze_clock(monkeypatch, NOW + HOUR)
     assign(any_database, area_id, until=NOW + 9 * DAY)
 

@@ -93,12 +93,12 @@ def test_exactly_one_concurrent_request_gets_the_area(any_database: Database) ->
         )
 
         lost = [outcome for outcome in result if isinstance(outcome, Problem)]
-        ((won, new),) = [outcome for outcome in result if not isinstance(outcome, Problem)]
+        (won,) = [outcome for outcome in result if not isinstance(outcome, Problem)]
         assert len(lost) == CROWD - 1
-        assert new is True
+        assert won.is_new is True
         assert {type(problem) for problem in lost} == {Conflict}
-        assert {problem.detail for problem in lost} == {assigned_conflict(won).detail}
-        assert active_assignment(any_database, area_id).id == won.id
+        assert {problem.detail for problem in lost} == {assigned_conflict(won.value).detail}
+        assert active_assignment(any_database, area_id).id == won.value.id
     assert len(published_events(any_database, "area_assigned")) == TIMES
 
 
@@ -108,8 +108,8 @@ def test_concurrent_replays_create_one_assignment(any_database: Database) -> Non
 
     result = run_concurrently([lambda: assign(any_database, area_id, **request)] * 50)
 
-    assert Counter(new for _, new in result) == {True: 1, False: 49}
-    assert {assignment.id for assignment, _ in result} == {request["id"]}
+    assert Counter(created.is_new for created in result) == {True: 1, False: 49}
+    assert {created.value.id for created in result} == {request["id"]}
 
 
 def test_concurrent_hand_out_requests_assign_each_area_once(any_database: Database) -> None:
@@ -119,7 +119,7 @@ def test_concurrent_hand_out_requests_assign_each_area_once(any_database: Databa
         [lambda: hand_out(any_database, **three_hour_assignment()) for _ in range(60)]
     )
 
-    assigned_ids = [outcome[0].area_id for outcome in result if not isinstance(outcome, Problem)]
+    assigned_ids = [outcome.value.area_id for outcome in result if not isinstance(outcome, Problem)]
     assert len(assigned_ids) == len(ids)
     assert set(assigned_ids) == ids
 
@@ -135,7 +135,7 @@ def test_area_is_not_handed_out_twice_via_activity_and_unit(any_database: Databa
         [partial(hand_out, any_database, **{**request, "id": uuid4()}) for request in requests]
     )
 
-    assigned_ids = [outcome[0].area_id for outcome in result if not isinstance(outcome, Problem)]
+    assigned_ids = [outcome.value.area_id for outcome in result if not isinstance(outcome, Problem)]
     assert len(assigned_ids) == len(ids)
     assert set(assigned_ids) == set(ids)
 
@@ -147,8 +147,8 @@ def test_concurrent_replays_are_handed_the_same_area(any_database: Database) -> 
 
     result = run_concurrently([lambda: hand_out(any_database, **request)] * 8)
 
-    assert len({assignment.area_id for assignment, _ in result}) == 1
-    assert Counter(new for _, new in result) == {True: 1, False: 7}
+    assert len({created.value.area_id for created in result}) == 1
+    assert Counter(created.is_new for created in result) == {True: 1, False: 7}
     assert len(published_events(any_database, "area_assigned")) == 1
 
 
@@ -188,7 +188,7 @@ def test_area_can_be_assigned_while_expiry_job_runs(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = make_area(postgresql)
-    first, _ = assign(postgresql, area_id, **three_hour_assignment())
+    first = assign(postgresql, area_id, **three_hour_assignment()).value
     monkeypatch.setattr(clock, "now", lambda: first.until)
 
     later = run_overlapping(
@@ -197,7 +197,7 @@ def test_area_can_be_assigned_while_expiry_job_runs(
         lambda: assign(postgresql, area_id, until=first.until + DAY),
     )
 
-    assert later.result()[1]
+    assert later.result().is_new
     (released,) = [
         data["assignment_id"] for _, data in published_events(postgresql, "area_released")
     ]
@@ -209,7 +209,7 @@ def test_expiry_job_skips_assignment_locked_by_request(
 ) -> None:
     area_id = make_area(postgresql)
     other = make_area(postgresql, 1)
-    first, _ = assign(postgresql, area_id, **three_hour_assignment())
+    first = assign(postgresql, area_id, **three_hour_assignment()).value
     assign(postgresql, other, **three_hour_assignment())
     monkeypatch.setattr(clock, "now", lambda: first.until + HOUR)
 
@@ -245,11 +245,11 @@ def test_assignment_made_during_round_change_belongs_to_new_round(postgresql: Da
     def begin(session: Any) -> None:
         begin_round(session, get_row(session, Area, area_id, lock=True), 2)
 
-    assignment, _ = run_overlapping(
+    created = run_overlapping(
         postgresql, begin, lambda: assign(postgresql, area_id, **three_hour_assignment())
     ).result()
 
-    assert assignment.round == 2
+    assert created.value.round == 2
 
 
 def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
@@ -261,11 +261,11 @@ def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
         area = get_row(session, Area, area_id, lock=True)
         release_area(session, area, request)
 
-    _, new = run_overlapping(
+    repeated = run_overlapping(
         postgresql, release_first, lambda: release(postgresql, area_id)
     ).result()
 
-    assert not new
+    assert not repeated.has_changed
     assert len(published_events(postgresql, "area_released")) == 1
 
 

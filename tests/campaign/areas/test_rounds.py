@@ -28,7 +28,7 @@ def test_assignment_belongs_to_current_round_of_area(database: Database) -> None
     for number in (1, 2, 3):
         if number > 1:
             assert [begin(database, area_id, number) for _ in range(2)] == [number] * 2
-        rounds.append(assign(database, area_id)[0].round)
+        rounds.append(assign(database, area_id).value.round)
         release(database, area_id)
     assert rounds == [1, 2, 3]
 
@@ -52,7 +52,7 @@ def test_round_cannot_begin_while_area_is_assigned(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = make_area(database)
-    assignment, _ = assign(database, area_id)
+    assignment = assign(database, area_id).value
     with pytest.raises(Conflict, match="The area is assigned until 2026-03-02T19:00"):
         begin(database, area_id, 2)
     freeze_clock(monkeypatch, assignment.until)

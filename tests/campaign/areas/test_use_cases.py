@@ -42,9 +42,10 @@ def test_created_area_stores_all_request_fields(
     freeze_clock(monkeypatch, NOW)
     request = area_fields()
 
-    area, new = submit_area(database, **request)
+    created = submit_area(database, **request)
+    area = created.value
 
-    assert new
+    assert created.is_new
     with database.read_only() as session:
         stored = get_row(session, Area, area.id)
         assert {name: getattr(stored, name) for name in request} == request
@@ -56,12 +57,12 @@ def test_created_area_stores_all_request_fields(
 
 def test_replayed_request_returns_stored_area(database: Database) -> None:
     request = area_fields()
-    first, _ = submit_area(database, **request)
+    first = submit_area(database, **request).value
 
-    replayed, new = submit_area(database, **request)
+    replayed = submit_area(database, **request)
 
-    assert replayed.id == first.id
-    assert new is False
+    assert replayed.value.id == first.id
+    assert replayed.is_new is False
     for changes in ({"name": "Annat"}, {"polygon": square(7)}, {"exclusive": False}):
         with pytest.raises(Conflict):
             submit_area(database, **{**request, **changes})
@@ -84,9 +85,9 @@ def test_area_cannot_belong_to_ended_unknown_or_unrelated_campaign(
 
     autumn = campaign()
     over = campaign(ends_on=clock.today() - DAY)
-    area = submit_area(database, campaign_id=autumn)[0]
+    area = submit_area(database, campaign_id=autumn).value
 
-    assert assign(database, area.id)[0].campaign_id == autumn
+    assert assign(database, area.id).value.campaign_id == autumn
     for other in (over, campaign(unit="1281"), uuid4()):
         assert set(invalid_fields(database, campaign_id=other)) == {"campaign_id"}
         with pytest.raises(Invalid) as refused, database.transaction() as session:
@@ -94,12 +95,12 @@ def test_area_cannot_belong_to_ended_unknown_or_unrelated_campaign(
         assert set(refused.value.errors) == {"campaign_id"}
     in_transaction(database, lambda session: change(session, area.id, AreaChange(campaign_id=None)))
     release(database, area.id)
-    assert assign(database, area.id)[0].campaign_id is None
+    assert assign(database, area.id).value.campaign_id is None
 
 
 def test_changed_polygon_may_overlap_its_old_shape_but_not_neighbours(database: Database) -> None:
-    area_id = submit_area(database)[0].id
-    neighbour = submit_area(database, polygon=square(1))[0].id
+    area_id = submit_area(database).value.id
+    neighbour = submit_area(database, polygon=square(1)).value.id
 
     def correct(column: float) -> None:
         changes = AreaChange(polygon=GeoPolygon(**square(column)))
@@ -114,27 +115,27 @@ def test_changed_polygon_may_overlap_its_old_shape_but_not_neighbours(database: 
         area = get_row(session, Area, area_id)
         assert area.polygon == square(-0.5)
         assert area.west == 12.995
-    assert submit_area(database, polygon=square(0.5, side=0.005))[1]
+    assert submit_area(database, polygon=square(0.5, side=0.005)).is_new
 
 
 def test_replayed_create_does_not_undo_later_changes(database: Database) -> None:
     request = area_fields()
-    area_id = submit_area(database, **request)[0].id
+    area_id = submit_area(database, **request).value.id
     changes: Row = {"name": "Herrgården", "door_count": 7}
     update = AreaChange(**changes)
     in_transaction(database, lambda session: change(session, area_id, update))
 
-    replayed, new = submit_area(database, **request)
+    replayed = submit_area(database, **request)
 
-    assert replayed.name == "Herrgården"
-    assert replayed.door_count == 7
-    assert new is False
+    assert replayed.value.name == "Herrgården"
+    assert replayed.value.door_count == 7
+    assert replayed.is_new is False
     with pytest.raises(Conflict):
         submit_area(database, **{**request, **changes})
 
 
 def test_exclusive_areas_of_same_unit_cannot_overlap(database: Database) -> None:
-    first, _ = submit_area(database)
+    first = submit_area(database).value
 
     errors = invalid_fields(database, polygon=square(0.5))
 
@@ -162,13 +163,13 @@ def test_area_is_accepted_if_adjacent_nonexclusive_or_in_another_unit(
 ) -> None:
     submit_area(database)
 
-    assert submit_area(database, **changes)[1]
+    assert submit_area(database, **changes).is_new
 
 
 def test_exclusive_area_may_overlap_non_exclusive_area(database: Database) -> None:
     submit_area(database, exclusive=False)
 
-    assert submit_area(database)[1]
+    assert submit_area(database).is_new
 
 
 def test_area_may_lie_inside_hole_of_another_area(database: Database) -> None:
@@ -177,7 +178,7 @@ def test_area_may_lie_inside_hole_of_another_area(database: Database) -> None:
     ring = {"type": "Polygon", "coordinates": [outer, inner["coordinates"][0]]}
     submit_area(database, polygon=ring)
 
-    assert submit_area(database, polygon=inner)[1]
+    assert submit_area(database, polygon=inner).is_new
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "0181"])
@@ -189,7 +190,7 @@ def test_id_of_refused_request_can_be_reused(database: Database) -> None:
     wrong = area_fields(polygon={"type": "Polygon", "coordinates": [[[13, 55.5], [13.1, 55.5]]]})
     assert set(invalid_fields(database, **wrong)) == {"polygon"}
 
-    assert submit_area(database, id=wrong["id"])[1]
+    assert submit_area(database, id=wrong["id"]).is_new
 
 
 def test_unknown_area_id_raises_not_found(database: Database) -> None:
@@ -198,7 +199,7 @@ def test_unknown_area_id_raises_not_found(database: Database) -> None:
 
 
 def test_area_without_entrances_cannot_switch_to_visits_mode(database: Database) -> None:
-    area, _ = submit_area(database)
+    area = submit_area(database).value
     with database.transaction() as session, pytest.raises(Invalid) as refused:
         change(session, area.id, AreaChange(mode="visits"))
     assert set(refused.value.errors) == {"mode"}

@@ -61,7 +61,7 @@ def test_campaign_with_invalid_unit_or_period_is_refused(
 
 
 def test_ended_campaign_cannot_be_ended_on_another_date(session: Session) -> None:
-    stored, _ = submit_campaign(session)
+    stored = submit_campaign(session).value
 
     stored.end(TODAY - DAY)
     stored.end(TODAY - DAY)
@@ -72,7 +72,7 @@ def test_ended_campaign_cannot_be_ended_on_another_date(session: Session) -> Non
 
 @pytest.mark.parametrize("on", [START - DAY, TODAY - DAY, TODAY + DAY])
 def test_campaign_cannot_be_ended_on_date_outside_its_period(session: Session, on: date) -> None:
-    stored, _ = submit_campaign(session, ends_on=TODAY - 2 * DAY)
+    stored = submit_campaign(session, ends_on=TODAY - 2 * DAY).value
 
     with pytest.raises(Invalid) as refused:
         stored.end(on)
@@ -87,7 +87,7 @@ def topics(session: Session, conversation_id: UUID) -> list[str]:
 def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> None:
     tree = load_tree(session)
     key = uuid4()
-    stored, _ = submit_campaign(session, id=key, ends_on=TODAY - DAY)
+    stored = submit_campaign(session, id=key, ends_on=TODAY - DAY).value
     changes = CampaignChange(name="Vinterns samtal", ends_on=None, topics=["skola"])
 
     change_campaign(session, tree, stored, changes)
@@ -95,7 +95,9 @@ def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> N
     assert topics(
         session, log_todays_report(session, campaign_id=stored.id, topics=["vård", "skola"])
     ) == ["skola"]
-    assert submit_campaign(session, id=key, ends_on=TODAY - DAY) == (stored, False)
+    replayed = submit_campaign(session, id=key, ends_on=TODAY - DAY)
+    assert replayed.value == stored
+    assert replayed.is_new is False
     for invalid_change, field in (
         (CampaignChange(ends_on=START - DAY), "ends_on"),
         (CampaignChange(topics=["x"]), "topics.0"),
@@ -130,7 +132,7 @@ def test_conversation_is_refused_if_unit_is_outside_campaign(session: Session) -
 
 
 def test_conversation_date_must_be_within_campaign_period(session: Session) -> None:
-    stored, _ = submit_campaign(session, ends_on=TODAY - DAY)
+    stored = submit_campaign(session, ends_on=TODAY - DAY).value
 
     log_todays_report(session, campaign_id=stored.id, held_on=START)
     log_todays_report(session, campaign_id=stored.id, held_on=TODAY - DAY)
@@ -141,12 +143,12 @@ def test_conversation_date_must_be_within_campaign_period(session: Session) -> N
 
 
 def test_report_can_be_replayed_after_campaign_ends(session: Session) -> None:
-    stored, _ = submit_campaign(session)
+    stored = submit_campaign(session).value
     sent = todays_report(campaign_id=stored.id)
     log_conversation(session, load_tree(session), sent)
     stored.end(TODAY - DAY)
 
-    assert log_conversation(session, load_tree(session), sent)[1] is False
+    assert log_conversation(session, load_tree(session), sent).is_new is False
 
 
 def test_reported_topics_are_dropped_unless_campaign_lists_them(session: Session) -> None:
@@ -155,14 +157,14 @@ def test_reported_topics_are_dropped_unless_campaign_lists_them(session: Session
 
     sent = todays_report(campaign_id=own, topics=["hyra", "vård", "skola"])
     tree = load_tree(session)
-    stored, _ = log_conversation(session, tree, sent)
+    stored = log_conversation(session, tree, sent).value
 
     assert stored.topics == ["vård", "skola"]
     assert topics(session, log_todays_report(session, campaign_id=free, topics=["hyra"])) == [
         "hyra"
     ]
     change_campaign(session, tree, session.get_one(Campaign, own), CampaignChange(topics=["skola"]))
-    assert log_conversation(session, tree, replace(sent, topics=["vård", "skola"]))[1] is False
+    assert log_conversation(session, tree, replace(sent, topics=["vård", "skola"])).is_new is False
 
 
 def test_report_with_unknown_campaign_does_not_fail_whole_batch(session: Session) -> None:

@@ -17,7 +17,7 @@ def test_members_get_open_campaigns_that_have_texts(session: Session) -> None:
         {"ends_on": TODAY - day},
         {},
     )
-    campaigns = [submit_campaign(session, **changes)[0] for changes in variants]
+    campaigns = [submit_campaign(session, **changes).value for changes in variants]
     for campaign in campaigns:
         campaign.arguments = ["Alla får svar."]
     campaigns[-1].end(TODAY)

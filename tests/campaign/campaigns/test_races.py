@@ -111,7 +111,7 @@ def test_report_voided_twice_concurrently_is_subtracted_once(postgresql: Databas
         log_todays_report(session, campaign_id=key, logged_by="a", count=3)
 
     def void(session: Session) -> bool:
-        return void_conversation(session, mistake, "mistake")[1]
+        return void_conversation(session, mistake, "mistake").has_changed
 
     assert run_overlapping(postgresql, void, void).result() is False
     assert progress(postgresql, key).conversations == 3
@@ -152,7 +152,7 @@ def test_concurrent_replay_of_report_is_counted_once(postgresql: Database) -> No
     sent = todays_report(campaign_id=key, logged_by="a", id=uuid4(), count=7)
 
     def send(session: Session) -> bool:
-        return log_conversation(session, load_tree(session), sent)[1]
+        return log_conversation(session, load_tree(session), sent).is_new
 
     assert run_overlapping(postgresql, send, send).result() is False
     assert progress(postgresql, key).conversations == 7

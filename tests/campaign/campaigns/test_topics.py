@@ -90,4 +90,4 @@ def test_topic_added_by_another_process_is_accepted_immediately(
     other.close()
     with database.transaction() as session:
         sent = conversation_request(topics=["simhall"])
-        assert log_conversation(session, units.load_tree(session), sent)[1]
+        assert log_conversation(session, units.load_tree(session), sent).is_new

@@ -311,7 +311,7 @@ def test_draft_with_fewer_statements_or_other_units_is_not_a_retry(
     session: Session, tree: Tree
 ) -> None:
     draft = ConsultationRequest(unit="SE", question="Vad tycker du?", statements=["Fler tåg."])
-    assert [plan_consultation(session, tree, draft)[1] for _ in range(2)] == [True, False]
+    assert [plan_consultation(session, tree, draft).is_new for _ in range(2)] == [True, False]
     for changed in (replace(draft, statements=None), replace(draft, units=["norr"])):
         with pytest.raises(Conflict, match="id is taken"):
             plan_consultation(session, tree, changed)

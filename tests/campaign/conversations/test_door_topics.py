@@ -119,7 +119,7 @@ def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: 
 
     for guess in (["skola"], ["vård"], []):
         assert log_batch(any_database, replace(sent, topics=guess)) == [False]
-        assert not submit_tally(any_database, counted, replace(numbers, topics=guess))[1]
+        assert not submit_tally(any_database, counted, replace(numbers, topics=guess)).is_new
 
     at(MIDNIGHT)
     assert counts(any_database) == {"skola": 2}

@@ -132,17 +132,20 @@ class Telephones(RuleBasedStateMachine):
         return data.draw(st.sampled_from(list(self.model.kept.values())))
 
     def done(self, work: Any) -> str:
-        """Run `work` in a savepoint and return "created", "exists" or "refused"."""
+        """Run `work` in a savepoint and return "created", "exists" or "refused".
+
+        `work` returns whether it had any effect.
+        """
         try:
             with self.session.begin_nested():
-                return "created" if work()[1] else "exists"
+                return "created" if work() else "exists"
         except Conflict:
             return "refused"
 
     @rule(said=REPORTS)
     def log_one(self, said: ConversationRequest) -> None:
         """Log one report, whose id may already be in use."""
-        status = self.done(lambda: log_conversation(self.session, self.tree, said))
+        status = self.done(lambda: log_conversation(self.session, self.tree, said).is_new)
         assert status == self.model.log(said)
 
     @rule(said=st.lists(REPORTS, max_size=6), data=st.data())
@@ -162,7 +165,7 @@ class Telephones(RuleBasedStateMachine):
     def void(self, data: st.DataObject, reason: str | None) -> None:
         """Void a report, which may already be voided."""
         report_id = self.any_of(data).said.id
-        status = self.done(lambda: void_conversation(self.session, report_id, reason))
+        status = self.done(lambda: void_conversation(self.session, report_id, reason).has_changed)
         assert status == self.model.void(report_id, reason)
 
     @precondition(lambda self: self.model.kept)
@@ -190,7 +193,9 @@ class Telephones(RuleBasedStateMachine):
 
     def correct_with(self, wanted: UUID, said: ConversationRequest) -> None:
         """Apply the correction to the database and the model, and compare the results."""
-        status = self.done(lambda: correct_conversation(self.session, self.tree, wanted, said))
+        status = self.done(
+            lambda: correct_conversation(self.session, self.tree, wanted, said).is_new
+        )
         assert status == self.model.correct(wanted, said)
 
     @invariant()

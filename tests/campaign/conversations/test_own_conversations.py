@@ -31,7 +31,9 @@ pytestmark = pytest.mark.frozen(today=TODAY)
 
 def report(session: Session, member: CurrentMember = ANNA, **changes: Any) -> OwnConversation:
     request = OwnConversationRequest(**{"arena": "own_network", "held_on": TODAY, **changes})
-    return own_conversations.log_conversation(session, units.load_tree(session), member, request)[0]
+    return own_conversations.log_conversation(
+        session, units.load_tree(session), member, request
+    ).value
 
 
 def test_report_belongs_to_member_and_their_unit(session: Session) -> None:

@@ -49,9 +49,9 @@ def void_action(conversation_id: Any, reason: str) -> Callable[[Session], Any]:
 
     def work(session: Session) -> Any:
         loaded = get_row(session, Conversation, conversation_id)
-        voided, new = void_conversation(session, conversation_id, reason)
-        assert voided is loaded
-        return new
+        voided = void_conversation(session, conversation_id, reason)
+        assert voided.value is loaded
+        return voided.has_changed
 
     return work
 
@@ -77,7 +77,7 @@ def test_concurrent_identical_corrections_are_applied_once(
 
     def correcting(session: Session) -> bool:
         get_row(session, Conversation, wrong)
-        return correct_conversation(session, tree, wrong, right)[1]
+        return correct_conversation(session, tree, wrong, right).is_new
 
     assert run_overlapping(postgresql, correcting, correcting).result() is False
     assert events_of(postgresql, wrong, right.id) == [
@@ -125,14 +125,14 @@ def test_report_logged_during_erasure_is_stored_anonymously(
     erased = uuid4()
     wanted = conversation_request(held_on=clock.today(), logged_by=str(erased))
 
-    conversation, new = run_overlapping(
+    created = run_overlapping(
         postgresql,
         lambda session: store_erased(session, [erased]),
         lambda session: log_conversation(session, tree, wanted),
     ).result()
 
-    assert new
-    assert conversation.logged_by is None
+    assert created.is_new
+    assert created.value.logged_by is None
 
 
 def test_report_author_follows_member_merges_and_erasures(postgresql: Database, tree: Tree) -> None:

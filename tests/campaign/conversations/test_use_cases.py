@@ -42,9 +42,9 @@ def test_replay_returns_stored_report(session: Session, tree: Tree) -> None:
     first = log_conversation(session, tree, sent)
     again = log_conversation(session, tree, replace(sent))
 
-    assert first[1] is True
-    assert again[1] is False
-    assert again[0].id == sent.id
+    assert first.is_new is True
+    assert again.is_new is False
+    assert again.value.id == sent.id
     assert [name for name, _ in published_events(session)] == ["conversation_logged"]
 
 
@@ -65,7 +65,7 @@ def test_report_with_changed_field_is_not_a_replay(
     session: Session, tree: Tree, name: str, value: Any
 ) -> None:
     sent = conversation_request()
-    conversation, _ = log_conversation(session, tree, sent)
+    conversation = log_conversation(session, tree, sent).value
 
     assert conversation.is_replay(sent)
     assert not conversation.is_replay(replace(sent, **{name: value}))
@@ -102,12 +102,13 @@ def test_validation_error_names_the_invalid_field(
 def test_unknown_topics_are_dropped_from_stored_report(session: Session, tree: Tree) -> None:
     sent = conversation_request(topics=["solskola", "skola"])
 
-    stored, new = log_conversation(session, tree, sent)
+    created = log_conversation(session, tree, sent)
+    stored = created.value
 
-    assert new is True
+    assert created.is_new is True
     assert stored.topics == ["skola"]
     assert dropped_topics(sent, stored) == ["solskola"]
-    assert log_conversation(session, tree, sent)[1] is False
+    assert log_conversation(session, tree, sent).is_new is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, topics=["skola", "vård"]))
 
@@ -135,7 +136,7 @@ def test_replay_succeeds_after_unit_is_closed(session: Session, tree: Tree) -> N
     log_conversation(session, tree, sent)
     empty = Tree(())
 
-    assert log_conversation(session, empty, sent)[1] is False
+    assert log_conversation(session, empty, sent).is_new is False
 
 
 def test_voiding_report_is_idempotent(session: Session) -> None:
@@ -143,8 +144,8 @@ def test_voiding_report_is_idempotent(session: Session) -> None:
     first = void_conversation(session, conversation.id, "duplicate")
     again = void_conversation(session, conversation.id, "duplicate")
 
-    assert first[1] is True
-    assert again[1] is False
+    assert first.has_changed is True
+    assert again.has_changed is False
     logged, voided = published_events(session)
     assert logged[0] == "conversation_logged"
     assert voided[0] == "conversation_voided"
@@ -157,11 +158,11 @@ def test_voiding_report_is_idempotent(session: Session) -> None:
 def test_original_report_is_replaced_by_its_correction(session: Session, tree: Tree) -> None:
     wrong = make_conversation(session, count=30, held_on=date(2024, 12, 31))
     right = conversation_request(count=3, held_on=DAY, unit="1281")
-    corrected, new = correct_conversation(session, tree, wrong.id, right)
+    corrected = correct_conversation(session, tree, wrong.id, right)
 
-    assert new is True
-    assert corrected.corrects == wrong.id
-    assert corrected.count == 3
+    assert corrected.is_new is True
+    assert corrected.value.corrects == wrong.id
+    assert corrected.value.count == 3
     assert reload(session, wrong).void_reason == "mistake"
     events = [
         (name, event["unit"], event["held_on"], event["count"])
@@ -182,10 +183,10 @@ def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
     logged = log_conversation(session, tree, replace(right))
     voided = void_conversation(session, wrong.id, "mistake")
 
-    assert again[0].id == right.id
-    assert again[1] is False
-    assert logged[1] is False
-    assert voided[1] is False
+    assert again.value.id == right.id
+    assert again.is_new is False
+    assert logged.is_new is False
+    assert voided.has_changed is False
     assert len(published_events(session)) == 3
 
 
@@ -196,7 +197,7 @@ def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
     correct_conversation(session, tree, first.id, second)
     correct_conversation(session, tree, second.id, third)
 
-    assert correct_conversation(session, tree, first.id, second)[1] is False
+    assert correct_conversation(session, tree, first.id, second).is_new is False
     signs = {"conversation_logged": 1, "conversation_voided": -1}
     assert sum(signs[name] * event["count"] for name, event in published_events(session)) == 3
 
@@ -245,7 +246,7 @@ def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, 
     member = uuid4()
     other = uuid4()
     sent = conversation_request(logged_by=str(member))
-    mine, _ = log_conversation(session, tree, sent)
+    mine = log_conversation(session, tree, sent).value
     theirs = make_conversation(session, logged_by=str(other))
     erase_volunteers(session, [member])
 
@@ -253,7 +254,7 @@ def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, 
     assert reload(session, mine).count == 3
     assert reload(session, theirs).logged_by == str(other)
     # The phone is unaware of the erasure and resends the original report.
-    assert log_conversation(session, tree, sent)[1] is False
+    assert log_conversation(session, tree, sent).is_new is False
     assert len(published_events(session)) == 2
 
 
@@ -261,11 +262,11 @@ def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> N
     member = uuid4()
     into = uuid4()
     sent = conversation_request(logged_by=str(member))
-    mine, _ = log_conversation(session, tree, sent)
+    mine = log_conversation(session, tree, sent).value
     reassign_conversations(session, member, into)
 
     assert reload(session, mine).logged_by == str(into)
-    assert log_conversation(session, tree, sent)[1] is False
+    assert log_conversation(session, tree, sent).is_new is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))
 
@@ -275,12 +276,13 @@ def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tr
     erase_members(session, {member})
     sent = conversation_request(logged_by=str(member))
 
-    late, new = log_conversation(session, tree, sent)
+    created = log_conversation(session, tree, sent)
+    late = created.value
 
-    assert new is True
+    assert created.is_new is True
     assert reload(session, late).logged_by is None
     assert reload(session, late).count == 3
-    assert log_conversation(session, tree, sent)[1] is False
+    assert log_conversation(session, tree, sent).is_new is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))
 
@@ -291,12 +293,13 @@ def test_reports_logged_after_merge_use_target_member_id(session: Session, tree:
     wrong = make_conversation(session, logged_by=str(member))
     merge_members(session, member, into)
 
-    right, new = correct_conversation(
+    corrected = correct_conversation(
         session, tree, wrong.id, conversation_request(logged_by=str(member))
     )
+    right = corrected.value
     late = make_conversation(session, logged_by=str(member))
     other = make_conversation(session, logged_by="volunteer 7")
 
-    assert new
+    assert corrected.is_new
     loggers = [reload(session, report).logged_by for report in (right, late, other)]
     assert loggers == [str(into), str(into), "volunteer 7"]

@@ -77,7 +77,7 @@ def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID)
     ]
     assert log_batch(database, sent) == [False]
     tallied = tally_request(topics=topics)
-    stored, _ = submit_tally(database, counted, tallied)
+    stored = submit_tally(database, counted, tallied).value
 
     with database.read_only() as session:
         counts = session.execute(select(TopicCount.topic, TopicCount.conversations))

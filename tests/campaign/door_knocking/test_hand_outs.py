@@ -39,11 +39,11 @@ def test_free_areas_are_assigned_in_order_until_none_remain(
     make_area(database, 9, unit="1281")
     assign(database, second)
 
-    assert [hand_out(database)[0].area_id for _ in range(2)] == [first, third]
+    assert [hand_out(database).value.area_id for _ in range(2)] == [first, third]
     with pytest.raises(Conflict, match="No area is free"):
         hand_out(database)
     freeze_clock(monkeypatch, NOW + 3 * HOUR)
-    assert hand_out(database, until=NOW + DAY)[0].area_id == first
+    assert hand_out(database, until=NOW + DAY).value.area_id == first
 
 
 def test_oldest_area_is_handed_out_first(
@@ -54,7 +54,7 @@ def test_oldest_area_is_handed_out_first(
     older = make_area(database, 1, id=UUID(int=2))
     freeze_clock(monkeypatch, NOW)
 
-    assert [hand_out(database)[0].area_id for _ in range(2)] == [older, newer]
+    assert [hand_out(database).value.area_id for _ in range(2)] == [older, newer]
 
 
 def test_untouched_area_is_handed_out_before_unfinished_area(database: Database) -> None:
@@ -63,7 +63,7 @@ def test_untouched_area_is_handed_out_before_unfinished_area(database: Database)
     assign(database, first)
     release(database, first, reason="unfinished")
 
-    assert [hand_out(database)[0].area_id for _ in range(2)] == [second, first]
+    assert [hand_out(database).value.area_id for _ in range(2)] == [second, first]
 
 
 def test_area_assignment_is_linked_to_campaign_only_while_active(
@@ -81,10 +81,10 @@ def test_area_assignment_is_linked_to_campaign_only_while_active(
 
     activity_id = in_transaction(database, plan)
 
-    first, _ = hand_out(database, activity_id=activity_id)
-    elsewhere, _ = hand_out(database)
+    first = hand_out(database, activity_id=activity_id).value
+    elsewhere = hand_out(database).value
     freeze_clock(monkeypatch, NOW + DAY)
-    late, _ = hand_out(database, activity_id=activity_id, until=NOW + 2 * DAY)
+    late = hand_out(database, activity_id=activity_id, until=NOW + 2 * DAY).value
 
     assert first.campaign_id is not None
     assert elsewhere.campaign_id is None
@@ -97,7 +97,7 @@ def test_finished_area_is_not_handed_out_until_next_round(database: Database) ->
     assign(database, first)
     release(database, first, reason="done")
 
-    assert hand_out(database)[0].area_id == second
+    assert hand_out(database).value.area_id == second
     with pytest.raises(Conflict):
         hand_out(database)
 
@@ -105,7 +105,7 @@ def test_finished_area_is_not_handed_out_until_next_round(database: Database) ->
         begin_round(session, get_row(session, Area, first, lock=True), 2)
 
     in_transaction(database, begin)
-    assignment, _ = hand_out(database)
+    assignment = hand_out(database).value
     assert assignment.area_id == first
     assert assignment.round == 2
 
@@ -117,7 +117,7 @@ def test_area_with_fewest_rounds_is_handed_out_first(database: Database) -> None
     release(database, behind)
     in_transaction(database, lambda session: setattr(get_row(session, Area, ahead), "round", 2))
 
-    assert [hand_out(database)[0].area_id for _ in range(2)] == [behind, ahead]
+    assert [hand_out(database).value.area_id for _ in range(2)] == [behind, ahead]
 
 
 def test_repeated_request_for_area_returns_same_assignment(
@@ -125,17 +125,17 @@ def test_repeated_request_for_area_returns_same_assignment(
 ) -> None:
     make_area(database)
     request = assignment_fields(unit="1280", id=uuid4())
-    first, new = hand_out(database, **request)
+    first = hand_out(database, **request)
 
-    replayed, new_again = hand_out(database, **request)
+    replayed = hand_out(database, **request)
 
-    assert new is True
-    assert new_again is False
-    assert replayed.id == first.id
+    assert first.is_new is True
+    assert replayed.is_new is False
+    assert replayed.value.id == first.value.id
     with pytest.raises(Conflict):
         hand_out(database, **{**request, "mode": "tally"})
     freeze_clock(monkeypatch, NOW + DAY)
-    assert not hand_out(database, **request)[1]
+    assert not hand_out(database, **request).is_new
 
 
 def plan_door_knocking(database: Database, *areas: UUID, **changes: Any) -> UUID:
@@ -155,15 +155,15 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
     activity_id = plan_door_knocking(database, *own, unit="skane")
     request = assignment_fields(activity_id=activity_id, unit=None, id=uuid4())
 
-    first, _ = hand_out(database, **request)
-    second, _ = hand_out(database, activity_id=activity_id)
+    first = hand_out(database, **request).value
+    second = hand_out(database, activity_id=activity_id).value
 
     assert {first.area_id, second.area_id} == set(own)
     assert {first.unit, second.unit} == {"1280", "1281"}
     assert first.activity_id == second.activity_id == activity_id
-    replayed, new = hand_out(database, **request)
-    assert replayed.id == first.id
-    assert new is False
+    replayed = hand_out(database, **request)
+    assert replayed.value.id == first.id
+    assert replayed.is_new is False
     for other in (
         {"activity_id": plan_door_knocking(database, *own, unit="skane")},
         {"assignee": "v-2"},
@@ -172,7 +172,7 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
             hand_out(database, **{**request, **other})
     with pytest.raises(Conflict, match="No area is free"):
         hand_out(database, activity_id=activity_id)
-    assert hand_out(database)[0].activity_id is None
+    assert hand_out(database).value.activity_id is None
 
 
 def test_cancelled_or_empty_activity_cannot_hand_out_areas(database: Database) -> None:

@@ -50,7 +50,7 @@ def assign(database: Database, area_id: UUID) -> AreaAssignment:
     )
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
-        return assign_area(session, units.load_tree(session), area, request)[0]
+        return assign_area(session, units.load_tree(session), area, request).value
 
 
 def test_outcomes_are_deleted_30_days_after_round_ends(

@@ -30,13 +30,13 @@ def test_replayed_tally_is_counted_and_published_once(database: Database) -> Non
     area_id = make_assigned_area(database, 10, mode="tally", round=2)
     request = tally_request()
 
-    stored, new = submit_tally(database, area_id, request)
-    again, second = submit_tally(database, area_id, request)
+    stored = submit_tally(database, area_id, request)
+    again = submit_tally(database, area_id, request)
 
-    assert new is True
-    assert second is False
-    assert stored.id == request.id
-    assert again.round == 2
+    assert stored.is_new is True
+    assert again.is_new is False
+    assert stored.value.id == request.id
+    assert again.value.round == 2
     assert published_visit_counts(database, area_id) == [("2026-03-02", 4, 3, 2, 1)]
     assert round_totals(database, area_id) == [(2, 10, 6, 1)]
     (report,) = published_conversations(database)
@@ -88,7 +88,7 @@ def test_tally_cannot_be_dated_outside_its_assignment(
             session, area_id, START + 2 * HOUR, mode="tally", ended_at=ended
         )
 
-    assert submit_tally(database, area_id, tally_request())[0].assignment_id == canvass
+    assert submit_tally(database, area_id, tally_request()).value.assignment_id == canvass
     assert invalid_tally_fields(database, area_id, on=date(2026, 3, 1)) == {"on"}
     assert invalid_tally_fields(database, area_id, on=date(2026, 3, 3)) == {"on"}
 

@@ -125,7 +125,7 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
 
     assert round_totals(database, area_id) == [(1, 11, 7, 2)]
     assert conversation_totals(database, campaign_id) == (2, 2)
-    assert submit_tally(database, area_id, mistake)[1] is False
+    assert submit_tally(database, area_id, mistake).is_new is False
 
 
 def test_bulk_voiding_is_limited_to_given_device_and_day(

@@ -51,7 +51,7 @@ def make_activity(
 ) -> Activity:
     """Plan an activity and return its stored row."""
     tree = units.load_tree(session)
-    activity, _ = plan_activity(session, tree, request or activity_request(**changes))
+    activity = plan_activity(session, tree, request or activity_request(**changes)).value
     return session.get_one(Activity, activity.id)
 
 
@@ -70,7 +70,7 @@ def sign_up(session: Session, activity: Activity, **changes: Any) -> Signup:
     request = SignupRequest(**{"id": uuid4(), "remote": None, **person, **changes})
     if request.member_id is not None:
         add_members(session, request.member_id)
-    signup, _ = activities_signups.sign_up(session, activity, request)
+    signup = activities_signups.sign_up(session, activity, request).value
     return session.get_one(Signup, signup.id)
 
 

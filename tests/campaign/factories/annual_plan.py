@@ -68,8 +68,8 @@ def version_request(**changes: Any) -> VersionRequest:
 
 def make_template(session: Session, **changes: Any) -> Template:
     """Create a template and return the stored row."""
-    created, _ = add_template(session, unit_tree_of(session), template_request(**changes))
-    return session.get_one(Template, created.id)
+    template = add_template(session, unit_tree_of(session), template_request(**changes)).value
+    return session.get_one(Template, template.id)
 
 
 def annual_plan_request(**changes: Any) -> AnnualPlanRequest:
@@ -88,8 +88,8 @@ def annual_plan_request(**changes: Any) -> AnnualPlanRequest:
 
 def make_annual_plan(session: Session, **changes: Any) -> AnnualPlan:
     """Create a draft annual plan and return the stored row."""
-    created, _ = plan_annual_plan(session, unit_tree_of(session), annual_plan_request(**changes))
-    return session.get_one(AnnualPlan, created.id)
+    plan = plan_annual_plan(session, unit_tree_of(session), annual_plan_request(**changes)).value
+    return session.get_one(AnnualPlan, plan.id)
 
 
 def entry_request(template_id: UUID, **changes: Any) -> EntryRequest:
@@ -112,10 +112,10 @@ def make_entry(session: Session, plan_id: UUID, **changes: Any) -> AnnualPlanEnt
     """Add an entry to an annual plan. Creates a template unless `template_id` is given."""
     template_id = changes.pop("template_id", None) or make_template(session).id
     request = entry_request(template_id, **changes)
-    created, _ = add_entry(
+    entry = add_entry(
         session, unit_tree_of(session), get_row(session, AnnualPlan, plan_id, lock=True), request
-    )
-    return session.get_one(AnnualPlanEntry, created.id)
+    ).value
+    return session.get_one(AnnualPlanEntry, entry.id)
 
 
 def withdraw_entry(session: Session, plan_id: UUID, entry_id: UUID) -> AnnualPlanEntry:
@@ -152,7 +152,7 @@ def make_annual_plan_activity(
     request = activity_request(
         title="Skolan på torget", starts_at=starts_at, ends_at=starts_at + timedelta(hours=2)
     )
-    result = plan_activity(session, unit_tree_of(session), replace(request, **changes))[0]
+    result = plan_activity(session, unit_tree_of(session), replace(request, **changes)).value
     stored = session.get_one(Activity, result.id)
     stored.status = status
     session.flush()

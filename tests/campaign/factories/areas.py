@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.database import Database
+from infra.database import Created, Database, Updated
 from infra.database.queries import get_row
 from infra.domain.organisation import units
 from infra.localisation import clock
@@ -81,15 +81,15 @@ def area_request(**changes: Any) -> AreaRequest:
     return AreaRequest(**{**fields, "polygon": polygon})
 
 
-def submit_area(database: Database, **changes: Any) -> tuple[Area, bool]:
-    """Create an area in its own transaction. Return the area and whether it is new."""
+def submit_area(database: Database, **changes: Any) -> Created[Area]:
+    """Create an area in its own transaction."""
     with database.transaction() as session:
         return create_area(session, units.load_tree(session), area_request(**changes))
 
 
 def make_area(database: Database, column: int = 0, **changes: Any) -> UUID:
     """Create a square area in the given grid column and return its id."""
-    return submit_area(database, polygon=square(column), **changes)[0].id
+    return submit_area(database, polygon=square(column), **changes).value.id
 
 
 def assignment_fields(**changes: Any) -> Row:
@@ -104,7 +104,7 @@ def assignment_fields(**changes: Any) -> Row:
     return {**request, **changes}
 
 
-def assign(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssignment, bool]:
+def assign(database: Database, area_id: UUID, **changes: Any) -> Created[AreaAssignment]:
     """Assign an area in its own transaction, as the route does."""
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
@@ -116,7 +116,7 @@ def assign(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssig
         )
 
 
-def release(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssignment, bool]:
+def release(database: Database, area_id: UUID, **changes: Any) -> Updated[AreaAssignment]:
     """Release an area in its own transaction, as the route does."""
     request = replace(ReleaseRequest(assignment_id=None, reason=None), **changes)
     with database.transaction() as session:
@@ -124,7 +124,7 @@ def release(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssi
         return release_area(session, area, request)
 
 
-def hand_out(database: Database, **changes: Any) -> tuple[AreaAssignment, bool]:
+def hand_out(database: Database, **changes: Any) -> Created[AreaAssignment]:
     """Assign the next free area of the given activity or unit."""
     defaults = {"unit": None if "activity_id" in changes else "1280", "activity_id": None}
     request = HandOutRequest(**assignment_fields(**{**defaults, **changes}))

@@ -7,6 +7,7 @@ from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.domain.organisation import units
 from services.campaign.campaigns.campaigns import Campaign, CampaignRequest, create_campaign
 from services.campaign.conversations.schemas import ConversationRequest
@@ -24,13 +25,13 @@ START = date(2026, 9, 1)
 
 def make_campaign(session: Session, **changes: Any) -> UUID:
     """Create a campaign, party-wide by default, and return its id."""
-    return submit_campaign(session, **changes)[0].id
+    return submit_campaign(session, **changes).value.id
 
 
-def submit_campaign(session: Session, **changes: Any) -> tuple[Campaign, bool]:
-    """Create a campaign. Return the campaign and whether it is new."""
-    campaign, new = create_campaign(session, units.load_tree(session), campaign_request(**changes))
-    return session.get_one(Campaign, campaign.id), new
+def submit_campaign(session: Session, **changes: Any) -> Created[Campaign]:
+    """Create a campaign."""
+    created = create_campaign(session, units.load_tree(session), campaign_request(**changes))
+    return Created(session.get_one(Campaign, created.value.id), is_new=created.is_new)
 
 
 def campaign_request(**changes: Any) -> CampaignRequest:
@@ -62,4 +63,4 @@ def todays_report(**changes: Any) -> ConversationRequest:
 
 def log_todays_report(session: Session, **changes: Any) -> UUID:
     """Log a conversation and return its id."""
-    return log_conversation(session, units.load_tree(session), todays_report(**changes))[0].id
+    return log_conversation(session, units.load_tree(session), todays_report(**changes)).value.id

@@ -73,10 +73,10 @@ def consultation_request(**changes: Any) -> ConsultationRequest:
 
 def make_consultation(session: Session, **changes: Any) -> Consultation:
     """Create a consultation and return its stored row."""
-    created, _ = plan_consultation(
+    consultation = plan_consultation(
         session, units.load_tree(session), consultation_request(**changes)
-    )
-    return session.get_one(Consultation, created.id)
+    ).value
+    return session.get_one(Consultation, consultation.id)
 
 
 def make_answer(

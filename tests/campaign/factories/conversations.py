@@ -35,8 +35,6 @@ def conversation_request(**changes: Any) -> ConversationRequest:
 
 def make_conversation(session: Session, **changes: Any) -> Conversation:
     """Log a new conversation report."""
-    conversation, new = log_conversation(
-        session, units.load_tree(session), conversation_request(**changes)
-    )
-    assert new
-    return conversation
+    created = log_conversation(session, units.load_tree(session), conversation_request(**changes))
+    assert created.is_new
+    return created.value

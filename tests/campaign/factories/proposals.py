@@ -30,15 +30,15 @@ def propose(session: Session, text: str = "Mindre klasser.", author: UUID = ANNA
     """Store a proposal from a member of a club in branch 1280, and return its id."""
     member = CurrentMember(author, "1280-rosengard", CONFIRMED_AT)
     request = ProposalRequest(topic="skola", text=text)
-    return submissions.receive_from_member(session, load_tree(session), CIPHER, member, request)[
-        0
-    ].id
+    return submissions.receive_from_member(
+        session, load_tree(session), CIPHER, member, request
+    ).value.id
 
 
 def propose_at_door(session: Session, text: str = "Senare bussar.", unit: str = "1280") -> UUID:
     """Store a proposal from the doors, and return its id."""
     request = DoorProposalRequest(unit=unit, topic="skola", text=text)
-    return submissions.receive_from_doors(session, load_tree(session), request)[0].id
+    return submissions.receive_from_doors(session, load_tree(session), request).value.id
 
 
 def listed_proposals(

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Invalid
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.idempotent_create import CreateResult
 from infra.domain.organisation import units
 from services.campaign.areas.doors import area_summaries, get_area_summary, list_next_doors
@@ -201,7 +201,7 @@ def tally_request(**changes: Any) -> TallyRequest:
     return replace(request, **changes)
 
 
-def submit_tally(database: Database, area_id: UUID, request: TallyRequest) -> tuple[Tally, bool]:
+def submit_tally(database: Database, area_id: UUID, request: TallyRequest) -> Created[Tally]:
     """Lock the area and log the tally, as the route does."""
     with database.transaction() as session:
         summary = get_area_summary(session, area_id, lock=True)

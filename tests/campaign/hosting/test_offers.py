@@ -42,7 +42,7 @@ pytestmark = pytest.mark.frozen(now=NOW)
 
 def template(session: Session, **changes: Any) -> UUID:
     request = TemplateRequest(unit="SE", kind="social", title="Fika", members_may_host=True)
-    return add_template(session, load_tree(session), replace(request, **changes))[0].id
+    return add_template(session, load_tree(session), replace(request, **changes)).value.id
 
 
 def offer(session: Session, member_id: UUID = ANNA, days: int = 7, **changes: Any) -> HostOffer:

@@ -81,7 +81,7 @@ def test_reported_doors_stay_and_queued_visits_go_to_the_successor(database: Dat
     by_tally = make_assigned_area(database, 10, mode="tally", ended_at=None, end_reason=None)
     visit, queued = (visit_request(by_door, door, "declined", assignment_id=held) for door in "ab")
     log_batch(database, visit)
-    tally, _ = submit_tally(database, by_tally, tally_request())
+    tally = submit_tally(database, by_tally, tally_request()).value
 
     with database.transaction() as session:
         hand_over(session, MERGE)

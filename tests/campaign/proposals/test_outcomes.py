@@ -309,7 +309,7 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
 def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -> None:
     tree = load_tree(session)
     heard = schemas.DoorProposalRequest(unit="1280", text="Fler lärare.")
-    proposal, _ = submissions.receive_from_doors(session, tree, heard)
+    proposal = submissions.receive_from_doors(session, tree, heard).value
     request = schemas.ProposalTopicRequest(ids=[proposal.id], topic="skola")
     with pytest.raises(Forbidden):
         outcomes.classify_proposals(session, tree, officer("1281"), request)
@@ -318,6 +318,6 @@ def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -
 
     outcomes.classify_proposals(session, tree, officer("1280"), request)
 
-    _, is_new = submissions.receive_from_doors(session, tree, heard)
-    assert not is_new
+    replayed = submissions.receive_from_doors(session, tree, heard)
+    assert not replayed.is_new
     assert [listed_proposal.topic for listed_proposal in listed_proposals(session)] == ["skola"]

@@ -51,7 +51,7 @@ REQUEST = ProposalRequest(retry_id=new_id(), topic="skola", text="Mindre klasser
 
 def submit(session: Session, tree: Tree, member_id: UUID, request: ProposalRequest) -> bool:
     member = CurrentMember(member_id, "1280", CONFIRMED_AT)
-    return submissions.receive_from_member(session, tree, CIPHER, member, request)[1]
+    return submissions.receive_from_member(session, tree, CIPHER, member, request).is_new
 
 
 def test_proposal_shows_only_branch_and_week(session: Session) -> None:

@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 
 from infra.core.errors import Conflict, Invalid, Problem
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all, create_one, digest
 from infra.events.dead_letters import DeadLetter
 from infra.localisation import clock
@@ -129,18 +129,18 @@ def test_create_one_is_idempotent(database: Database) -> None:
     def refuse() -> None:
         raise Invalid("No", {"name": ["not today"]})
 
-    def create(text: str, check: Callable[[], None] = lambda: None) -> tuple[bytes, bool]:
+    def create(text: str, check: Callable[[], None] = lambda: None) -> Created[bytes]:
         item = letter(text)
         with database.transaction() as session:
-            stored, new = create_one(
+            created = create_one(
                 session, item, check=check, is_replay=lambda stored: stored.body == item.body
             )
-            return stored.body, new
+            return Created(created.value.body, is_new=created.is_new)
 
     with pytest.raises(Invalid):
         create("a", refuse)
-    assert create("a") == (b"a", True)
-    assert create("a", refuse) == (b"a", False)
+    assert create("a") == Created(b"a", is_new=True)
+    assert create("a", refuse) == Created(b"a", is_new=False)
     with pytest.raises(Conflict, match="taken"):
         create("b")
 

@@ -1,5 +1,5 @@
 from datetime import date, timedelta
-from typing import Any, get_args
+from typing import Any, NamedTuple, get_args
 
 import pytest
 
@@ -36,8 +36,14 @@ def calendar(last: int | None, coming: int | None) -> Calendar:
     return Calendar(unit="0581", last_on=day(last), next_on=day(coming))
 
 
-def kinds(**facts: Any) -> list[tuple[str, bool]]:
-    return [(thing.kind, thing.is_undone) for thing in things_to_do(Facts(today=TODAY, **facts))]
+class ListedKind(NamedTuple):
+    kind: str
+    is_undone: bool
+
+
+def kinds(**facts: Any) -> list[ListedKind]:
+    things = things_to_do(Facts(today=TODAY, **facts))
+    return [ListedKind(thing.kind, thing.is_undone) for thing in things]
 
 
 @pytest.mark.parametrize("who", ["newcomers", "prospects"])

@@ -42,4 +42,4 @@ def lists(database: Database, unit: str = "SE", *, with_own: bool = False) -> di
 def call_member(database: Database, member_id: UUID, answer: str, days_ago: int = 0) -> MemberCall:
     request = MemberCallRequest(called_on=TODAY - timedelta(days=days_ago), answer=answer)
     with database.transaction() as session:
-        return record_call(session, session.get_one(Member, member_id), request)[0]
+        return record_call(session, session.get_one(Member, member_id), request).value

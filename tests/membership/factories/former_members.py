@@ -18,7 +18,7 @@ def create_former_member(
     database: Database, vault: Vault, request: MemberRequest | None = None
 ) -> UUID:
     """Create a former member and return its id."""
-    member_id = register_member(database, vault, request or join_request())[0].id
+    member_id = register_member(database, vault, request or join_request()).value.id
     with database.transaction() as session:
         end_membership(session, locked(session, Member, member_id), LEFT)
     return member_id

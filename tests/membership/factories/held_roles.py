@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID, uuid4
 
-from infra.database import Database
+from infra.database import Created, Database
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.roles.held_roles import RoleRequest, start_role
@@ -41,7 +41,7 @@ def elected_office_request(member_id: UUID, **changes: Any) -> RoleRequest:
     return role_request(member_id, **{**role, **changes})
 
 
-def create_role(database: Database, request: RoleRequest) -> tuple[HeldRole, bool]:
+def create_role(database: Database, request: RoleRequest) -> Created[HeldRole]:
     """Start a role in its own transaction."""
     with database.transaction() as session:
         return start_role(session, lock_tree(session), request)
@@ -61,7 +61,7 @@ def seed_mentor(database: Database, vault: Vault, **changes: Any) -> UUID:
     return member_id
 
 
-def create_mentorship(database: Database, request: MentorshipRequest) -> tuple[Mentorship, bool]:
+def create_mentorship(database: Database, request: MentorshipRequest) -> Created[Mentorship]:
     """Start a mentorship."""
     with database.transaction() as session:
         return start_mentorship(session, lock_tree(session), request)

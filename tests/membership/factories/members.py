@@ -11,7 +11,7 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 from stdnum import luhn
 
-from infra.database import Database
+from infra.database import Created, Database, Updated
 from infra.database.idempotent_create import CreateResult
 from infra.database.queries import get_row
 from infra.events.outbox import OutboxRow
@@ -85,10 +85,8 @@ def join_request(**changes: Any) -> MemberRequest:
     return MemberRequest(**{**request, **changes})
 
 
-def register_member(
-    database: Database, vault: Vault, request: MemberRequest
-) -> tuple[Member, bool]:
-    """Register a member and return (member, whether the member was newly created)."""
+def register_member(database: Database, vault: Vault, request: MemberRequest) -> Created[Member]:
+    """Register a member in a transaction of its own."""
     with database.transaction() as session:
         return join(session, lock_tree(session), request, vault)
 
@@ -101,7 +99,7 @@ def register_members(
 
 
 def create_member(database: Database, vault: Vault, **changes: Any) -> Member:
-    return register_member(database, vault, join_request(**changes))[0]
+    return register_member(database, vault, join_request(**changes)).value
 
 
 def create_members(database: Database, vault: Vault, *requests: MemberRequest) -> list[UUID]:
@@ -120,7 +118,7 @@ def seed_member(database: Database, vault: Vault, **changes: Any) -> UUID:
 
 def leave(
     database: Database, member_id: UUID, left_on: date, reason: str = "own_request"
-) -> tuple[Member, bool]:
+) -> Updated[Member]:
     with database.transaction() as session:
         return end_membership(
             session,
@@ -129,7 +127,7 @@ def leave(
         )
 
 
-def transfer(database: Database, member_id: UUID, unit: str, on: date) -> tuple[Member, bool]:
+def transfer(database: Database, member_id: UUID, unit: str, on: date) -> Updated[Member]:
     request = TransferRequest(unit=unit, on=on)
     with database.transaction() as session:
         return transfer_member(

@@ -18,7 +18,7 @@ def nominate(do: Changes, member_id: UUID, **changes: Any) -> UUID:
     with do.database.transaction() as session:
         member = locked(session, Member, member_id)
         request = NominationRequest(**fields)
-        return nominees.nominate(session, load_tree(session), do.vault, member, request)[0].id
+        return nominees.nominate(session, load_tree(session), do.vault, member, request).value.id
 
 
 def stored(do: Changes) -> dict[UUID, UUID | None]:

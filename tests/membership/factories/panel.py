@@ -39,7 +39,7 @@ def seed_members(database: Database, vault: Vault, count: int, unit: str) -> lis
         requests = [join_request(unit=unit) for _ in range(count)]
         outcomes = join_all(session, lock_tree(session), requests, vault)
         clear_published(session)
-    return [outcome.result()[0].id for outcome in outcomes]
+    return [outcome.result().value.id for outcome in outcomes]
 
 
 def create_wave(database: Database, **changes: Any) -> Wave:
@@ -52,7 +52,7 @@ def create_wave(database: Database, **changes: Any) -> Wave:
         "sample": None,
     }
     with database.transaction() as session:
-        return plan_wave(session, WaveRequest(**{**request, **changes}))[0]
+        return plan_wave(session, WaveRequest(**{**request, **changes})).value
 
 
 def invite(
@@ -64,10 +64,11 @@ def invite(
     """
     with database.transaction() as session:
         tree = load_tree(session)
-        draw, new = invite_sample(
+        created = invite_sample(
             session, tree, locked(session, Wave, wave_id), InvitationsRequest(seed=seed, size=size)
         )
-        if not new:
+        draw = created.value
+        if not created.is_new:
             return None
         audience = AudienceRequest(units=["SE"], draw_id=draw.id)
         ids = list_audience(session, tree, audience).reachable

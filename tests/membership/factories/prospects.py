@@ -5,7 +5,7 @@ from itertools import count
 from typing import Any
 from uuid import UUID, uuid4
 
-from infra.database import Database
+from infra.database import Created, Database, Updated
 from services.membership.joining.prospects.asks import RecruitmentContact, contact_prospect
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import get_prospect
@@ -43,8 +43,7 @@ def create_prospect(database: Database, vault: Vault, **changes: Any) -> Prospec
     """Register a prospect and return it."""
     with database.transaction() as session:
         tree = lock_tree(session)
-        prospect, _ = register_prospect(session, tree, prospect_request(**changes), vault)
-    return prospect
+        return register_prospect(session, tree, prospect_request(**changes), vault).value
 
 
 def ask_request(asked_on: date, **changes: Any) -> AskRequest:
@@ -55,7 +54,7 @@ def ask_request(asked_on: date, **changes: Any) -> AskRequest:
 
 def ask_prospect(
     database: Database, prospect_id: UUID, asked_on: date, **changes: Any
-) -> tuple[RecruitmentContact, bool]:
+) -> Created[RecruitmentContact]:
     """Record that the prospect was asked to join."""
     with database.transaction() as session:
         return contact_prospect(
@@ -63,11 +62,11 @@ def ask_prospect(
         )
 
 
-def decline_prospect(database: Database, prospect_id: UUID, on: date) -> tuple[Prospect, bool]:
+def decline_prospect(database: Database, prospect_id: UUID, on: date) -> Updated[Prospect]:
     """Record that the prospect declined."""
     with database.transaction() as session:
         prospect = get_prospect(session, prospect_id, lock=True)
-        return prospect, prospect.decline(on)
+        return Updated(prospect, has_changed=prospect.decline(on))
 
 
 def stored_prospect(database: Database, prospect_id: UUID) -> Prospect:

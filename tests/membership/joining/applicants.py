@@ -81,7 +81,7 @@ def published(session: Session, name: str) -> int:
 
 
 def register(session: Session, vault: Vault, **changes: Any) -> Member:
-    member, _ = join(session, lock_tree(session), join_request(**ASA | changes), vault)
+    member = join(session, lock_tree(session), join_request(**ASA | changes), vault).value
     return session.get_one(Member, member.id)
 
 

@@ -73,7 +73,7 @@ def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplica
 def test_same_person_cannot_join_twice(
     database: Database, vault: Vault, same: Row, field: str
 ) -> None:
-    member, _ = register_member(database, vault, join_request(**same))
+    member = register_member(database, vault, join_request(**same)).value
 
     duplicate = refused(database, vault, join_request(**same))
 
@@ -87,7 +87,7 @@ def test_same_person_cannot_join_twice(
 def test_duplicates_are_matched_by_personal_number_first(database: Database, vault: Vault) -> None:
     other = join_request()
     register_member(database, vault, other)
-    member, _ = register_member(database, vault, join_request(personal_number=NUMBER))
+    member = register_member(database, vault, join_request(personal_number=NUMBER)).value
 
     duplicate = refused(database, vault, replace(other, id=uuid4(), personal_number=NUMBER))
 
@@ -139,14 +139,14 @@ def test_duplicate_detection_ignores_case_and_spacing(
 def test_sharing_only_one_detail_does_not_make_members_duplicates(
     database: Database, vault: Vault, same: Row
 ) -> None:
-    assert register_member(database, vault, join_request(**same))[1]
-    assert register_member(database, vault, join_request(**same))[1]
+    assert register_member(database, vault, join_request(**same)).is_new
+    assert register_member(database, vault, join_request(**same)).is_new
 
 
 def test_duplicate_error_is_identical_for_current_and_former_members(
     database: Database, vault: Vault
 ) -> None:
-    member, _ = register_member(database, vault, join_request(personal_number=NUMBER))
+    member = register_member(database, vault, join_request(personal_number=NUMBER)).value
     while_a_member = refused(database, vault, join_request(personal_number=NUMBER))
     leave(database, member.id, date(2024, 9, 1), "unpaid")
 
@@ -163,7 +163,7 @@ def test_replayed_registration_is_not_rejected_as_duplicate(
     request = join_request(personal_number=NUMBER)
     register_member(database, vault, request)
 
-    assert register_member(database, vault, request)[1] is False
+    assert register_member(database, vault, request).is_new is False
     assert register_members(database, vault, [request] * 3)[2].problem is None
 
 
@@ -208,7 +208,7 @@ def test_rejected_registration_stores_no_blind_indexes(database: Database, vault
     outcomes = register_members(database, vault, [replace(other, id=taken.id)])
 
     assert isinstance(outcomes[0].problem, Problem)
-    assert register_member(database, vault, other)[1]
+    assert register_member(database, vault, other).is_new
 
 
 @pytest.mark.parametrize(("strangers", "most"), [(1, 1), (1000, 1)])
@@ -310,20 +310,20 @@ def renew(database: Database, vault: Vault, member: Member, **changes: Any) -> N
 
 def test_duplicate_check_uses_new_details_after_update(database: Database, vault: Vault) -> None:
     request = join_request()
-    member, _ = register_member(database, vault, request)
+    member = register_member(database, vault, request).value
 
     renew(database, vault, member, email="ny@example.se", phone=None)
 
     before = replace(join_request(), name=request.name, email=request.email)
-    assert register_member(database, vault, before)[1]
+    assert register_member(database, vault, before).is_new
     now = replace(join_request(), name=request.name, email="ny@example.se")
     assert refused(database, vault, now).member_id == member.id
 
 
 def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Vault) -> None:
-    member, _ = register_member(
+    member = register_member(
         database, vault, join_request(personal_number=NUMBER, member_number="7")
-    )
+    ).value
     before = blind_indexes_of(database, member.id)
 
     renew(database, vault, member)
@@ -335,8 +335,8 @@ def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Va
 def test_member_cannot_take_personal_number_of_another_member(
     database: Database, vault: Vault
 ) -> None:
-    other, _ = register_member(database, vault, join_request(personal_number=NUMBER))
-    member, _ = register_member(database, vault, join_request())
+    other = register_member(database, vault, join_request(personal_number=NUMBER)).value
+    member = register_member(database, vault, join_request()).value
     before = blind_indexes_of(database, member.id)
 
     with pytest.raises(Duplicate) as found:
@@ -351,13 +351,13 @@ def test_person_can_register_again_after_indexes_are_erased(
     database: Database, vault: Vault
 ) -> None:
     request = join_request(personal_number=NUMBER)
-    member, _ = register_member(database, vault, request)
+    member = register_member(database, vault, request).value
 
     with database.transaction() as session:
         erase_identity_indexes(session, member.id)
 
     assert set(blind_indexes_of(database, member.id).values()) == {None}
-    assert register_member(database, vault, replace(request, id=uuid4()))[1]
+    assert register_member(database, vault, replace(request, id=uuid4())).is_new
 
 
 def test_blind_indexes_differ_between_keys(database: Database, vault: Vault) -> None:
@@ -389,7 +389,7 @@ def test_duplicate_personal_number_is_rejected_when_request_has_no_id(
 def test_erased_person_gets_new_id_when_joining_again(database: Database, vault: Vault) -> None:
     request = join_request(personal_number="198001021230", id=None)
     with database.transaction() as session:
-        member, _ = new_memberships.join(session, load_tree(session), request, vault)
+        member = new_memberships.join(session, load_tree(session), request, vault).value
         end_membership(
             session,
             locked(session, Member, member.id),
@@ -400,6 +400,6 @@ def test_erased_person_gets_new_id_when_joining_again(database: Database, vault:
         with pytest.raises(Erased):
             new_memberships.join(session, load_tree(session), request, vault)
         request = replace(request, joined_on=clock.today())
-        again, new = new_memberships.join(session, load_tree(session), request, vault)
-    assert new
-    assert again.id != member.id
+        again = new_memberships.join(session, load_tree(session), request, vault)
+    assert again.is_new
+    assert again.value.id != member.id

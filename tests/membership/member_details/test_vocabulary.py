@@ -62,14 +62,14 @@ def test_initial_vocabulary_has_interests_and_competences(database: Database) ->
 def test_interest_cannot_be_used_as_competence(database: Database) -> None:
     with pytest.raises(Invalid):
         check(database, interests=["cykling"])
-    added, new = add(database, "cykling")
+    created = add(database, "cykling")
 
     check(database, interests=["cykling", "skola"])
     with pytest.raises(Invalid) as refused:
         check(database, interests=["cykling"], competences=["cykling"])
 
-    assert added.label == "cykling"
-    assert new is True
+    assert created.value.label == "cykling"
+    assert created.is_new is True
     assert set(refused.value.errors) == {"competences"}
     assert "cykling" in {word.word for word in words_of(database, "interest")}
     assert "cykling" not in {word.word for word in words_of(database, "competence")}
@@ -78,10 +78,10 @@ def test_interest_cannot_be_used_as_competence(database: Database) -> None:
 def test_adding_word_is_idempotent_only_with_same_label(database: Database) -> None:
     add(database, "cykling", label="På cykel")
 
-    again, new = add(database, "cykling", label="På cykel")
+    again = add(database, "cykling", label="På cykel")
 
-    assert again.label == "På cykel"
-    assert new is False
+    assert again.value.label == "På cykel"
+    assert again.is_new is False
     with pytest.raises(Conflict):
         add(database, "cykling", label="Cykel")
     with pytest.raises(Conflict):

@@ -241,7 +241,7 @@ def test_commitment_is_fulfilled_while_required_role_is_filled(
     requests = [role_request(seed_member(database, vault), role=role) for _ in "ab"]
     assert fulfilled_on(database, "1280", key) is None
 
-    held_roles = [create_role(database, request)[0] for request in requests]
+    held_roles = [create_role(database, request).value for request in requests]
     for held_role in held_roles:
         assert fulfilled_on(database, "1280", key) == STARTED
         with database.transaction() as session:

@@ -91,7 +91,7 @@ def test_commitment_stays_fulfilled_while_someone_holds_the_role(
         role_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in days
     ]
-    first, second = (create_role(database, request)[0].id for request in requests)
+    first, second = (create_role(database, request).value.id for request in requests)
     assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
     def end(role_id: UUID, day: date) -> None:
@@ -112,7 +112,7 @@ def test_voided_role_does_not_keep_commitment_fulfilled(database: Database, vaul
         role_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in (EARLY, LATER)
     ]
-    real, mistake = (create_role(database, request)[0].id for request in requests)
+    real, mistake = (create_role(database, request).value.id for request in requests)
     assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
     with database.transaction() as session:

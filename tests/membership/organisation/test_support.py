@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import event
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Created, Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
@@ -184,7 +184,7 @@ def test_voided_role_does_not_update_last_activity_date(database: Database, vaul
     request = role_request(
         create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
     )
-    held_role, _ = create_role(database, request)
+    held_role = create_role(database, request).value
     with database.transaction() as session:
         void_role(session, locked(session, HeldRole, held_role.id))
 
@@ -298,7 +298,7 @@ def support_agreement_request(**changes: Any) -> SupportAgreementRequest:
 
 def add_support_agreement(
     database: Database, vault: Vault, request: SupportAgreementRequest
-) -> tuple[SupportAgreement, bool]:
+) -> Created[SupportAgreement]:
     """Create a support agreement in its own transaction."""
     with database.transaction() as session:
         return create_support_agreement(
@@ -328,11 +328,11 @@ def test_support_agreement_is_stored_once_with_encrypted_text(
     first = add_support_agreement(small_database, vault, request)
     again = add_support_agreement(small_database, vault, request)
 
-    assert first[1] is True
-    assert again[1] is False
+    assert first.is_new is True
+    assert again.is_new is False
     state = {"ended_on": None, "counted_for": "norr", "voided": False}
-    assert asdict(decrypt_support_agreement(vault, again[0])) == {**asdict(request), **state}
-    assert b"medlemsansvarig" not in bytes(again[0].text or b"")
+    assert asdict(decrypt_support_agreement(vault, again.value)) == {**asdict(request), **state}
+    assert b"medlemsansvarig" not in bytes(again.value.text or b"")
     for change in ({"text": "Annat"}, {"text": None}, {"until": TODAY}, {"unit": "0002"}):
         with pytest.raises(Conflict):
             add_support_agreement(small_database, vault, replace(request, **change))
@@ -359,11 +359,13 @@ def test_support_agreement_with_invalid_date_or_unit_is_rejected(
 def test_ended_support_agreement_is_not_listed_as_open(
     small_database: Database, vault: Vault
 ) -> None:
-    sooner, _ = add_support_agreement(small_database, vault, support_agreement_request(until=TODAY))
-    later, _ = add_support_agreement(small_database, vault, support_agreement_request())
-    other, _ = add_support_agreement(
+    sooner = add_support_agreement(
+        small_database, vault, support_agreement_request(until=TODAY)
+    ).value
+    later = add_support_agreement(small_database, vault, support_agreement_request()).value
+    other = add_support_agreement(
         small_database, vault, support_agreement_request(unit="0003", text=None)
-    )
+    ).value
 
     def open_ones() -> tuple[int, date]:
         need = needs_by_unit(small_database, "norr")["0001"]

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Created, Database, Updated
 from infra.database.queries import get_row
 from infra.domain.organisation.units import TreeVersion, Unit, VersionCache, load_tree
 from infra.localisation import clock
@@ -40,13 +40,13 @@ from tests.membership.factories.members import (
 DAY = date(2025, 3, 1)
 
 
-def create_unit(database: Database, **request: Any) -> tuple[Unit, bool]:
+def create_unit(database: Database, **request: Any) -> Created[Unit]:
     full = UnitRequest(**{"population": None, "on": None, **request})
     with database.transaction() as session:
         return register_unit(session, lock_tree(session), full)
 
 
-def change(database: Database, code: str, on: date = DAY, **request: Any) -> tuple[Unit, bool]:
+def change(database: Database, code: str, on: date = DAY, **request: Any) -> Updated[Unit]:
     full = UnitPatch(**{"on": on, "name": None, "parent": None, "open": None, **request})
     with database.transaction() as session:
         return change_unit(session, lock_tree(session), code, full)
@@ -70,8 +70,8 @@ def test_registering_unit_is_idempotent(small_database: Database) -> None:
     first = create_unit(small_database, **request)
     again = create_unit(small_database, **request)
 
-    assert first[1] is True
-    assert again[1] is False
+    assert first.is_new is True
+    assert again.is_new is False
     assert published_events(small_database) == [
         (
             "unit_registered",
@@ -96,10 +96,10 @@ def test_level_that_programme_lacks_is_refused(
 def test_unit_registration_can_be_backdated(small_database: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
-    created, _ = create_unit(small_database, **request, on=DAY)
+    created = create_unit(small_database, **request, on=DAY).value
 
     assert created.valid_from == DAY
-    assert create_unit(small_database, **request, on=DAY)[1] is False
+    assert create_unit(small_database, **request, on=DAY).is_new is False
     with pytest.raises(Conflict):
         create_unit(small_database, **request, on=DAY + timedelta(days=1))
 
@@ -125,7 +125,7 @@ def test_new_unit_needs_open_parent_of_right_kind(
 ) -> None:
     change(small_database, "0003", open=False)
     if field is None:
-        assert create_unit(small_database, code="new", name="New", kind=kind, parent=parent)[1]
+        assert create_unit(small_database, code="new", name="New", kind=kind, parent=parent).is_new
         return
 
     with pytest.raises(Invalid) as refused:
@@ -146,9 +146,10 @@ def test_future_dated_registration_or_change_is_rejected(small_database: Databas
 
 
 def test_renaming_and_moving_unit_together_publishes_one_event(small_database: Database) -> None:
-    changed, new = change(small_database, "0003", name="Sydby", parent="norr")
+    updated = change(small_database, "0003", name="Sydby", parent="norr")
+    changed = updated.value
 
-    assert new
+    assert updated.has_changed
     assert changed.version == 2
     assert changed.valid_from == DAY
     assert published_events(small_database) == [
@@ -174,7 +175,7 @@ def test_unit_can_be_moved_with_date_before_members_joined(
     with small_database.transaction() as session:
         clear_published(session)
 
-    changed, _ = change(small_database, "0003", on=date(2020, 2, 29), parent="norr")
+    changed = change(small_database, "0003", on=date(2020, 2, 29), parent="norr").value
 
     assert changed.parent == "norr"
     assert changed.valid_from == date(2020, 2, 29)
@@ -204,10 +205,10 @@ def test_repeating_unit_change_is_idempotent(small_database: Database) -> None:
     change(small_database, "0003", open=False)
     version = tree_version(small_database)
 
-    again, new = change(small_database, "0003", open=False)
+    again = change(small_database, "0003", open=False)
 
-    assert not new
-    assert again.version == 2
+    assert not again.has_changed
+    assert again.value.version == 2
     assert len(published_events(small_database)) == 1
     assert tree_version(small_database) == version
 
@@ -240,7 +241,7 @@ def test_backdated_move_does_not_undo_later_rename(
 ) -> None:
     change(small_database, "0003", name="Sydby")
 
-    moved, _ = change(small_database, "0003", on=DAY - timedelta(days=1), parent="norr")
+    moved = change(small_database, "0003", on=DAY - timedelta(days=1), parent="norr").value
 
     assert moved.name == "Sydby"
     assert moved.parent == "norr"
@@ -256,12 +257,12 @@ def test_backdated_move_does_not_override_later_move(small_database: Database) -
         clear_published(session)
     earlier = DAY - timedelta(days=30)
 
-    moved, _ = change(small_database, "0003", on=earlier, parent="mitt")
-    _, again = change(small_database, "0003", on=earlier, parent="mitt")
+    moved = change(small_database, "0003", on=earlier, parent="mitt").value
+    again = change(small_database, "0003", on=earlier, parent="mitt")
 
     assert moved.parent == "norr"
     assert moved.version == 4
-    assert again is False
+    assert again.has_changed is False
     versions = [
         (data["parent"], data["valid_from"]) for _, data in published_events(small_database)
     ]
@@ -271,9 +272,10 @@ def test_backdated_move_does_not_override_later_move(small_database: Database) -
 def test_existing_move_can_be_backdated(small_database: Database) -> None:
     change(small_database, "0003", parent="norr")
 
-    moved, new = change(small_database, "0003", on=DAY - timedelta(days=30), parent="norr")
+    updated = change(small_database, "0003", on=DAY - timedelta(days=30), parent="norr")
+    moved = updated.value
 
-    assert new is True
+    assert updated.has_changed is True
     assert moved.parent == "norr"
     assert moved.valid_from == DAY - timedelta(days=30)
 
@@ -281,7 +283,7 @@ def test_existing_move_can_be_backdated(small_database: Database) -> None:
 def test_rename_date_is_clamped_to_date_of_latest_change(small_database: Database) -> None:
     change(small_database, "0003", parent="norr")
 
-    renamed, _ = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby")
+    renamed = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby").value
 
     assert renamed.name == "Sydby"
     assert renamed.parent == "norr"
@@ -319,8 +321,8 @@ def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> Non
         )
     change(small_database, "0001-by", open=False)
 
-    assert change(small_database, "0003", open=False)[1]
-    assert change(small_database, "0001", open=False)[1]
+    assert change(small_database, "0003", open=False).has_changed
+    assert change(small_database, "0001", open=False).has_changed
 
 
 def test_party_cannot_be_closed(empty: Database) -> None:
@@ -366,8 +368,8 @@ def test_closing_unit_ends_its_roles(database: Database, vault: Vault) -> None:
         register_unit(session, lock_tree(session), request)
     change(database, "1280", parent="nytt")
     holder = seed_member(database, vault, unit="1280")
-    kept, _ = create_role(database, role_request(holder, unit="1280"))
-    ended, _ = create_role(database, role_request(holder, unit="nytt"))
+    kept = create_role(database, role_request(holder, unit="1280")).value
+    ended = create_role(database, role_request(holder, unit="nytt")).value
     change(database, "1280", on=clock.today(), parent="skane")
     clear_outbox(database)
 

@@ -116,7 +116,7 @@ def test_concurrent_identical_sampling_requests_draw_once(with_members: Database
         tree = load_tree(session)
         return invite_sample(
             session, tree, locked(session, Wave, panel_wave.id), InvitationsRequest(seed=1, size=5)
-        )[1]
+        ).is_new
 
     assert run_overlapping(with_members, draw, draw).result() is False
 

@@ -150,9 +150,9 @@ def test_draw_publishes_one_event_without_members(database: Database, vault: Vau
 
     for _ in range(2):
         with database.transaction() as session:
-            draw, _new = invite_sample(
+            draw = invite_sample(
                 session, load_tree(session), locked(session, Wave, wave_id), request
-            )
+            ).value
 
     data = {"wave_id": str(wave_id), "draw_id": str(draw.id)}
     assert published_events(database) == [("panel_sample_drawn", data)]

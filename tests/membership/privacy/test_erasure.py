@@ -10,7 +10,7 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound
-from infra.database import Database
+from infra.database import Database, Updated
 from infra.database.queries import get_row
 from services.membership.member_details.member import (
     PERSONAL_FIELDS,
@@ -55,7 +55,7 @@ def request_to_join() -> MemberRequest:
     )
 
 
-def erase(database: Database, vault: Vault, member_id: UUID) -> tuple[Member, bool]:
+def erase(database: Database, vault: Vault, member_id: UUID) -> Updated[Member]:
     with database.transaction() as session:
         return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
@@ -82,10 +82,10 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
 ) -> None:
     member_id = create_former_member(any_database, vault, request_to_join)
 
-    member, new = erase(any_database, vault, member_id)
+    updated = erase(any_database, vault, member_id)
 
-    assert new
-    assert member.status == "erased"
+    assert updated.has_changed
+    assert updated.value.status == "erased"
     row = stored_member(any_database, member_id)
     assert row.personal == b""
     assert row.digest is None
@@ -107,15 +107,15 @@ def test_erasure_is_idempotent(any_database: Database, vault: Vault) -> None:
     member_id = create_former_member(any_database, vault)
     erase(any_database, vault, member_id)
 
-    again, new = erase(any_database, vault, member_id)
+    again = erase(any_database, vault, member_id)
 
-    assert again.status == "erased"
-    assert new is False
+    assert again.value.status == "erased"
+    assert again.has_changed is False
     assert erasures(any_database, member_id) == [str(member_id)]
 
 
 def test_current_member_cannot_be_erased(database: Database, vault: Vault) -> None:
-    member_id = register_member(database, vault, join_request())[0].id
+    member_id = register_member(database, vault, join_request()).value.id
 
     with pytest.raises(Conflict):
         erase(database, vault, member_id)
@@ -151,7 +151,8 @@ def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault
     erase(database, vault, member_id)
 
     with database.transaction() as session:
-        assert end_membership(session, locked(session, Member, member_id), LEFT)[1] is False
+        again = end_membership(session, locked(session, Member, member_id), LEFT)
+        assert again.has_changed is False
     with pytest.raises(Conflict), database.transaction() as session:
         end_membership(session, locked(session, Member, member_id), replace(LEFT, reason="unpaid"))
     move = TransferRequest(unit="0114", on=date(2024, 9, 1))
@@ -162,7 +163,7 @@ def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault
 
 
 def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault) -> None:
-    member_id = register_member(database, vault, join_request())[0].id
+    member_id = register_member(database, vault, join_request()).value.id
     with database.transaction() as session:
         move = TransferRequest(unit="0114", on=date(2024, 8, 1))
         transfer_member(session, lock_tree(session), locked(session, Member, member_id), move)
@@ -197,15 +198,15 @@ def test_merged_duplicates_are_erased_together_with_member(
 def test_erasing_merged_duplicate_leaves_target_member_intact(
     database: Database, vault: Vault
 ) -> None:
-    member_id = register_member(database, vault, join_request())[0].id
+    member_id = register_member(database, vault, join_request()).value.id
     mistake = create_former_member(database, vault)
     become(database, mistake, status="merged", merged_into=member_id)
 
     first = erase(database, vault, mistake)
     second = erase(database, vault, mistake)
 
-    assert first[1] is True
-    assert second[1] is False
+    assert first.has_changed is True
+    assert second.has_changed is False
     assert stored_member(database, mistake).status == "merged"
     assert (
         personal_values(vault.decrypt(stored_member(database, member_id).personal))["name"]
@@ -227,7 +228,7 @@ def test_erasure_clears_request_digest_of_merged_duplicate(
 
     assert stored_member(database, mistake).digest is None
     assert set(erasures(database, member_id, mistake)) == {str(member_id), str(mistake)}
-    assert erase(database, vault, member_id)[1] is False
+    assert erase(database, vault, member_id).has_changed is False
 
 
 def test_erasure_hooks_are_called_before_member_row_is_cleared(
@@ -252,12 +253,12 @@ def test_erasure_hooks_are_called_before_member_row_is_cleared(
 def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vault) -> None:
     member_id = create_former_member(postgresql, vault)
 
-    def work(session: Session) -> tuple[Member, bool]:
+    def work(session: Session) -> Updated[Member]:
         return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
-    _, new = run_overlapping(postgresql, work, work).result()
+    second = run_overlapping(postgresql, work, work).result()
 
-    assert not new
+    assert not second.has_changed
     assert erasures(postgresql, member_id) == [str(member_id)]
 
 
@@ -270,7 +271,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
         member.left_on = None
         member.departure_reason = None
 
-    def work(session: Session) -> tuple[Member, bool]:
+    def work(session: Session) -> Updated[Member]:
         return erase_member(session, vault, locked(session, Member, member_id), allow_all_units)
 
     assert isinstance(run_overlapping(postgresql, come_back, work).exception(), Conflict)

@@ -106,17 +106,18 @@ def test_interrupted_replacement_changes_nothing(database: Database, old: Vault)
     failing = patch.object(index_rotation, "store_index_keys", side_effect=KeyboardInterrupt)
     with failing, pytest.raises(KeyboardInterrupt):
         rotate(database)
-    assert not register_member(database, old, request)[1]
-    assert not register_member(database, rotate(database), request)[1]
+    assert not register_member(database, old, request).is_new
+    assert not register_member(database, rotate(database), request).is_new
 
 
 def test_request_without_id_is_replayed_after_two_rotations(database: Database, old: Vault) -> None:
     first = join_request(id=None)
     second = join_request(id=None)
-    ids = [register_member(database, old, first)[0].id]
-    ids.append(register_member(database, rotate(database), second)[0].id)
+    ids = [register_member(database, old, first).value.id]
+    ids.append(register_member(database, rotate(database), second).value.id)
     newest = rotate(database, NEWEST)
-    assert [register_member(database, newest, request)[0].id for request in (first, second)] == ids
+    replayed = [register_member(database, newest, request).value for request in (first, second)]
+    assert [member.id for member in replayed] == ids
 
 
 def test_same_file_creates_no_duplicates(database: Database, old: Vault) -> None:
@@ -142,7 +143,7 @@ def test_earlier_upload_can_still_be_filtered_and_erased(database: Database, old
 
 def test_erased_person_stays_erased(database: Database, old: Vault) -> None:
     request = join_request(member_number="7002", **LEFT)
-    member, _ = register_member(database, old, request)
+    member = register_member(database, old, request).value
     with database.transaction() as session:
         erase_member(session, old, session.get_one(Member, member.id), allow_all_units)
     new = rotate(database)

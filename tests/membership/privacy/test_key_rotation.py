@@ -60,7 +60,7 @@ def create_member_with_key(database: Database, key: str, name: str = "Åsa Öber
     """Create a member whose personal data is encrypted with `key`."""
     vault = Vault(Cipher([key]), BlindIndex(b"a key for tests"))
     with database.transaction() as session:
-        return join(session, lock_tree(session), join_request(name=name), vault)[0].id
+        return join(session, lock_tree(session), join_request(name=name), vault).value.id
 
 
 def sealed(database: Database, member_id: UUID) -> bytes:
@@ -186,7 +186,7 @@ def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
     request = join_request(member_number="7002", left_on=date(2024, 6, 1), reason="unpaid")
     vault = Vaults(Cipher([OLD])).open(database)
     with database.transaction() as session:
-        member, _ = join(session, lock_tree(session), request, vault)
+        member = join(session, lock_tree(session), request, vault).value
         erase_member(session, vault, locked(session, Member, member.id), allow_all_units)
 
     list(rotate_rows(database, KEYS))

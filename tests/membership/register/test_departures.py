@@ -92,7 +92,7 @@ def test_backdated_departure_cannot_end_role_before_start_date(
 
 def test_leaving_does_not_change_already_ended_roles(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
-    held_role, _ = create_role(database, role_request(holder))
+    held_role = create_role(database, role_request(holder)).value
     with database.transaction() as session:
         end_role(session, locked(session, HeldRole, held_role.id), STARTED)
     clear_outbox(database)
@@ -111,8 +111,8 @@ def test_transfer_ends_roles_in_former_units(database: Database, vault: Vault) -
         create_role(database, request)
     clear_outbox(database)
 
-    assert transfer(database, holder, "1281", LEFT)[1]
-    assert not transfer(database, holder, "1281", LEFT)[1]
+    assert transfer(database, holder, "1281", LEFT).has_changed
+    assert not transfer(database, holder, "1281", LEFT).has_changed
     assert set(ended(database)) == ids(branch)
 
     transfer(database, holder, "0114", LEFT)

@@ -36,9 +36,9 @@ UNION = UnionRequest(
 
 def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
     """Register a member and return the stored row."""
-    joined, new = new_memberships.join(session, lock_tree(session), join_request(**changes), vault)
-    assert new
-    return get_row(session, Member, joined.id)
+    created = new_memberships.join(session, lock_tree(session), join_request(**changes), vault)
+    assert created.is_new
+    return get_row(session, Member, created.value.id)
 
 
 def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
@@ -62,7 +62,7 @@ def merge_in(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: A
     `mistake` is the duplicate's id, and `into` is the target's id. Returns False if the two were
     already merged.
     """
-    return merge_members(session, vault, mistake, into, reach)[1]
+    return merge_members(session, vault, mistake, into, reach).has_changed
 
 
 def personal_data_of(session: Session, vault: Vault, member: Member) -> Row:
@@ -315,15 +315,15 @@ def test_registration_stays_idempotent_after_merge(database: Database, vault: Va
     request = join_request()
     with database.transaction() as session:
         tree = lock_tree(session)
-        joined, _ = new_memberships.join(session, tree, request, vault)
+        joined = new_memberships.join(session, tree, request, vault).value
         into = join_in(session, vault)
         merge_in(session, vault, joined.id, into.id)
 
     with database.transaction() as session:
-        again, new = new_memberships.join(session, lock_tree(session), request, vault)
+        again = new_memberships.join(session, lock_tree(session), request, vault)
 
-    assert again.status == "merged"
-    assert new is False
+    assert again.value.status == "merged"
+    assert again.is_new is False
 
 
 def test_surviving_member_inherits_personal_number_of_duplicate(

@@ -19,7 +19,7 @@ def test_merge_keeps_affiliations_of_either_member(
     with database.transaction() as session:
         tree = lock_tree(session)
         mistake, into = (
-            join(session, tree, join_request(affiliations=affiliations), vault)[0].id
+            join(session, tree, join_request(affiliations=affiliations), vault).value.id
             for affiliations in known
         )
         merge_members(session, vault, mistake, into, lambda _: None)

@@ -62,7 +62,7 @@ def merge(database: Database, vault: Vault, member_id: UUID, into_id: UUID) -> N
 def void(database: Database, vault: Vault, member_id: UUID) -> bool:
     """Void a merge. Returns False if the member was not merged."""
     with database.transaction() as session:
-        return void_merge(session, lock_tree(session), vault, member_id, lambda _: None)[1]
+        return void_merge(session, lock_tree(session), vault, member_id, lambda _: None).has_changed
 
 
 def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object]:
@@ -126,7 +126,7 @@ def test_role_is_marked_first_after_merge_is_voided(database: Database, vault: V
     bo = seed_member(database, vault, phone=None)
     create_role(database, role_request(anna))
     merge(database, vault, anna, bo)
-    later, _ = create_role(database, role_request(bo, role="mentor"))
+    later = create_role(database, role_request(bo, role="mentor")).value
     assert not later.first
 
     void(database, vault, anna)
@@ -151,7 +151,7 @@ def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> 
 
 def test_voiding_merge_counts_days_from_own_join_date(database: Database, vault: Vault) -> None:
     anna, bo = (seed_member(database, vault, joined_on=date(2024, 5, 6)) for _ in range(2))
-    task, _ = create_role(database, role_request(anna, started_on=date(2024, 5, 16)))
+    task = create_role(database, role_request(anna, started_on=date(2024, 5, 16))).value
     merge(database, vault, anna, bo)
     with database.transaction() as session:
         correction = CorrectionRequest(joined_on=date(2024, 5, 1))

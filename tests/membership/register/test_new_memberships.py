@@ -45,9 +45,10 @@ def test_registration_stores_member_and_publishes_member_joined(
 ) -> None:
     request = join_request()
 
-    member, new = register_member(database, vault, request)
+    created = register_member(database, vault, request)
+    member = created.value
 
-    assert new
+    assert created.is_new
     assert member.unit == "1280"
     assert member.status == "member"
     assert published_events(database) == [
@@ -66,8 +67,8 @@ def test_registration_stores_member_and_publishes_member_joined(
 
 
 def test_registration_generates_missing_member_id(database: Database, vault: Vault) -> None:
-    first, _ = register_member(database, vault, join_request(id=None))
-    second, _ = register_member(database, vault, join_request(id=None))
+    first = register_member(database, vault, join_request(id=None)).value
+    second = register_member(database, vault, join_request(id=None)).value
 
     assert first.id != second.id
 
@@ -84,10 +85,10 @@ def test_replayed_registration_returns_stored_member(database: Database, vault: 
     register_member(database, vault, request)
 
     in_stockholm = replace(union, consent_at=datetime(2024, 5, 6, 14, tzinfo=clock.TIME_ZONE))
-    again, new = register_member(database, vault, replace(request, union=in_stockholm))
+    again = register_member(database, vault, replace(request, union=in_stockholm))
 
-    assert not new
-    assert again.id == request.id
+    assert not again.is_new
+    assert again.value.id == request.id
     assert len(published_events(database)) == 1
 
 
@@ -125,13 +126,13 @@ def test_replayed_registration_does_not_reactivate_former_member(
     database: Database, vault: Vault
 ) -> None:
     request = join_request()
-    member, _ = register_member(database, vault, request)
+    member = register_member(database, vault, request).value
     leave(database, member.id, date(2025, 1, 1), "unpaid")
 
-    again, new = register_member(database, vault, request)
+    again = register_member(database, vault, request)
 
-    assert again.status == "left"
-    assert new is False
+    assert again.value.status == "left"
+    assert again.is_new is False
 
 
 @pytest.mark.parametrize("code", ["nowhere", "SE", "skane"])
@@ -154,8 +155,8 @@ def test_member_can_join_clubs_and_associations_but_not_side_organisations(
         for code, kind, parent in kinds:
             register_unit(session, lock_tree(session), unit_request(code, kind, parent))
 
-    assert register_member(database, vault, join_request(unit="a"))[1]
-    assert register_member(database, vault, join_request(unit="c"))[1]
+    assert register_member(database, vault, join_request(unit="a")).is_new
+    assert register_member(database, vault, join_request(unit="c")).is_new
     with pytest.raises(Invalid):
         register_member(database, vault, join_request(unit="s"))
 
@@ -206,7 +207,7 @@ def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vau
         union=UnionRequest(organisation="Kommunal", official=True, consent_at=clock.now()),
     )
 
-    member, _ = register_member(database, vault, request)
+    member = register_member(database, vault, request).value
 
     with database.read_only() as session:
         dump = repr(session.execute(text("SELECT * FROM member")).all())
@@ -265,13 +266,14 @@ def test_batch_registers_one_thousand_members(database: Database, vault: Vault) 
 def test_leaving_ends_membership_and_publishes_member_left(
     database: Database, vault: Vault
 ) -> None:
-    member, _ = register_member(database, vault, join_request())
+    member = register_member(database, vault, join_request()).value
     with database.transaction() as session:
         clear_published(session)
 
-    left, new = leave(database, member.id, date(2024, 9, 1), "own_request")
+    updated = leave(database, member.id, date(2024, 9, 1), "own_request")
+    left = updated.value
 
-    assert new
+    assert updated.has_changed
     assert left.status == "left"
     assert left.left_on == date(2024, 9, 1)
     assert left.departure_reason == "own_request"
@@ -280,10 +282,10 @@ def test_leaving_ends_membership_and_publishes_member_left(
 
 
 def test_leaving_is_idempotent(database: Database, vault: Vault) -> None:
-    member, _ = register_member(database, vault, join_request())
+    member = register_member(database, vault, join_request()).value
     leave(database, member.id, date(2024, 9, 1), "unpaid")
 
-    assert leave(database, member.id, date(2024, 9, 1), "unpaid")[1] is False
+    assert leave(database, member.id, date(2024, 9, 1), "unpaid").has_changed is False
     assert len(published_events(database)) == 2
 
 
@@ -293,7 +295,7 @@ def test_leaving_is_idempotent(database: Database, vault: Vault) -> None:
 def test_leaving_again_with_different_date_or_reason_raises_conflict(
     database: Database, vault: Vault, left_on: date, reason: str
 ) -> None:
-    member, _ = register_member(database, vault, join_request())
+    member = register_member(database, vault, join_request()).value
     leave(database, member.id, date(2024, 9, 1), "unpaid")
 
     with pytest.raises(Conflict):
@@ -304,7 +306,7 @@ def test_leaving_again_with_different_date_or_reason_raises_conflict(
 def test_departure_date_must_be_between_join_date_and_today(
     database: Database, vault: Vault, left_on: date
 ) -> None:
-    member, _ = register_member(database, vault, join_request())
+    member = register_member(database, vault, join_request()).value
 
     with pytest.raises(Invalid) as refused:
         leave(database, member.id, left_on, "unpaid")
@@ -314,16 +316,16 @@ def test_departure_date_must_be_between_join_date_and_today(
 
 
 def test_member_can_leave_on_day_of_joining(database: Database, vault: Vault) -> None:
-    member, _ = register_member(database, vault, join_request())
+    member = register_member(database, vault, join_request()).value
 
-    assert leave(database, member.id, date(2024, 5, 6), "death")[1]
+    assert leave(database, member.id, date(2024, 5, 6), "death").has_changed
 
 
 @pytest.mark.parametrize("status", ["erased", "merged"])
 def test_erased_or_merged_member_cannot_leave_or_transfer(
     database: Database, vault: Vault, status: str
 ) -> None:
-    member, _ = register_member(database, vault, join_request())
+    member = register_member(database, vault, join_request()).value
     with database.transaction() as session:
         get_row(session, Member, member.id).status = status
 

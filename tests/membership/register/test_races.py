@@ -9,7 +9,7 @@ from uuid import uuid4
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid
-from infra.database import Database
+from infra.database import Database, Updated
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.identities import (
     Duplicate,
@@ -94,9 +94,9 @@ def test_concurrent_registrations_with_same_id_create_one_member(
 ) -> None:
     work = join_work(vault)
 
-    _, new = run_overlapping(small_postgresql, work, work).result()
+    second = run_overlapping(small_postgresql, work, work).result()
 
-    assert not new
+    assert not second.is_new
     assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
@@ -135,7 +135,7 @@ def test_two_members_cannot_concurrently_get_same_personal_number(
     small_postgresql: Database, vault: Vault
 ) -> None:
     with small_postgresql.transaction() as session:
-        both = [join_work(vault)(session)[0] for _ in range(2)]
+        both = [join_work(vault)(session).value for _ in range(2)]
 
     def tell(member: Member) -> Callable[[Session], Any]:
         personal: PersonalData = vault.decrypt(member.personal) | {"personal_number": NUMBER}
@@ -152,14 +152,14 @@ def test_concurrent_identical_merges_publish_only_once(
     small_postgresql: Database, vault: Vault
 ) -> None:
     with small_postgresql.transaction() as session:
-        mistake, into = (join_work(vault)(session)[0] for _ in range(2))
+        mistake, into = (join_work(vault)(session).value for _ in range(2))
 
     def merge(session: Session) -> Any:
         return merge_members(session, vault, mistake.id, into.id, lambda _: None)
 
     again = run_overlapping(small_postgresql, merge, merge).result()
 
-    assert again[1] is False
+    assert again.has_changed is False
     names = [name for name, _ in published_events(small_postgresql)]
     assert names[2:] == ["member_merged", "address_changed", "address_changed"]
 
@@ -169,7 +169,7 @@ def test_duplicate_list_is_paginated_on_postgresql(
 ) -> None:
     family = {"email": "familjen@example.se"}
     with small_postgresql.transaction() as session:
-        ids = sorted(join_work(vault, **family)(session)[0].id for _ in range(3))
+        ids = sorted(join_work(vault, **family)(session).value.id for _ in range(3))
         dismiss_duplicate(session, DifferentRequest(first=ids[1], second=ids[0]), lambda _: None)
 
     with small_postgresql.read_only() as session:
@@ -187,16 +187,16 @@ def test_concurrent_identical_transfers_publish_one_event(
     small_postgresql: Database, vault: Vault
 ) -> None:
     with small_postgresql.transaction() as session:
-        member, _ = join_work(vault)(session)
+        member = join_work(vault)(session).value
 
-    def move(session: Session) -> tuple[Member, bool]:
+    def move(session: Session) -> Updated[Member]:
         tree = locked_tree(session)
         request = TransferRequest(unit="0001", on=DAY)
         return transfer_member(session, tree, locked(session, Member, member.id), request)
 
-    _, new = run_overlapping(small_postgresql, move, move).result()
+    second = run_overlapping(small_postgresql, move, move).result()
 
-    assert not new
+    assert not second.has_changed
     assert len(published_events(small_postgresql)) == 2
 
 
@@ -204,21 +204,21 @@ def test_concurrent_identical_rejoins_publish_one_event(
     small_postgresql: Database, vault: Vault
 ) -> None:
     with small_postgresql.transaction() as session:
-        member, _ = join_work(vault)(session)
+        member = join_work(vault)(session).value
         end_membership(
             session,
             locked(session, Member, member.id),
             DepartureRequest(left_on=DAY, reason="unpaid"),
         )
 
-    def rejoin(session: Session) -> tuple[Member, bool]:
+    def rejoin(session: Session) -> Updated[Member]:
         tree = locked_tree(session)
         request = RejoinRequest(unit="0001", joined_on=DAY, source="digital")
         return rejoin_member(session, tree, locked(session, Member, member.id), request)
 
-    _, new = run_overlapping(small_postgresql, rejoin, rejoin).result()
+    second = run_overlapping(small_postgresql, rejoin, rejoin).result()
 
-    assert not new
+    assert not second.has_changed
     names = [name for name, _ in published_events(small_postgresql)]
     assert names == ["member_joined", "member_left", "member_joined"]
 
@@ -227,9 +227,9 @@ def test_vocabulary_word_is_stored_once_when_added_concurrently(small_postgresql
     def add(session: Session) -> Any:
         return add_word(session, WordRequest(kind="interest", word="cykling", label=None))
 
-    _, new = run_overlapping(small_postgresql, add, add).result()
+    second = run_overlapping(small_postgresql, add, add).result()
 
-    assert not new
+    assert not second.is_new
 
 
 def test_replicas_that_start_together_apply_units_once(small_postgresql: Database) -> None:
@@ -244,7 +244,7 @@ def test_replicas_that_start_together_apply_units_once(small_postgresql: Databas
 
 
 def test_concurrent_identical_unit_changes_publish_one_event(small_postgresql: Database) -> None:
-    _, new = run_overlapping(small_postgresql, close_branch, close_branch).result()
+    second = run_overlapping(small_postgresql, close_branch, close_branch).result()
 
-    assert not new
+    assert not second.has_changed
     assert len(published_events(small_postgresql)) == 1

@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import select
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Database, Updated
 from infra.database.queries import get_row
 from infra.localisation import clock
 from services.membership.member_details.events import DEPARTURE_REASONS
@@ -40,7 +40,7 @@ def former_member(database: Database, vault: Vault) -> Member:
     """A former member of Malmö who joined in May 2024 and left in September 2024."""
     with database.transaction() as session:
         request = join_request(paid_until=date(2024, 12, 31), recruited_by="m-7")
-        created, _ = join(session, lock_tree(session), request, vault)
+        created = join(session, lock_tree(session), request, vault).value
         clear_published(session)
     leave(database, created.id, LEFT, "unpaid")
     with database.transaction() as session:
@@ -48,7 +48,7 @@ def former_member(database: Database, vault: Vault) -> Member:
     return created
 
 
-def rejoin(database: Database, former_member: Member, **changes: Any) -> tuple[Member, bool]:
+def rejoin(database: Database, former_member: Member, **changes: Any) -> Updated[Member]:
     """Make the former member a member again. Keyword arguments override request fields."""
     request = replace(RejoinRequest(unit="0114", joined_on=BACK, source="recruiter"), **changes)
     with database.transaction() as session:
@@ -66,9 +66,10 @@ def past_memberships(database: Database, former_member: Member) -> list[PastMemb
 def test_rejoin_event_includes_previous_leaving_date(
     database: Database, former_member: Member
 ) -> None:
-    back, new = rejoin(database, former_member)
+    updated = rejoin(database, former_member)
+    back = updated.value
 
-    assert new
+    assert updated.has_changed
     assert back.status == "member"
     assert back.unit == "0114"
     assert back.joined_unit == "0114"
@@ -96,7 +97,7 @@ def test_rejoin_event_includes_previous_leaving_date(
 def test_rejoin_stores_previous_membership(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         tree = lock_tree(session)
-        created, _ = join(session, tree, join_request(source="union"), vault)
+        created = join(session, tree, join_request(source="union"), vault).value
     transfer(database, created.id, "0115", date(2024, 7, 1))
     leave(database, created.id, LEFT, "own_request")
     rejoin(database, created)
@@ -115,10 +116,10 @@ def test_rejoin_stores_previous_membership(database: Database, vault: Vault) -> 
 def test_rejoin_is_idempotent(database: Database, former_member: Member) -> None:
     rejoin(database, former_member)
 
-    again, new = rejoin(database, former_member)
+    again = rejoin(database, former_member)
 
-    assert again.status == "member"
-    assert new is False
+    assert again.value.status == "member"
+    assert again.has_changed is False
     assert len(past_memberships(database, former_member)) == len(published_events(database)) == 1
 
 
@@ -138,7 +139,7 @@ def test_second_rejoin_with_different_fields_conflicts(
 
 def test_member_who_never_left_cannot_rejoin(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), join_request(), vault)
+        created = join(session, lock_tree(session), join_request(), vault).value
 
     with pytest.raises(Conflict):
         rejoin(database, created, unit="1280", joined_on=date(2024, 5, 6), source="digital")
@@ -167,10 +168,10 @@ def test_member_can_rejoin_regardless_of_reason_for_leaving(
     database: Database, vault: Vault, reason: str
 ) -> None:
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), join_request(), vault)
+        created = join(session, lock_tree(session), join_request(), vault).value
     leave(database, created.id, LEFT, reason)
 
-    assert rejoin(database, created)[1]
+    assert rejoin(database, created).has_changed
 
 
 @pytest.mark.parametrize("day", [LEFT - timedelta(days=1), TOMORROW])
@@ -196,7 +197,7 @@ def test_member_cannot_rejoin_unknown_or_non_local_unit(
 
 
 def test_member_can_rejoin_on_day_of_leaving(database: Database, former_member: Member) -> None:
-    assert rejoin(database, former_member, joined_on=LEFT)[1]
+    assert rejoin(database, former_member, joined_on=LEFT).has_changed
 
 
 def test_member_cannot_leave_twice_on_same_day(database: Database, former_member: Member) -> None:
@@ -205,7 +206,7 @@ def test_member_cannot_leave_twice_on_same_day(database: Database, former_member
     with pytest.raises(Invalid) as refused:
         leave(database, former_member.id, LEFT, "death")
     assert set(refused.value.errors) == {"left_on"}
-    assert leave(database, former_member.id, LEFT + timedelta(days=1), "death")[1]
+    assert leave(database, former_member.id, LEFT + timedelta(days=1), "death").has_changed
 
 
 def test_replaying_old_departure_request_does_not_end_current_membership(
@@ -213,7 +214,7 @@ def test_replaying_old_departure_request_does_not_end_current_membership(
 ) -> None:
     rejoin(database, former_member, joined_on=LEFT)
 
-    assert leave(database, former_member.id, LEFT, "unpaid")[1] is False
+    assert leave(database, former_member.id, LEFT, "unpaid").has_changed is False
 
     with database.read_only() as session:
         assert get_row(session, Member, former_member.id).status == "member"
@@ -224,14 +225,14 @@ def test_replaying_old_rejoin_request_does_not_start_new_membership(
 ) -> None:
     rejoin(database, former_member)
     leave(database, former_member.id, BACK + timedelta(days=9), "unpaid")
-    assert rejoin(database, former_member)[1] is False
+    assert rejoin(database, former_member).has_changed is False
 
     rejoin(database, former_member, joined_on=BACK + timedelta(days=20))
     leave(database, former_member.id, BACK + timedelta(days=30), "unpaid")
-    again, new = rejoin(database, former_member)
+    again = rejoin(database, former_member)
 
-    assert again.status == "left"
-    assert new is False
+    assert again.value.status == "left"
+    assert again.has_changed is False
     assert [
         past_membership.number for past_membership in past_memberships(database, former_member)
     ] == [1, 2]
@@ -260,16 +261,16 @@ def test_registration_stays_idempotent_after_member_rejoins(
 ) -> None:
     request = join_request()
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), request, vault)
+        created = join(session, lock_tree(session), request, vault).value
     leave(database, created.id, LEFT, "unpaid")
     rejoin(database, created)
 
     with database.transaction() as session:
-        again, new = join(session, lock_tree(session), request, vault)
+        again = join(session, lock_tree(session), request, vault)
 
-    assert again.unit == "0114"
-    assert again.joined_on == BACK
-    assert new is False
+    assert again.value.unit == "0114"
+    assert again.value.joined_on == BACK
+    assert again.is_new is False
 
 
 def test_transfer_cannot_be_dated_before_rejoin(database: Database, former_member: Member) -> None:
@@ -277,7 +278,7 @@ def test_transfer_cannot_be_dated_before_rejoin(database: Database, former_membe
 
     with pytest.raises(Invalid) as refused:
         transfer(database, former_member.id, "1280", BACK - timedelta(days=1))
-    moved = transfer(database, former_member.id, "1280", BACK)[0]
+    moved = transfer(database, former_member.id, "1280", BACK).value
 
     assert set(refused.value.errors) == {"on"}
     assert moved.unit == "1280"

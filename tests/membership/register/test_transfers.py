@@ -28,16 +28,17 @@ DAY = date(2024, 8, 1)
 def member(database: Database, vault: Vault) -> Member:
     """A member of the Malmö branch who joined in May 2024."""
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), join_request(), vault)
+        created = join(session, lock_tree(session), join_request(), vault).value
         clear_published(session)
     return created
 
 
 def test_transfer_event_names_old_and_new_unit(database: Database, member: Member) -> None:
-    moved, new = transfer(database, member.id, "0114", DAY)
+    updated = transfer(database, member.id, "0114", DAY)
+    moved = updated.value
 
     data = {"member_id": str(member.id), "from_unit": "1280", "to_unit": "0114"}
-    assert new
+    assert updated.has_changed
     assert moved.unit == "0114"
     assert moved.status == "member"
     assert moved.joined_on == date(2024, 5, 6)
@@ -47,7 +48,7 @@ def test_transfer_event_names_old_and_new_unit(database: Database, member: Membe
 def test_transfer_is_idempotent(database: Database, member: Member) -> None:
     transfer(database, member.id, "0114", DAY)
 
-    assert transfer(database, member.id, "0114", DAY)[1] is False
+    assert transfer(database, member.id, "0114", DAY).has_changed is False
     assert len(published_events(database)) == 1
 
 
@@ -58,11 +59,11 @@ def test_replayed_old_transfer_does_not_move_member_back(
     transfer(database, member.id, "0115", DAY)
     leave(database, member.id, DAY, "unpaid")
 
-    repeated, new = transfer(database, member.id, "0114", DAY)
+    repeated = transfer(database, member.id, "0114", DAY)
 
-    assert repeated.unit == "0115"
-    assert repeated.status == "left"
-    assert new is False
+    assert repeated.value.unit == "0115"
+    assert repeated.value.status == "left"
+    assert repeated.has_changed is False
 
 
 def test_every_transfer_is_stored(database: Database, member: Member) -> None:
@@ -80,14 +81,14 @@ def test_every_transfer_is_stored(database: Database, member: Member) -> None:
 def test_registration_stays_idempotent_after_transfer(database: Database, vault: Vault) -> None:
     request = join_request()
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), request, vault)
+        created = join(session, lock_tree(session), request, vault).value
     transfer(database, created.id, "0114", DAY)
 
     with database.transaction() as session:
-        again, new = join(session, lock_tree(session), request, vault)
+        again = join(session, lock_tree(session), request, vault)
 
-    assert again.unit == "0114"
-    assert new is False
+    assert again.value.unit == "0114"
+    assert again.is_new is False
 
 
 def test_transfer_to_current_unit_conflicts(database: Database, member: Member) -> None:

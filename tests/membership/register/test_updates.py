@@ -46,7 +46,7 @@ def member(database: Database, vault: Vault) -> Member:
     """A member of the Malmö branch who joined in May 2024."""
     with database.transaction() as session:
         request = join_request(interests=["skola"], recruited_by="m-7", affiliations=["ssu"])
-        created, _ = join(session, lock_tree(session), request, vault)
+        created = join(session, lock_tree(session), request, vault).value
         clear_published(session)
     return created
 

@@ -24,7 +24,7 @@ def test_undoing_departure_does_not_affect_roles_of_earlier_membership(
 ) -> None:
     with database.transaction() as session:
         tree = lock_tree(session)
-        member_id = join(session, tree, join_request(joined_on=date(2024, 1, 1)), vault)[0].id
+        member_id = join(session, tree, join_request(joined_on=date(2024, 1, 1)), vault).value.id
         start_role(session, tree, role_request(member_id, started_on=date(2024, 9, 1)))
         end_membership(
             session,

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import func, select
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Database, Updated
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.validation.schema import from_attributes
@@ -47,7 +47,7 @@ TOMORROW = TODAY + timedelta(days=1)
 LATER = date(2024, 9, 1)
 
 
-def end(database: Database, held_role: HeldRole, on: date) -> tuple[HeldRole, bool]:
+def end(database: Database, held_role: HeldRole, on: date) -> Updated[HeldRole]:
     with database.transaction() as session:
         return end_role(session, locked(session, HeldRole, held_role.id), on)
 
@@ -68,10 +68,10 @@ def test_role_is_stored_and_published(database: Database, vault: Vault) -> None:
         holder, mandate_until=TOMORROW, area="Rosengård", question="skola"
     )
 
-    held_role, new = create_role(database, request)
+    created = create_role(database, request)
 
-    assert new
-    assert from_attributes(RoleRequest, held_role) == request
+    assert created.is_new
+    assert from_attributes(RoleRequest, created.value) == request
     assert published_events(database) == [
         (
             "role_started",
@@ -90,13 +90,15 @@ def test_role_is_stored_and_published(database: Database, vault: Vault) -> None:
 
 
 def test_event_is_published_when_role_ends(database: Database, vault: Vault) -> None:
-    held_role, _ = create_role(database, role_request(seed_member(database, vault), role="mentor"))
+    held_role = create_role(
+        database, role_request(seed_member(database, vault), role="mentor")
+    ).value
     clear_outbox(database)
 
-    ended, new = end(database, held_role, LATER)
+    updated = end(database, held_role, LATER)
 
-    assert ended.ended_on == LATER
-    assert new is True
+    assert updated.value.ended_on == LATER
+    assert updated.has_changed is True
     (name, data) = published_events(database)[0]
     assert name == "role_ended"
     assert data["ended_on"] == "2024-09-01"
@@ -121,10 +123,10 @@ def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> Non
     leave(database, holder, LATER)
     before = len(published_events(database))
 
-    again, new = create_role(database, request)
+    again = create_role(database, request)
 
-    assert again.ended_on == LATER
-    assert new is False
+    assert again.value.ended_on == LATER
+    assert again.is_new is False
     assert len(published_events(database)) == before
 
 
@@ -145,10 +147,10 @@ def test_id_cannot_be_reused_with_different_fields(
 
 
 def test_role_cannot_be_ended_again_with_different_date(database: Database, vault: Vault) -> None:
-    held_role, _ = create_role(database, role_request(seed_member(database, vault)))
+    held_role = create_role(database, role_request(seed_member(database, vault))).value
     end(database, held_role, LATER)
 
-    assert end(database, held_role, LATER)[1] is False
+    assert end(database, held_role, LATER).has_changed is False
     with pytest.raises(Conflict):
         end(database, held_role, LATER + timedelta(days=1))
     assert len(published_events(database)) == 2
@@ -158,7 +160,7 @@ def test_role_cannot_be_ended_again_with_different_date(database: Database, vaul
 def test_end_date_must_be_between_start_date_and_today(
     database: Database, vault: Vault, on: date
 ) -> None:
-    held_role, _ = create_role(database, role_request(seed_member(database, vault)))
+    held_role = create_role(database, role_request(seed_member(database, vault))).value
 
     with pytest.raises(Invalid) as refused:
         end(database, held_role, on)
@@ -176,7 +178,7 @@ def test_unknown_role_cannot_be_ended(database: Database) -> None:
 def test_member_can_be_assigned_in_own_or_ancestor_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    assert create_role(database, role_request(seed_member(database, vault), unit=unit))[1]
+    assert create_role(database, role_request(seed_member(database, vault), unit=unit)).is_new
 
 
 @pytest.mark.parametrize("unit", ["1281", "stockholms-lan"])
@@ -254,15 +256,15 @@ def welcome_officer_request(holder: UUID, **changes: Any) -> RoleRequest:
 def test_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault) -> None:
     one = seed_member(database, vault)
     other = seed_member(database, vault)
-    held_role, _ = create_role(database, welcome_officer_request(one))
+    held_role = create_role(database, welcome_officer_request(one)).value
 
     with pytest.raises(Conflict):
         create_role(database, welcome_officer_request(other))
-    assert create_role(database, welcome_officer_request(other, unit="skane"))[1]
+    assert create_role(database, welcome_officer_request(other, unit="skane")).is_new
     end(database, held_role, LATER)
     with pytest.raises(Conflict):
         create_role(database, welcome_officer_request(other, started_on=LATER - timedelta(days=1)))
-    assert create_role(database, welcome_officer_request(other, started_on=LATER))[1]
+    assert create_role(database, welcome_officer_request(other, started_on=LATER)).is_new
 
 
 def test_elected_office_has_one_holder_at_a_time(database: Database, vault: Vault) -> None:
@@ -273,13 +275,15 @@ def test_elected_office_has_one_holder_at_a_time(database: Database, vault: Vaul
     with pytest.raises(Conflict):
         create_role(database, elected_office_request(other, title=" ordförande"))
     for changes in ({"sphere": "public"}, {"title": "Vice ordförande"}, {"unit": "skane"}):
-        assert create_role(database, elected_office_request(other, **changes))[1]
+        assert create_role(database, elected_office_request(other, **changes)).is_new
 
 
 def test_non_exclusive_roles_allow_several_holders(database: Database, vault: Vault) -> None:
     for role in ("mentor", "union_leader", "nominating_committee"):
         for _ in range(2):
-            assert create_role(database, role_request(seed_member(database, vault), role=role))[1]
+            assert create_role(
+                database, role_request(seed_member(database, vault), role=role)
+            ).is_new
 
 
 def listed_ids(database: Database, **query: Any) -> list[UUID]:
@@ -295,14 +299,14 @@ def test_roles_can_be_filtered_by_unit_role_member_and_state(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
-    first, _ = create_role(database, role_request(holder))
-    second, _ = create_role(
+    first = create_role(database, role_request(holder)).value
+    second = create_role(
         database, role_request(holder, role="mentor", started_on=LATER, unit="skane")
-    )
-    third, _ = create_role(
+    ).value
+    third = create_role(
         database,
         role_request(seed_member(database, vault), role="registrar", started_on=TODAY),
-    )
+    ).value
     end(database, first, LATER)
 
     assert listed_ids(database) == [third.id, second.id, first.id]

@@ -25,7 +25,7 @@ from tests.membership.factories.members import clear_outbox, published_events, s
 def void(database: Database, role_id: UUID) -> bool:
     """Void a role. Returns False if it was already voided."""
     with database.transaction() as session:
-        return void_role(session, locked(session, HeldRole, role_id))[1]
+        return void_role(session, locked(session, HeldRole, role_id)).has_changed
 
 
 def test_elected_office_can_be_refilled_after_role_is_voided(
@@ -44,7 +44,7 @@ def test_elected_office_can_be_refilled_after_role_is_voided(
     assert name == "role_voided"
     assert data["revision"] == 1
     assert data["started_on"] == str(STARTED)
-    assert create_role(database, elected_office_request(successor))[1]
+    assert create_role(database, elected_office_request(successor)).is_new
     query = RolesQuery(unit="1280", role=None, member_id=holder, open=None, limit=9, cursor=None)
     with database.transaction() as session:
         assert list_roles(session, load_tree(session), query).items == []

@@ -107,7 +107,7 @@ def test_expiring_mandates_are_listed_by_end_date(database: Database, vault: Vau
 
 def test_ended_role_is_not_listed_as_ending_mandate(database: Database, vault: Vault) -> None:
     request = elected_office_request(seed_member(database, vault), mandate_until=TODAY)
-    held_role, _ = create_role(database, request)
+    held_role = create_role(database, request).value
     with database.transaction() as session:
         end_role(session, locked(session, HeldRole, held_role.id), date(2024, 9, 1))
 
@@ -193,13 +193,13 @@ def test_mass_appointments_cannot_reveal_union_status_of_one_officer(
             elected_office_request(
                 seed_member(database, vault, unit=unit, union=union), title=f"{n}", unit=unit
             ),
-        )
+        ).value
         for unit in BRANCHES
         for n, union in enumerate([UNION, UNION, UNION, None, None, None])
     ]
     count_segments(database, vault, month + timedelta(days=1))
     with database.transaction() as session:
-        for held_role, _ in others:
+        for held_role in others:
             end_role(session, locked(session, HeldRole, held_role.id), TODAY)
     holder(database, vault, "one")
     count_segments(database, vault, month + timedelta(days=2))

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Created, Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.membership.member_details.member import Member
@@ -43,7 +43,7 @@ from tests.support.typed_requests import request_of
 CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
 
 
-def add(database: Database, **changes: Any) -> tuple[LocalTask, bool]:
+def add(database: Database, **changes: Any) -> Created[LocalTask]:
     request = {"id": uuid4(), "unit": "1280", "title": "Språkkafé", "interests": ["skola"]}
     with database.transaction() as session:
         return add_task(session, lock_tree(session), TaskRequest(**{**request, **changes}))
@@ -88,14 +88,14 @@ def test_task_for_unknown_unit_is_rejected(database: Database) -> None:
 
 
 def test_task_is_listed_as_open_only_while_unassigned(database: Database, vault: Vault) -> None:
-    task = add(database)[0]
-    other = add(database, unit="1281")[0]
+    task = add(database).value
+    other = add(database, unit="1281").value
     holder = seed_member(database, vault)
     local = {"role": "local", "title": "Värd", "task_id": task.id}
 
     assert set(suggested_members(database)) == {task.id, other.id}
     assert set(suggested_members(database, "1281")) == {other.id}
-    held_role, _ = create_role(database, role_request(holder, **local))
+    held_role = create_role(database, role_request(holder, **local)).value
     assert set(suggested_members(database)) == {other.id}
     with pytest.raises(Conflict):
         create_role(database, role_request(seed_member(database, vault), **local))
@@ -105,7 +105,7 @@ def test_task_is_listed_as_open_only_while_unassigned(database: Database, vault:
 
 
 def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vault) -> None:
-    task, _ = add(database, unit="skane")
+    task = add(database, unit="skane").value
     local = {"role": "local", "title": "Värd", "task_id": task.id}
 
     with pytest.raises(Invalid) as refused:
@@ -117,7 +117,7 @@ def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vaul
 def test_only_willing_local_members_with_matching_interest_are_suggested(
     database: Database, vault: Vault
 ) -> None:
-    task, _ = add(database, interests=["skola", "vård"])
+    task = add(database, interests=["skola", "vård"]).value
     suits = {willing(database, vault, "skola", "kultur"), willing(database, vault, "vård")}
     willing(database, vault, "kultur")
     willing(database, vault, "skola", unit="1281")
@@ -155,7 +155,7 @@ def test_withdrawing_consent_removes_member_from_suggestions(
     database: Database, vault: Vault
 ) -> None:
     one = willing(database, vault, "skola")
-    task, _ = add(database)
+    task = add(database).value
 
     assert suggested_members(database)[task.id] == [one]
     give_consent(database, one, tasks=False)
@@ -208,8 +208,8 @@ def test_merge_keeps_more_recent_consent(database: Database, vault: Vault) -> No
 def test_open_tasks_can_be_filtered_by_interest_or_competence(
     database: Database, vault: Vault
 ) -> None:
-    school = add(database)[0]
-    care = add(database, interests=["vård"])[0]
+    school = add(database).value
+    care = add(database, interests=["vård"]).value
     keen = willing(database, vault, "skola")
     skilled = willing(database, vault, competences=["ekonomi"])
 
@@ -236,23 +236,23 @@ def withdraw(database: Database, task_id: UUID) -> None:
 def test_renaming_task_does_not_change_existing_role_title(
     database: Database, vault: Vault
 ) -> None:
-    task, _ = add(database)
+    task = add(database).value
     request = role_request(seed_member(database, vault), role="local", task_id=task.id)
 
-    held_role, _ = create_role(database, request)
+    held_role = create_role(database, request).value
     with database.transaction() as session:
         end_role(session, locked(session, HeldRole, held_role.id), date(2024, 9, 1))
     change(database, task.id, title="Läxhjälp")
 
     assert held_role.title == "Språkkafé"
-    assert create_role(database, request)[1] is False
+    assert create_role(database, request).is_new is False
 
 
 def test_only_unassigned_task_can_be_changed_or_withdrawn(database: Database, vault: Vault) -> None:
-    task, _ = add(database)
-    held_role, _ = create_role(
+    task = add(database).value
+    held_role = create_role(
         database, role_request(seed_member(database, vault), role="local", task_id=task.id)
-    )
+    ).value
     with pytest.raises(Conflict, match="holds the task"):
         change(database, task.id, title="Värd")
     with pytest.raises(Conflict, match="holds the task"):
@@ -263,7 +263,7 @@ def test_only_unassigned_task_can_be_changed_or_withdrawn(database: Database, va
     change(database, task.id, title="Värd")
     with pytest.raises(Invalid):
         change(database, task.id, interests=["okänt"])
-    assert add(database, id=task.id)[0].title == "Värd", "the first request again"
+    assert add(database, id=task.id).value.title == "Värd", "the first request again"
     for _ in range(2):
         withdraw(database, task.id)
 

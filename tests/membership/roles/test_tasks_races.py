@@ -72,9 +72,9 @@ def test_identical_concurrent_requests_create_one_role(
 ) -> None:
     work = starts(branch_officer_request(seed_branch_member(small_postgresql, vault)))
 
-    _, new = run_overlapping(small_postgresql, work, work).result()
+    second = run_overlapping(small_postgresql, work, work).result()
 
-    assert not new
+    assert not second.is_new
     assert len(published_events(small_postgresql)) == 1
 
 

@@ -41,7 +41,7 @@ def day(offset: int) -> date:
 
 def holder(database: Database, vault: Vault, role: str, **changes: Any) -> HeldRole:
     request = role_request(seed_member(database, vault), role=role, **changes)
-    held_role, _ = create_role(database, request)
+    held_role = create_role(database, request).value
     clear_outbox(database)
     return held_role
 

@@ -49,7 +49,7 @@ def test_required_roles_depend_on_unit_kind(small_with_club: Database) -> None:
 def test_role_is_vacant_again_after_role_ends(small_with_club: Database, vault: Vault) -> None:
     holder = seed_member(small_with_club, vault, unit="0003")
     role = {"role": "welcome_officer", "unit": "0003"}
-    held_role, _ = create_role(small_with_club, role_request(holder, **role))
+    held_role = create_role(small_with_club, role_request(holder, **role)).value
 
     assert ("0003", "welcome_officer") not in vacancies_of(small_with_club)
     with small_with_club.transaction() as session:

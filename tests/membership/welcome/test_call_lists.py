@@ -82,7 +82,7 @@ def test_call_belongs_to_the_nearest_unit_with_a_caller(
 
     def appoint(role: str, unit: str) -> UUID:
         request = role_request(seed_member(database, vault), role=role, unit=unit)
-        return create_role(database, request)[0].id
+        return create_role(database, request).value.id
 
     def own() -> list[set[UUID]]:
         people = (lists(database, unit, with_own=True) for unit in ("SE", "skane", "1280"))
@@ -128,7 +128,7 @@ def test_voided_ask_restores_the_prospect_exactly(
     for _ in range(earlier):
         ask_prospect(database, prospect_id, TODAY - 20 * DAY, answer="later")
     before = columns()
-    ask, _ = ask_prospect(database, prospect_id, TODAY, answer="declined")
+    ask = ask_prospect(database, prospect_id, TODAY, answer="declined").value
     assert lists(database) == {"done": [prospect_id]}
 
     void(database, ask)
@@ -237,7 +237,7 @@ def test_mentor_without_a_mentee_is_first(any_database: Database, vault: Vault) 
 
 def test_voided_ask_lets_a_backdated_refusal_apply(database: Database, vault: Vault) -> None:
     prospect_id = prospect(database, vault, 40)
-    mistake, _ = ask_prospect(database, prospect_id, TODAY, answer="later")
+    mistake = ask_prospect(database, prospect_id, TODAY, answer="later").value
     ask_prospect(database, prospect_id, TODAY - DAY, answer="declined")
 
     void(database, mistake)

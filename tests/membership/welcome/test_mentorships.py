@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Database, Updated
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.membership.member_details.vault import Vault
@@ -47,7 +47,7 @@ TOMORROW = clock.today() + timedelta(days=1)
 LATER = date(2024, 9, 1)
 
 
-def end(database: Database, mentorship: Mentorship, on: date) -> tuple[Mentorship, bool]:
+def end(database: Database, mentorship: Mentorship, on: date) -> Updated[Mentorship]:
     """End a mentorship."""
     with database.transaction() as session:
         return end_mentorship(session, locked(session, Mentorship, mentorship.id), on)
@@ -71,7 +71,7 @@ def test_history_leaves_out_undone_mentorship(
     database: Database, vault: Vault, ended_on: date, kinds: list[str]
 ) -> None:
     request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
-    end(database, create_mentorship(database, request)[0], ended_on)
+    end(database, create_mentorship(database, request).value, ended_on)
 
     with database.read_only() as session:
         assert [entry.kind for entry in task_history(session, [request.mentee_id])] == kinds
@@ -80,12 +80,12 @@ def test_history_leaves_out_undone_mentorship(
 def test_mentorship_events_do_not_name_the_mentee(database: Database, vault: Vault) -> None:
     request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
 
-    mentorship, new = create_mentorship(database, request)
-    ended, over = end(database, mentorship, LATER)
+    created = create_mentorship(database, request)
+    updated = end(database, created.value, LATER)
 
-    assert new is True
-    assert over is True
-    assert ended.ended_on == LATER
+    assert created.is_new is True
+    assert updated.has_changed is True
+    assert updated.value.ended_on == LATER
     payload = {"mentorship_id": str(request.id), "unit": "1280"}
     assert published_events(database) == [
         ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
@@ -96,11 +96,11 @@ def test_mentorship_events_do_not_name_the_mentee(database: Database, vault: Vau
 
 def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> None:
     request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
-    mentorship, _ = create_mentorship(database, request)
+    mentorship = create_mentorship(database, request).value
     end(database, mentorship, LATER)
 
-    assert create_mentorship(database, request)[1] is False
-    assert end(database, mentorship, LATER)[1] is False
+    assert create_mentorship(database, request).is_new is False
+    assert end(database, mentorship, LATER).has_changed is False
     with pytest.raises(Conflict):
         create_mentorship(database, replace(request, started_on=LATER))
     with pytest.raises(Conflict):
@@ -137,7 +137,7 @@ def test_mentor_needs_mentor_role_in_same_or_higher_unit(database: Database, vau
 
     for candidate in (plain, late, elsewhere):
         assert invalid_fields(database, mentorship_request(candidate, mentee)) == {"mentor_id"}
-    assert create_mentorship(database, mentorship_request(above, mentee))[1]
+    assert create_mentorship(database, mentorship_request(above, mentee)).is_new
 
 
 def test_error_does_not_reveal_members_of_other_units(database: Database, vault: Vault) -> None:
@@ -176,9 +176,9 @@ def test_start_date_must_be_between_join_date_and_today(
 def test_end_date_must_be_between_start_date_and_today(
     database: Database, vault: Vault, on: date
 ) -> None:
-    mentorship, _ = create_mentorship(
+    mentorship = create_mentorship(
         database, mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
-    )
+    ).value
 
     with pytest.raises(Invalid) as refused:
         end(database, mentorship, on)
@@ -195,17 +195,17 @@ def test_mentee_has_one_mentor_at_a_time(database: Database, vault: Vault) -> No
     one = seed_mentor(database, vault)
     other = seed_mentor(database, vault)
     mentee = seed_member(database, vault)
-    mentorship, _ = create_mentorship(database, mentorship_request(one, mentee))
+    mentorship = create_mentorship(database, mentorship_request(one, mentee)).value
 
     with pytest.raises(Conflict):
         create_mentorship(database, mentorship_request(other, mentee))
-    assert create_mentorship(database, mentorship_request(one, seed_member(database, vault)))[1]
+    assert create_mentorship(database, mentorship_request(one, seed_member(database, vault))).is_new
     end(database, mentorship, LATER)
     with pytest.raises(Conflict):
         create_mentorship(
             database, mentorship_request(other, mentee, started_on=LATER - timedelta(days=1))
         )
-    assert create_mentorship(database, mentorship_request(other, mentee, started_on=LATER))[1]
+    assert create_mentorship(database, mentorship_request(other, mentee, started_on=LATER)).is_new
 
 
 def listed_ids(database: Database, **query: Any) -> list[UUID]:
@@ -223,8 +223,8 @@ def test_mentorships_can_be_filtered_by_unit_member_and_state(
 ) -> None:
     one = seed_mentor(database, vault)
     mentee = seed_member(database, vault)
-    first, _ = create_mentorship(database, mentorship_request(one, seed_member(database, vault)))
-    second, _ = create_mentorship(database, mentorship_request(one, mentee, started_on=LATER))
+    first = create_mentorship(database, mentorship_request(one, seed_member(database, vault))).value
+    second = create_mentorship(database, mentorship_request(one, mentee, started_on=LATER)).value
     end(database, first, LATER)
 
     assert listed_ids(database) == [second.id, first.id]

@@ -50,7 +50,7 @@ def steps(database: Database, year: int = 2024, unit: str = "SE") -> list[int]:
 def take_steps(
     database: Database, member_id: UUID, day: date, *, answer: str = "reached", undone: bool = False
 ) -> None:
-    task, _ = create_role(database, role_request(member_id, started_on=day))
+    task = create_role(database, role_request(member_id, started_on=day)).value
     with database.transaction() as session:
         get_row(session, HeldRole, task.id).voided = undone
         call = {"called_on": day, "answer": answer, "recorded_at": clock.now(), "voided": undone}

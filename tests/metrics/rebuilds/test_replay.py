@@ -357,11 +357,11 @@ def test_concurrent_rebuild_is_refused_on_any_replica(
 def test_rebuild_request_with_same_id_is_idempotent(briefly_counted: Metrics) -> None:
     result = rebuilds(briefly_counted)
     key = uuid4()
-    assert result.begin(key)[1]
-    again, new = result.begin(key)
-    assert again.id == key
-    assert again.state == "done"
-    assert new is False
+    assert result.begin(key).is_new
+    again = result.begin(key)
+    assert again.value.id == key
+    assert again.value.state == "done"
+    assert again.is_new is False
 
 
 def test_state_is_idle_before_first_rebuild(empty_metrics: Metrics) -> None:

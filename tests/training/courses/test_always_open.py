@@ -69,9 +69,9 @@ def test_always_open_course_can_be_completed_again_next_year(
     assert obligation_statuses(session)[INTRODUCTION] == "met"
     assert get_obligation(session, INTRODUCTION).offered_on == TODAY
 
-    assert record_completion(session, introduction, MEMBER, TODAY)[1]
+    assert record_completion(session, introduction, MEMBER, TODAY).is_new
     travel(monkeypatch, A_YEAR)
-    assert record_completion(session, introduction, MEMBER, TODAY + A_YEAR)[1]
+    assert record_completion(session, introduction, MEMBER, TODAY + A_YEAR).is_new
     events = [data for name, data in published(session) if name == "course_completed"]
     assert [event["session_id"] for event in events] == [str(introduction.course_id)] * 2
 

@@ -48,8 +48,8 @@ def test_course_creation_is_idempotent(session: Session, tree: Tree) -> None:
     second = course(session, tree)
     fields = {"id": uuid4(), "kind": "academy", "title": "Akademi", "unit": "SE"}
     body = {**fields, "required": [first.id]}
-    assert create_course(session, tree, request_of(CourseRequest, body))[1]
-    assert not create_course(session, tree, request_of(CourseRequest, body))[1]
+    assert create_course(session, tree, request_of(CourseRequest, body)).is_new
+    assert not create_course(session, tree, request_of(CourseRequest, body)).is_new
     for other in ({"title": "En annan"}, {"required": []}, {"required": [second.id]}):
         with pytest.raises(Conflict):
             create_course(session, tree, request_of(CourseRequest, {**body, **other}))
@@ -89,12 +89,8 @@ def test_replacing_prerequisites_is_idempotent(session: Session, tree: Tree) -> 
     assert required(session, last) == {second.id}
     assert last.version == 2
     again = {name: getattr(last, name) for name in ("id", "kind", "title", "unit")}
-    assert (
-        create_course(session, tree, request_of(CourseRequest, {**again, "required": [first.id]}))[
-            1
-        ]
-        is False
-    )
+    repeat = request_of(CourseRequest, {**again, "required": [first.id]})
+    assert create_course(session, tree, repeat).is_new is False
     with pytest.raises(Conflict):
         create_course(session, tree, request_of(CourseRequest, {**again, "title": "En annan"}))
 

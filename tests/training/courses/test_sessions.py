@@ -111,22 +111,20 @@ def test_session_creation_is_idempotent_even_after_edit(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     fields = session_fields(basic_course.id, id=uuid4(), capacity=5)
-    planned, new = plan_session(session, tree, request_of(SessionRequest, fields))
-    assert new
-    course_session = get_row(session, CourseSession, planned.id)
-    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (
-        course_session,
-        False,
-    )
+    created = plan_session(session, tree, request_of(SessionRequest, fields))
+    assert created.is_new
+    course_session = get_row(session, CourseSession, created.value.id)
+    repeated = plan_session(session, tree, request_of(SessionRequest, fields))
+    assert repeated.value == course_session
+    assert repeated.is_new is False
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
     assert change_session(session, tree, course_session, request_of(SessionChange, {"capacity": 7}))
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
-    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (
-        course_session,
-        False,
-    )
+    repeated = plan_session(session, tree, request_of(SessionRequest, fields))
+    assert repeated.value == course_session
+    assert repeated.is_new is False
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "unit": "1281"}))
 

@@ -45,7 +45,7 @@ def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
 def test_voiding_completion_reopens_obligation(
     session: Session, attended_session: CourseSession
 ) -> None:
-    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    completion = record_completion(session, attended_session, MEMBER, ENDS).value
     assert obligation_statuses(session)[EDUCATION] == "met"
     completed = published(session)[-2][1]
 
@@ -60,17 +60,17 @@ def test_voiding_completion_reopens_obligation(
 def test_course_can_be_completed_again_after_void(
     session: Session, attended_session: CourseSession
 ) -> None:
-    wrong, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    wrong = record_completion(session, attended_session, MEMBER, ENDS).value
     void(session, wrong.id)
-    right, new = record_completion(session, attended_session, MEMBER, date(2026, 2, 21))
-    assert new
-    assert right.id != wrong.id
+    right = record_completion(session, attended_session, MEMBER, date(2026, 2, 21))
+    assert right.is_new
+    assert right.value.id != wrong.id
 
 
 def test_obligation_is_reopened_when_completion_is_voided_after_merge(
     session: Session, attended_session: CourseSession
 ) -> None:
-    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    completion = record_completion(session, attended_session, MEMBER, ENDS).value
     deliver(session, [merged()])
     assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
     void(session, completion.id)

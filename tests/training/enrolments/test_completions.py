@@ -69,12 +69,12 @@ def completions_published(session: Session) -> list[str]:
 def test_completion_event_includes_organising_unit(
     session: Session, basic_course: Course, booked_session: CourseSession
 ) -> None:
-    completion, is_new = record_completion(session, booked_session, MEMBER, ENDS)
-    assert is_new
+    created = record_completion(session, booked_session, MEMBER, ENDS)
+    assert created.is_new
     assert published(session)[-2] == (
         "course_completed",
         {
-            "completion_id": str(completion.id),
+            "completion_id": str(created.value.id),
             "session_id": str(booked_session.id),
             "course_id": str(basic_course.id),
             "kind": EDUCATION,
@@ -89,10 +89,10 @@ def test_completion_event_includes_organising_unit(
 def test_repeated_completion_is_idempotent(
     session: Session, booked_session: CourseSession, key: UUID | None
 ) -> None:
-    first, _ = record_completion(session, booked_session, MEMBER, ENDS, key)
-    second, new = record_completion(session, booked_session, MEMBER, ENDS, key)
-    assert second.id == first.id
-    assert new is False
+    first = record_completion(session, booked_session, MEMBER, ENDS, key).value
+    second = record_completion(session, booked_session, MEMBER, ENDS, key)
+    assert second.value.id == first.id
+    assert second.is_new is False
     assert len(completions_published(session)) == 1
 
 
@@ -220,10 +220,10 @@ def test_completion_after_merge_is_credited_to_surviving_member(
     session: Session, booked_session: CourseSession
 ) -> None:
     deliver(session, [merged()])
-    completion, new = record_completion(session, booked_session, MEMBER, ENDS)
-    assert completion.member_id == OTHER
-    assert new is True
-    assert record_completion(session, booked_session, OTHER, ENDS)[1] is False
+    created = record_completion(session, booked_session, MEMBER, ENDS)
+    assert created.value.member_id == OTHER
+    assert created.is_new is True
+    assert record_completion(session, booked_session, OTHER, ENDS).is_new is False
 
 
 def test_completion_of_erased_member_cannot_be_read(

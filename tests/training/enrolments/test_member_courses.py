@@ -39,7 +39,7 @@ def test_member_courses_list_each_seat_or_completion_once(session: Session, tree
     full = plan(session, tree, course(session, tree, title="Snart"), capacity=1)
     enrol(session, past, ANNA)
     enrol(session, full, BO, ANNA)
-    completion, _ = record_completion(session, past, ANNA, HELD_ON)
+    completion = record_completion(session, past, ANNA, HELD_ON).value
     assert states() == [("Snart", "waiting"), ("Förr", "completed")]
 
     withdraw_enrolment(session, full, ANNA)

@@ -107,7 +107,7 @@ def test_completion_frees_the_seats_of_that_course_and_year(
 def test_member_who_completed_the_course_is_passed_over_until_that_is_voided(
     session: Session, past: CourseSession, coming: CourseSession
 ) -> None:
-    completion, _ = make.record_completion(session, past, BO, PAST)
+    completion = make.record_completion(session, past, BO, PAST).value
     enrol(session, coming, ANNA, BO, CIA)
     withdraw_enrolment(session, coming, ANNA)
     change(session, coming, capacity=2)

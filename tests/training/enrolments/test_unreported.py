@@ -47,7 +47,7 @@ def test_only_own_sessions_that_have_ended_are_unreported(session: Session, tree
 def test_completion_or_report_of_none_ends_the_asking(session: Session, tree: Tree) -> None:
     held = plan_day(session, tree, course(session, tree), clock.today() - DAY)
     join(session, MEMBER)
-    completion, _ = record_completion(session, held, MEMBER, held.starts_on)
+    completion = record_completion(session, held, MEMBER, held.starts_on).value
     assert not summarise_unreported(session, "1280")
 
     void_completion(session, lambda _: True, completion.id)

@@ -30,7 +30,7 @@ def test_merge_erasure_and_new_title_announce_the_affected_records(database: Dat
         join(session, duplicate, member, other)
         held = plan_day(session, tree, course(session, tree), clock.today())
         enrol(session, held, duplicate, other)
-        completion, _ = record_completion(session, held, duplicate, clock.today())
+        completion = record_completion(session, held, duplicate, clock.today()).value
     with assert_announces(database, completion.id) as session:
         deliver(session, [merged(duplicate, member)])
     with assert_announces(database, completion.id) as session:

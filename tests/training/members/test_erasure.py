@@ -40,7 +40,7 @@ def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
         "offered_on": date(2026, 2, 1),
         "via": "samtal med Åsa",
     }
-    return record_offer(session, lambda unit: True, request_of(OfferRequest, fields))[0]
+    return record_offer(session, lambda unit: True, request_of(OfferRequest, fields)).value
 
 
 def vias(session: Session) -> dict[UUID, str | None]:

@@ -111,14 +111,14 @@ def test_offer_to_duplicate_member_is_credited_to_surviving_member(
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     if merged_first:
         deliver(session, [merged()])
-    stored, _ = record_offer(session, lambda unit: True, request_of(OfferRequest, offer))
+    stored = record_offer(session, lambda unit: True, request_of(OfferRequest, offer)).value
     deliver(session, [merged()])
 
     assert obligation_statuses(session) == CANCELLED
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "met"}
-    again, new = record_offer(session, lambda unit: True, request_of(OfferRequest, offer))
-    assert again.id == stored.id
-    assert new is False
+    again = record_offer(session, lambda unit: True, request_of(OfferRequest, offer))
+    assert again.value.id == stored.id
+    assert again.is_new is False
     withdraw_offer(session, lambda unit: True, stored.id)
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
 
@@ -130,10 +130,10 @@ def test_completion_does_not_reopen_obligations_cancelled_by_merge(
     course_session = factories.plan_day(session, tree, factories.course(session, tree), JOINED)
     factories.enrol(session, course_session, MEMBER)
 
-    completion, new = factories.record_completion(session, course_session, MEMBER, clock.today())
+    created = factories.record_completion(session, course_session, MEMBER, clock.today())
 
-    assert completion.member_id == OTHER
-    assert new is True
+    assert created.value.member_id == OTHER
+    assert created.is_new is True
     assert obligation_statuses(session) == CANCELLED
 
 

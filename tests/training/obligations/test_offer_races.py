@@ -106,11 +106,11 @@ def test_concurrent_duplicate_offer_is_stored_once(
 
     def send() -> bool:
         with postgresql.transaction() as session:
-            return record_offer(session, lambda unit: True, request_of(OfferRequest, sent))[1]
+            return record_offer(session, lambda unit: True, request_of(OfferRequest, sent)).is_new
 
     with ThreadPoolExecutor(1) as second_session:
         with postgresql.transaction() as session:
-            assert record_offer(session, lambda unit: True, request_of(OfferRequest, sent))[1]
+            assert record_offer(session, lambda unit: True, request_of(OfferRequest, sent)).is_new
             future = second_session.submit(send)
             eventually(lambda: is_waiting(databases, postgresql), "the other waits")
         assert future.result(timeout=90) is False

@@ -31,7 +31,7 @@ JOINED = date(2026, 1, 31)
 
 
 def withdraw(session: Session, offer_id: UUID) -> bool:
-    return withdraw_offer(session, lambda unit: True, offer_id)[1]
+    return withdraw_offer(session, lambda unit: True, offer_id).has_changed
 
 
 def test_withdrawing_offer_reopens_obligation_and_publishes_event(session: Session) -> None:

@@ -74,8 +74,8 @@ def last_event(session: Session, kind: str = INTRODUCTION) -> tuple[str, bool, i
 
 def test_offer_on_due_date_is_on_time(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    _, new = record_offer(session, everywhere, offer_request(DUE))
-    assert new
+    created = record_offer(session, everywhere, offer_request(DUE))
+    assert created.is_new
     assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "open"}
     assert last_event(session) == ("obligation_met", True, 2)
     assert published(session, INTRODUCTION)[-1][1]["offered_on"] == "2026-02-28"
@@ -105,9 +105,9 @@ def test_backdated_offer_is_on_time_even_if_obligation_was_overdue(
 def test_first_recorded_offer_decides_status(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, offer_request(LATE))
-    second, new = record_offer(session, everywhere, offer_request(DUE))
-    assert new
-    assert second.obligation_id == get_obligation(session, INTRODUCTION).id
+    second = record_offer(session, everywhere, offer_request(DUE))
+    assert second.is_new
+    assert second.value.obligation_id == get_obligation(session, INTRODUCTION).id
     assert obligation_statuses(session)[INTRODUCTION] == "met_late"
     assert [name for name, _ in published(session, INTRODUCTION)][-1:] == ["obligation_met"]
     assert len(published(session, INTRODUCTION)) == 2
@@ -120,9 +120,9 @@ def test_repeated_offer_request_succeeds_after_member_leaves(
     sent = offer_request(DUE, offer_id=uuid4())
     record_offer(session, everywhere, sent)
     deliver(session, [left(LATE)])
-    stored, new = record_offer(session, everywhere, sent)
-    assert stored.id == sent.id
-    assert new is False
+    repeated = record_offer(session, everywhere, sent)
+    assert repeated.value.id == sent.id
+    assert repeated.is_new is False
 
 
 def test_id_cannot_be_reused_for_different_offer(session: Session) -> None:
@@ -187,7 +187,7 @@ def test_offer_to_rejoined_member_applies_only_to_current_membership(session: Se
     deliver(session, [joined(JOINED), left(LATE), joined(back, previous_left_on=LATE)])
     with pytest.raises(Conflict):
         record_offer(session, everywhere, offer_request(DUE))
-    stored, _ = record_offer(session, everywhere, offer_request(back))
+    stored = record_offer(session, everywhere, offer_request(back)).value
     chosen = session.get_one(Obligation, stored.obligation_id)
     assert chosen.opened_on == back
     assert chosen.status == "met"
@@ -233,7 +233,7 @@ def test_offer_needs_session_that_member_could_take(
 ) -> None:
     def offer(session_id: UUID) -> Offer:
         request = replace(offer_request(LATE), session_id=session_id)
-        return record_offer(session, lambda unit: unit == "1280", request)[0]
+        return record_offer(session, lambda unit: unit == "1280", request).value
 
     deliver(session, [joined(JOINED)])
     past, cancelled, held = (plan_day(session, tree, basic_course, on) for on in (DUE, LATE, LATE))

@@ -46,7 +46,7 @@ def test_member_moves_from_owed_to_offered_to_took_part(
         offer_training(session, DAY, member_id=member_id)
     deliver(session, [left(NOW.date(), gone)])
     held = plan_day(session, tree, basic_course, DAY)
-    completion, _ = record_completion(session, held, done, DAY)
+    completion = record_completion(session, held, done, DAY).value
     assert listed("owed") == {waiting}
     assert listed("offered") == {offered}
     assert counts() == (1, 1)

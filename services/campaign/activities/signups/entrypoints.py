@@ -4,11 +4,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, retry_if_stale, unknown_member
+from infra.database import Created
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.programme.tree import Tree
 from infra.service import Service, event_handler, http
-from infra.transport.http import Created
 from infra.validation.query_strings import Paging
 from infra.validation.schema import EmptyRequest
 from services.campaign.activities import guest_links, own_activities
@@ -55,7 +55,7 @@ class SignupEntrypoints(Service):
         """
         if not self._can_access_signup(session, tree, activity, body.member_id):
             raise unknown_member("member_id")
-        return Created(*use_cases.sign_up(session, activity, body))
+        return use_cases.sign_up(session, activity, body)
 
     @http(
         "GET",

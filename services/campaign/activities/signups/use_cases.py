@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
 from infra.core.ids import new_id
+from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
@@ -74,7 +75,7 @@ class SignupCounts(NamedTuple):
     prospects: int
 
 
-def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tuple[Signup, bool]:
+def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Created[Signup]:
     """Create a sign-up, on the waiting list if the activity is full.
 
     The caller must have locked the activity.
@@ -96,7 +97,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
     )
     is_full = signup.needs_seat(activity.mode) and count_free_seats(session, activity) == 0
     signup.status = "waiting" if is_full else "signed_up"
-    stored, is_new = create_one(
+    created = create_one(
         session,
         signup,
         check=lambda: _check_signup(session, activity, signup),
@@ -104,9 +105,9 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
             stored, request, activity_id=activity.id, member_id=member_id, remote=signup.remote
         ),
     )
-    if is_new:
-        announce_signup(session, activity, stored)
-    return stored, is_new
+    if created.is_new:
+        announce_signup(session, activity, created.value)
+    return created
 
 
 def announce_signup(session: Session, activity: Activity, signup: Signup) -> None:

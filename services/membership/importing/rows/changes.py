@@ -202,8 +202,8 @@ def _move_and_leave(run: Run, member: Member, row: RegisterRow) -> None:
         member.check_departure_day(row.left_on)
     if row.unit and row.unit != member.unit:
         transfer = TransferRequest(unit=row.unit, on=row.left_on or clock.today())
-        _, is_new = transfer_member(run.session, run.tree, member, transfer)
-        if not is_new:
+        updated = transfer_member(run.session, run.tree, member, transfer)
+        if not updated.has_changed:
             raise invalid("unit", "The member moved there and back today. Try again tomorrow.")
     if row.left_on and row.reason:
         end_membership(

@@ -47,14 +47,15 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
             row.link(linked[new.member.id])
             continue
         try:
-            member, is_new = rules.accept(new)
+            accepted = rules.accept(new)
         except Problem as problem:
             drop_faulty_cells(row, problem, problem.errors.keys() - {"unit", "id"})
             row.indexes = identity_indexes_of(run.vault, personal_part(row.values))
             refused.append(row)
             continue
+        member = accepted.value
         row.link(linked.setdefault(member.id, member))
-        if is_new:
+        if accepted.is_new:
             row.status = "created"
             row.new_membership = new
             member.imported_on = clock.today()

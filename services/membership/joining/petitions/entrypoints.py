@@ -4,6 +4,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
+from infra.database import Created
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.domain.mailed_codes import wrong_code
@@ -13,7 +14,7 @@ from infra.programme.tree import ROOT, Tree
 from infra.security import context
 from infra.service import http, internal_rpc, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
-from infra.transport.http import Created, RawResponse
+from infra.transport.http import RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -40,8 +41,8 @@ class PetitionEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, body: schemas.PetitionRequest
     ) -> Created[PetitionResponse]:
         """Start a petition. Its public page opens at once, for at most a year."""
-        petition, is_new = use_cases.create_petition(session, tree, body)
-        return Created(describe_petition(session, tree, petition), is_new)
+        created = use_cases.create_petition(session, tree, body)
+        return Created(describe_petition(session, tree, created.value), is_new=created.is_new)
 
     @http("GET", "/petitions", ORGANISE)
     def list_petitions(

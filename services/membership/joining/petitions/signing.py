@@ -13,6 +13,7 @@ from infra.contracts.languages import known_language
 from infra.contracts.recipients import Recipient, SignerLetter
 from infra.core.errors import Conflict, TooManyRequests
 from infra.core.ids import new_id
+from infra.database import Created
 from infra.database.queries import get_row
 from infra.domain.mailed_codes import MAX_ATTEMPTS, try_code, try_link, wrong_code
 from infra.domain.takedowns import is_removed
@@ -71,8 +72,9 @@ def sign_petition(
     has_proof = is_valid_proof(vault, request.proof, request.email)
     if has_proof:
         lock_identities(session)
-    form, is_new = _store_form(session, tree, vault, request, client)
-    if is_new and form.is_mailed:
+    created = _store_form(session, tree, vault, request, client)
+    form = created.value
+    if created.is_new and form.is_mailed:
         if has_proof:
             form = confirm_form(session, tree, vault, form.id, request.token)
         outbox.append(session, SignatureSubmitted(signature_id=form.id))
@@ -81,8 +83,8 @@ def sign_petition(
 
 def _store_form(
     session: Session, tree: Tree, vault: Vault, request: SignatureRequest, client: str
-) -> tuple[Signature, bool]:
-    """Store an unconfirmed signature. Return its row, and whether the request is new."""
+) -> Created[Signature]:
+    """Store an unconfirmed signature. A repeated request gets the row that it stored before."""
     petition = get_row(session, Petition, request.petition_id, lock=True)
     mailbox = mailbox_of(request.email)
     signer_index = vault.index("signer.name", f"{petition.id} {mailbox} {fold_name(request.name)}")
@@ -98,7 +100,7 @@ def _store_form(
         if not is_same or stored.petition_id != petition.id:
             message = "The token belongs to another form. Send a new token."
             raise Conflict("token_in_use", message, {"token": [message]})
-        return stored, False
+        return Created(stored, is_new=False)
     petition.check_open(tree)
     if request.revision != petition.revision:
         message = "The petition has been reworded. Read it again before you sign."
@@ -121,7 +123,7 @@ def _store_form(
         sent_at=clock.now(),
     )
     session.add(signature)
-    return signature, True
+    return Created(signature, is_new=True)
 
 
 def _count_mail_if_under_limit(session: Session, vault: Vault, mailbox: str, client: str) -> bool:

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import MAX_IDS
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, NotFound, invalid
+from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
 from infra.domain.pictures import delete_picture, find_pictures
 from infra.domain.takedowns import REMOVED, check_not_removed, check_not_reserved
@@ -41,9 +42,7 @@ MAX_OPEN_LISTED = 50
 WORDING = ("title", "text", "recipient")
 
 
-def create_petition(
-    session: Session, tree: Tree, request: PetitionRequest
-) -> tuple[Petition, bool]:
+def create_petition(session: Session, tree: Tree, request: PetitionRequest) -> Created[Petition]:
     today = clock.today()
 
     def check() -> None:

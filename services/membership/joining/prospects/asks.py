@@ -8,7 +8,7 @@ from sqlalchemy import ForeignKey, String, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
-from infra.database import UtcDateTime
+from infra.database import Created, UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.events import outbox
@@ -43,8 +43,8 @@ ASK_ORDER = (RecruitmentContact.asked_on, RecruitmentContact.recorded_at)
 
 def contact_prospect(
     session: Session, prospect: Prospect, request: AskRequest
-) -> tuple[RecruitmentContact, bool]:
-    """Record that a prospect was asked to join. Returns (contact, created).
+) -> Created[RecruitmentContact]:
+    """Record that a prospect was asked to join.
 
     If the answer is "declined", the prospect is marked as declined. If the answer is "joined", the
     prospect is not yet marked as joined. That happens when a member is registered with the
@@ -52,7 +52,7 @@ def contact_prospect(
 
     The prospect must be locked.
     """
-    contact, new = create_one(
+    created = create_one(
         session,
         RecruitmentContact(
             **vars(request),
@@ -64,13 +64,13 @@ def contact_prospect(
         ),
         is_replay=lambda stored: matches_request(stored, request, prospect_id=prospect.id),
     )
-    if new:
+    if created.is_new:
         prospect.ask(request.asked_on, request.answer)
         outbox.append(
             session,
             ProspectAsked(prospect_id=prospect.id, unit=prospect.unit, asked_on=request.asked_on),
         )
-    return contact, new
+    return created
 
 
 def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> None:

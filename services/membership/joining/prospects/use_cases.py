@@ -11,7 +11,7 @@ from sqlalchemy import delete, exists, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
-from infra.database import AdvisoryLock, advisory_lock
+from infra.database import AdvisoryLock, Created, advisory_lock
 from infra.database.idempotent_create import create_one, sent_values
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
@@ -61,8 +61,8 @@ def register_prospect(
     recruiter: str | None = None,
     notice_version: int | None = None,
     language: str | None = None,
-) -> tuple[Prospect, bool]:
-    """Register a prospect (somebody interested in joining). Returns (prospect, created).
+) -> Created[Prospect]:
+    """Register a prospect (somebody interested in joining).
 
     With `may_reuse`, the record is reused if the unit is already following up the same person.
 
@@ -82,19 +82,20 @@ def register_prospect(
             renew_registration(vault, same_person, requested)
             if request.name is not None:
                 replace_prospect_name(session, vault, same_person.id, request.name)
-            return same_person, False
-    prospect, new = create_one(
+            return Created(same_person, is_new=False)
+    created = create_one(
         session,
         requested,
         check=lambda: _check_registration(session, tree, request),
         is_replay=lambda stored: stored.digest == requested.digest,
     )
-    if new:
+    if created.is_new:
+        prospect = created.value
         if request.name is not None:
             replace_prospect_name(session, vault, prospect.id, request.name)
         event = from_attributes(ProspectRegistered, prospect, prospect_id=prospect.id)
         outbox.append(session, event)
-    return prospect, new
+    return created
 
 
 def _check_registration(session: Session, tree: Tree, request: ProspectRequest) -> None:

@@ -16,7 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
-from infra.database import Base, UtcDateTime
+from infra.database import Base, Created, UtcDateTime
 from infra.database.change_log import ChangeEntry, on_behalf_of
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.job_records import (
@@ -175,8 +175,8 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     )
 
 
-def start_ending(session: Session, tree: Tree, request: EndingRequest) -> tuple[LapseEnding, bool]:
-    """Note whose memberships the job is to end. Return (ending, created).
+def start_ending(session: Session, tree: Tree, request: EndingRequest) -> Created[LapseEnding]:
+    """Note whose memberships the job is to end.
 
     Raises Conflict if more have lapsed than the preview showed, or if the unit's previous ending is
     still running.
@@ -196,16 +196,17 @@ def start_ending(session: Session, tree: Tree, request: EndingRequest) -> tuple[
 
     status = "ending" if to_end else "ended"
     new = LapseEnding(**vars(request), started_at=clock.now(), status=status, ended=0, restored=0)
-    ending, is_new = create_one(
+    created = create_one(
         session, new, check=check, is_replay=lambda stored: matches_request(stored, request)
     )
-    if is_new:
+    if created.is_new:
+        ending = created.value
         members = select(Member.id).where(may_end)
         session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(members)))
         rows = members.add_columns(literal(ending.id, Uuid))
         session.execute(insert(EndedLapse).from_select(["member_id", "ending_id"], rows))
         record(session, "lapses_ended", ending.unit, [None])
-    return ending, is_new
+    return created
 
 
 def undo_ending(session: Session, ending: LapseEnding) -> None:

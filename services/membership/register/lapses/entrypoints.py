@@ -3,9 +3,9 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import Created
 from infra.programme.tree import Tree
 from infra.service import http, timer
-from infra.transport.http import Created
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -38,7 +38,7 @@ class LapseEntrypoints(EntrypointsBase):
 
         An officer must have just used their passkey. `GET /lapses` shows the progress.
         """
-        return Created(*endings.start_ending(session, tree, body))
+        return endings.start_ending(session, tree, body)
 
     @http(
         "POST",

@@ -103,9 +103,9 @@ def test_officers_registration_verifies_only_an_address_that_it_gives(
 ) -> None:
     show_interest(session, vault)
     request = prospect_request(**ASA | {"unit": "1281", "email": email})
-    prospect, is_new = register_prospect(session, lock_tree(session), request, vault)
-    assert not is_new
-    assert listed(session) == ([prospect.id] if email else [])
+    created = register_prospect(session, lock_tree(session), request, vault)
+    assert not created.is_new
+    assert listed(session) == ([created.value.id] if email else [])
 
 
 def test_corrected_address_needs_its_own_confirmation(session: Session, vault: Vault) -> None:

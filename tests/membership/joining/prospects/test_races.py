@@ -59,7 +59,7 @@ def test_concurrent_registrations_of_same_person_create_one_prospect(
 ) -> None:
     def register_person(session: Session) -> UUID:
         request = prospect_request(unit="0003", name="Anna Ek")
-        return register_prospect(session, locked_tree(session), request, vault)[0].id
+        return register_prospect(session, locked_tree(session), request, vault).value.id
 
     ids: list[UUID] = []
     second = run_overlapping(

@@ -47,7 +47,7 @@ def former(
     """
     with database.transaction() as session:
         tree = lock_tree(session)
-        member, _ = join(session, tree, join_request(email=None, phone=None, unit=unit), vault)
+        member = join(session, tree, join_request(email=None, phone=None, unit=unit), vault).value
         end_membership(
             session,
             locked(session, Member, member.id),

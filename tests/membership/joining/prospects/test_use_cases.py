@@ -3,16 +3,16 @@
 import re
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from typing import Any
 from uuid import uuid4
 
 import pytest
 from sqlalchemy import select, text
 
 from infra.core.errors import Conflict, Invalid, NotFound
-from infra.database import Database
+from infra.database import Created, Database
 from infra.localisation import clock
 from services.membership.joining.prospects.asks import RecruitmentContact
+from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.schemas import BirthYearRequest, ProspectRequest
 from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.schemas import UnionRequest
@@ -42,8 +42,8 @@ SUMMER = date(2024, 7, 1)
 AUTUMN = date(2024, 10, 1)
 
 
-def register_again(database: Database, vault: Vault, request: ProspectRequest) -> tuple[Any, bool]:
-    """Register a prospect from the request. Returns the prospect and whether it is new."""
+def register_again(database: Database, vault: Vault, request: ProspectRequest) -> Created[Prospect]:
+    """Register a prospect from the request."""
     with database.transaction() as session:
         return register_prospect(session, lock_tree(session), request, vault)
 
@@ -90,11 +90,11 @@ def test_replayed_registration_returns_stored_prospect(database: Database, vault
     register_again(database, vault, request)
 
     in_stockholm = CONSENT.astimezone(clock.TIME_ZONE)
-    again, new = register_again(database, vault, replace(request, consent_at=in_stockholm))
+    again = register_again(database, vault, replace(request, consent_at=in_stockholm))
 
-    assert not new
-    assert again.id == request.id
-    assert again.consent_at == CONSENT
+    assert not again.is_new
+    assert again.value.id == request.id
+    assert again.value.consent_at == CONSENT
     assert len(published_events(database)) == 1
 
 
@@ -164,9 +164,10 @@ def test_contacting_prospect_publishes_prospect_asked_event(
     with database.transaction() as session:
         clear_published(session)
 
-    contact, new = ask_prospect(database, prospect.id, SPRING)
+    created = ask_prospect(database, prospect.id, SPRING)
+    contact = created.value
 
-    assert new
+    assert created.is_new
     assert contact.prospect_id == prospect.id
     assert contact.unit == "1280"
     assert contact.by == "v-1"
@@ -204,10 +205,10 @@ def test_recruitment_contact_is_idempotent_only_for_identical_request(
     key = uuid4()
     ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
 
-    again, new = ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
+    again = ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
 
-    assert again.id == key
-    assert new is False
+    assert again.value.id == key
+    assert again.is_new is False
     for prospect_id, changes in (
         (prospect.id, {"asked_on": SUMMER}),
         (prospect.id, {"by": "v-2"}),
@@ -248,8 +249,8 @@ def test_declined_answer_marks_prospect_as_declined(database: Database, vault: V
 def test_declining_is_idempotent_only_for_same_date(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault)
 
-    assert decline_prospect(database, prospect.id, SPRING)[1]
-    assert not decline_prospect(database, prospect.id, SPRING)[1]
+    assert decline_prospect(database, prospect.id, SPRING).has_changed
+    assert not decline_prospect(database, prospect.id, SPRING).has_changed
     with pytest.raises(Conflict):
         decline_prospect(database, prospect.id, SUMMER)
 

@@ -1,6 +1,7 @@
 """The flag `mail_opted_out`, which other systems get with an e-mail address."""
 
 from datetime import timedelta
+from typing import NamedTuple
 from uuid import UUID, uuid4
 
 from sqlalchemy import func, select
@@ -38,8 +39,13 @@ from tests.membership.joining.prospects.registration import post_prospect
 SCOPES = "membership:read membership:write membership:personal membership:export"
 
 
-def report(database: Database, person_id: UUID, what: str, hour: int = 0) -> tuple[bool, int]:
-    """Apply `on`, `off` or a recorded channel. Returns the flag and the number of announcements."""
+class Reported(NamedTuple):
+    is_opted_out: bool
+    announcements: int
+
+
+def report(database: Database, person_id: UUID, what: str, hour: int = 0) -> Reported:
+    """Apply `on`, `off` or a recorded channel."""
     clear_outbox(database)
     at = clock.now() + timedelta(hours=hour)
     with database.transaction() as session:
@@ -50,19 +56,32 @@ def report(database: Database, person_id: UUID, what: str, hour: int = 0) -> tup
             record_opt_outs(session, [(person_id, what)], at)
     with database.read_only() as session:
         count = select(func.count()).where(OutboxRow.name.contains("member_changed"))
-        return bool(find_opted_out(session, [person_id])), session.scalars(count).one()
+        is_opted_out = bool(find_opted_out(session, [person_id]))
+        return Reported(is_opted_out, session.scalars(count).one())
 
 
 def test_latest_word_holds_and_only_changes_are_announced(
     any_database: Database, vault: Vault
 ) -> None:
     member_id = seed_member(any_database, vault)
-    assert report(any_database, member_id, "calls", 0) == (False, 0)
-    assert report(any_database, member_id, "mail", 2) == (True, 1)
-    assert report(any_database, member_id, "on", 1) == (True, 0)
-    assert report(any_database, member_id, "on", 4) == (False, 1)
-    assert report(any_database, member_id, "off", 5) == (True, 1)
-    assert report(any_database, member_id, "off", 3) == (True, 0)
+    reported = report(any_database, member_id, "calls", 0)
+    assert reported.is_opted_out is False
+    assert reported.announcements == 0
+    reported = report(any_database, member_id, "mail", 2)
+    assert reported.is_opted_out is True
+    assert reported.announcements == 1
+    reported = report(any_database, member_id, "on", 1)
+    assert reported.is_opted_out is True
+    assert reported.announcements == 0
+    reported = report(any_database, member_id, "on", 4)
+    assert reported.is_opted_out is False
+    assert reported.announcements == 1
+    reported = report(any_database, member_id, "off", 5)
+    assert reported.is_opted_out is True
+    assert reported.announcements == 1
+    reported = report(any_database, member_id, "off", 3)
+    assert reported.is_opted_out is True
+    assert reported.announcements == 0
 
 
 def test_own_choice_changes_nothing_that_officers_see(database: Database, vault: Vault) -> None:
@@ -91,7 +110,9 @@ def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) 
     member_id = seed_member(database, vault)
     prospect_id = create_prospect(database, vault).id
     report(database, member_id, "off")
-    assert report(database, prospect_id, "off") == (True, 0)
+    reported = report(database, prospect_id, "off")
+    assert reported.is_opted_out is True
+    assert reported.announcements == 0
     leave(database, member_id, clock.today())
     with database.transaction() as session:
         assert export_flags(session, vault, member_id)[0]["kind"] == "opt_out_turned_off"

@@ -48,7 +48,7 @@ class Register(Changes):
 
     def start(self, request: EndingRequest) -> bool:
         with self.database.transaction() as session:
-            return endings.start_ending(session, load_tree(session), request)[1]
+            return endings.start_ending(session, load_tree(session), request).is_new
 
     def advance(self) -> bool:
         with self.database.transaction() as session:

@@ -200,17 +200,18 @@ class History:
 
     def fill_prospects(self) -> None:
         """Add prospects, of whom one in five still waits for a call."""
-        is_kept = f"day >= {self.today} - {RETENTION.prospects.days}"
+        kept_condition = f"day >= {self.today} - {RETENTION.prospects.days}"
         self.insert(
             "prospect",
-            f"{self.spread(PROSPECTS)} LEFT JOIN sample ON number = n % {NAMES} AND {is_kept}",
+            f"{self.spread(PROSPECTS)} LEFT JOIN sample "
+            f"ON number = n % {NAMES} AND {kept_condition}",
             **details("email", "phone"),
             **dict.fromkeys(("registered_on", "heard_on", "consent_at"), "day"),
             id="id",
             unit="unit",
             source="'conversation'",
             asks="0",
-            status=f"""CASE WHEN NOT {is_kept} THEN 'deleted'
+            status=f"""CASE WHEN NOT {kept_condition} THEN 'deleted'
                 WHEN n % 5 = 0 THEN 'registered' ELSE 'declined' END""",
         )
 

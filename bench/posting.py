@@ -42,8 +42,8 @@ def check_equal_work(system: System) -> None:
         reported = execute("SELECT sum(count * json_array_length(topics)) FROM conversation")
         if (counted := execute("SELECT sum(conversations) FROM topic_count")) != reported:
             raise AssertionError(f"{counted} of {reported} topics are counted.")
-    is_published = "SELECT position >= (SELECT count(*) FROM conversation) FROM published"
-    eventually(lambda: campaign(is_published) == "t", "Samtal has published every event")
+    all_published_query = "SELECT position >= (SELECT count(*) FROM conversation) FROM published"
+    eventually(lambda: campaign(all_published_query) == "t", "Samtal has published every event")
     reports = int(peer("SELECT count(*) FROM conversation"))
     with pika.BlockingConnection(pika.URLParameters(system.broker.uri)) as connection:
         queue = partial(connection.channel().queue_declare, "peer", passive=True)

@@ -33,10 +33,10 @@ class Section:
     def read(self, session: Session, ids: Collection[UUID]) -> Rows:
         """Return the section's rows for the person with these ids, ordered by the first column."""
         texts = [str(person_id) for person_id in ids]
-        is_theirs = (
+        person_conditions = (
             column.in_(ids if isinstance(column.type, Uuid) else texts) for column in self.people
         )
-        query = self.query.where(or_(*is_theirs)).order_by(self.query.selected_columns[0])
+        query = self.query.where(or_(*person_conditions)).order_by(self.query.selected_columns[0])
         return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]
 
 

@@ -205,8 +205,10 @@ def _upsert(
         for name in columns + stamps
     }
     # A repeat must not count as a change. PostgreSQL can compare JSON only as text.
-    differs = [table.c[n].cast(Text).is_distinct_from(values[n].cast(Text)) for n in columns]
-    where = None if add else or_(*differs)
+    changed_conditions = [
+        table.c[n].cast(Text).is_distinct_from(values[n].cast(Text)) for n in columns
+    ]
+    where = None if add else or_(*changed_conditions)
     return insert.on_conflict_do_update(index_elements=_keys(model), set_=values, where=where)
 
 

@@ -40,7 +40,7 @@ DISK_FULL_SQLSTATE = "53100"
 WAITING_FOR_ROW = re.compile(r"^while .* tuple", re.MULTILINE)
 """Matches the context of an error in a statement that was waiting for another transaction's row."""
 
-HAS_WRITTEN = text("SELECT pg_current_xact_id_if_assigned() IS NOT NULL")
+HAS_WRITTEN_QUERY = text("SELECT pg_current_xact_id_if_assigned() IS NOT NULL")
 
 BACKGROUND = "background"
 """The `session.info` key that marks a background transaction, such as publishing events."""
@@ -219,7 +219,7 @@ class Database:
 def _has_written(session: Session) -> bool:
     """Return whether a PostgreSQL transaction has changed anything. An empty one needs no space."""
     session.flush()
-    return not session.info.get(UNCHANGED) and bool(session.scalar(HAS_WRITTEN))
+    return not session.info.get(UNCHANGED) and bool(session.scalar(HAS_WRITTEN_QUERY))
 
 
 def _engine(url: str, service: str) -> Engine:

@@ -77,7 +77,7 @@ def take_batch(session: Session, query: Select[Record], key: Column) -> list[Rec
     record must therefore no longer match the query once the job has handled it.
     """
     records = _current()
-    found = session.execute(query.add_columns(key).where(is_not_skipped(key))).all()
+    found = session.execute(query.add_columns(key).where(not_skipped_condition(key))).all()
     rows = found[: records.batch_size]
     records.is_shortened |= len(rows) < len(found)
     if rows:
@@ -109,7 +109,7 @@ def take(kind: Column | str, record_id: Hashable) -> None:
     _current().in_hand = {(str(kind), record_id)}
 
 
-def is_not_skipped(key: Column) -> ColumnElement[bool]:
+def not_skipped_condition(key: Column) -> ColumnElement[bool]:
     values = [value for kind, value in _current().skipped if kind == str(key)]
     return key.not_in(values) if values else true()
 

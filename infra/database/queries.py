@@ -36,7 +36,7 @@ def get_row(session: Session, model: type[Row], row_id: UUID | str, *, lock: boo
     return row
 
 
-def is_among(
+def among_condition(
     session: Session, column: ColumnElement[Any] | InstrumentedAttribute[Any], values: Iterable[Any]
 ) -> ColumnElement[bool]:
     """Like `in_`, but PostgreSQL gets one array, which is much faster for hundreds of values."""
@@ -50,7 +50,7 @@ def rows_by_id(session: Session, model: type[Row], ids: Collection[UUID]) -> dic
     if not ids:
         return {}
     (id_column,) = inspect(model).primary_key
-    rows = session.scalars(select(model).where(is_among(session, id_column, ids)))
+    rows = session.scalars(select(model).where(among_condition(session, id_column, ids)))
     return {getattr(row, id_column.name): row for row in rows}
 
 
@@ -70,13 +70,15 @@ def bool_filter(condition: ColumnElement[bool], flag: bool | None) -> ColumnElem
     return condition if flag else ~condition
 
 
-def is_within(
+def subtree_condition(
     column: SQLColumnExpression[str], tree: Tree, unit: str, without: Collection[str] = ()
 ) -> ColumnElement[bool]:
     """Build a filter for rows that belong to `unit` or its descendants. See `Tree.subtree`."""
     return true() if unit == ROOT and not without else column.in_(tree.subtree(unit, without))
 
 
-def is_related(column: SQLColumnExpression[str], tree: Tree, unit: str) -> ColumnElement[bool]:
+def related_unit_condition(
+    column: SQLColumnExpression[str], tree: Tree, unit: str
+) -> ColumnElement[bool]:
     """Build a filter for rows that belong to `unit`, its ancestors or its descendants."""
     return true() if unit == ROOT else column.in_({*tree.path(unit), *tree.subtree(unit)})

@@ -47,7 +47,7 @@ class MailedCode(Base):
     attempts: Mapped[int] = mapped_column(default=0)
 
     @classmethod
-    def is_open(cls) -> ColumnElement[bool]:
+    def open_condition(cls) -> ColumnElement[bool]:
         return (cls.attempts < MAX_ATTEMPTS) & (cls.sent_at > clock.now() - LIFETIME)
 
     def code(self, keyed_hash: KeyedHash) -> str:
@@ -67,16 +67,20 @@ def try_code(
     keyed_hash: KeyedHash,
     *,
     where: ColumnElement[bool],
-    is_own: ColumnElement[bool],
+    own_condition: ColumnElement[bool],
 ) -> Row | None:
     """Find and lock the pending request whose mailed code equals `typed`, or return None.
 
     A wrong guess uses up one attempt of every request that matches `where`, so commit before
     raising `wrong_code`. The last attempt is reserved for the client that asked for the code
-    (`is_own`), so that a stranger cannot invalidate the code.
+    (`own_condition`), so that a stranger cannot invalidate the code.
     """
-    may_try = is_own | (table.attempts < MAX_ATTEMPTS - 1)
-    query = select(table).where(where, table.is_open(), may_try).order_by(table.id)
+    attempt_left_condition = own_condition | (table.attempts < MAX_ATTEMPTS - 1)
+    query = (
+        select(table)
+        .where(where, table.open_condition(), attempt_left_condition)
+        .order_by(table.id)
+    )
     rows = session.scalars(query.with_for_update().execution_options(populate_existing=True)).all()
     for row in rows:
         if hmac.compare_digest(clean_code(typed), clean_code(row.code(keyed_hash))):
@@ -100,8 +104,10 @@ def try_link(
 
     Only the mail's reader knows the form's id, so the link may use the reserved last attempt.
     """
-    is_named = table.id == form_id
-    return try_code(session, table, code, keyed_hash, where=where & is_named, is_own=is_named)
+    form_condition = table.id == form_id
+    return try_code(
+        session, table, code, keyed_hash, where=where & form_condition, own_condition=form_condition
+    )
 
 
 def wrong_code() -> Invalid:

@@ -229,9 +229,9 @@ def discard(
     ids = [dead_letter_id for dead_letter_id in ids if dead_letter_id not in kept]
     events: list[Event[Any]] = []
     for start in range(0, len(ids), BATCH_SIZE):
-        batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
+        batch_condition = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
         columns = (DeadLetter.type, DeadLetter.body)
-        rows = session.execute(delete(DeadLetter).where(batch).returning(*columns))
+        rows = session.execute(delete(DeadLetter).where(batch_condition).returning(*columns))
         # Drop the payloads to save memory. Marking events as processed does not need them.
         events += [
             event._replace(data={}, body=b"")

@@ -129,11 +129,11 @@ def sequence(session: Session, limit: int = 1000) -> int:
 def _move_on_sqlite(session: Session, head: int, limit: int) -> int:
     ids = session.scalars(select(OUTBOX.c.id).order_by(OUTBOX.c.id).limit(limit)).all()
     if ids:
-        chosen = OUTBOX.c.id.in_(ids)
+        batch_condition = OUTBOX.c.id.in_(ids)
         position = (head + func.row_number().over(order_by=OUTBOX.c.id)).label("position")
-        rows = select(position, *(OUTBOX.c[name] for name in EVENT_COLUMNS)).where(chosen)
+        rows = select(position, *(OUTBOX.c[name] for name in EVENT_COLUMNS)).where(batch_condition)
         session.execute(insert(FEED).from_select(["position", *EVENT_COLUMNS], rows))
-        session.execute(delete(OUTBOX).where(chosen))
+        session.execute(delete(OUTBOX).where(batch_condition))
         session.execute(update(HEAD).values(head=head + len(ids)))
     return len(ids)
 

@@ -19,7 +19,7 @@ from infra.database.change_queries import (
     delete_expired_changes,
     list_changes,
 )
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
@@ -219,7 +219,7 @@ class Service(DeadLetters, UnitAccess):
     def internal_list_changes(self, body: ChangesRequest) -> Changes:
         """List this service's changes in a unit and its descendants, newest first."""
         with self.database.read_only() as session:
-            where = is_within(ChangeEntry.unit, self.unit_tree(session), body.unit)
+            where = subtree_condition(ChangeEntry.unit, self.unit_tree(session), body.unit)
             return list_changes(session, where, body)
 
     @timer(interval=3600, eager=True)

@@ -94,18 +94,18 @@ def check_may_create_link_token(session: Session, caller: Caller) -> None:
 def _store(session: Session, revocations: Iterable[tuple[str, datetime]]) -> None:
     """Store revocations, given as (the tokens' subject, time), and delete outdated ones."""
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
-    is_old = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
-    session.execute(delete(TokenRevocation).where(is_old))
+    outdated_condition = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
+    session.execute(delete(TokenRevocation).where(outdated_condition))
     for subject, revoked_at in revocations:
         session.merge(TokenRevocation(digest=digest(subject), issued_before=revoked_at))
 
 
 def _check_token(session: Session, caller: Caller) -> None:
-    is_revoked = exists().where(
+    revoked_condition = exists().where(
         TokenRevocation.digest == digest(caller.subject),
         TokenRevocation.issued_before > datetime.fromtimestamp(caller.issued, UTC),
     )
-    if session.scalar(select(is_revoked)):
+    if session.scalar(select(revoked_condition)):
         if caller.person is None:
             raise Unauthorized("The connection's tokens were revoked. Ask for a new token.")
         raise Unauthorized("Your session or one of your roles has ended. Use a new token.")

@@ -106,8 +106,10 @@ def _read(settings: Config) -> Removals:
         ).all()
         fingerprints = connections.read(session)
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
-    became_erased = (Prospect.status == "joined") & Prospect.member_id.is_(None)
-    prospects = select(Prospect.id).where(Prospect.status.in_((DELETED, WITHDRAWN)) | became_erased)
+    erased_member_condition = (Prospect.status == "joined") & Prospect.member_id.is_(None)
+    prospects = select(Prospect.id).where(
+        Prospect.status.in_((DELETED, WITHDRAWN)) | erased_member_condition
+    )
     with open_database(settings, "membership") as database, database.read_only() as session:
         head = session.scalars(select(FeedHead)).one()
         index_keys = session.scalar(LATEST_KEYS)

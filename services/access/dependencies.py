@@ -57,10 +57,10 @@ class AccessBase(Service):
         Revoking must never depend on this.
         """
         self.event_wait.require_current("membership", even_if_down=True)
-        has_failed = exists().where(DeadLetter.type.in_(ROLE_AND_DEPARTURE_EVENTS))
+        failed_condition = exists().where(DeadLetter.type.in_(ROLE_AND_DEPARTURE_EVENTS))
         with self.database.read_only() as session:
             is_lost = any(loss.source == "membership" for loss in losses.unacknowledged(session))
-            if is_lost or session.scalar(select(has_failed)):
+            if is_lost or session.scalar(select(failed_condition)):
                 raise Unavailable(
                     "A change of roles or members has failed or was lost, so no new access can be "
                     "given. Ask the operator to run samtal doctor."

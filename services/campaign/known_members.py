@@ -185,8 +185,8 @@ def own_ids(session: Session, member_id: UUID) -> set[UUID]:
     Merges that can still be undone are ignored, because a mistaken merge would show the member
     another person's data.
     """
-    is_final = FormerMember.merged_on < clock.today() - RETENTION.merged_duplicates
-    return with_duplicates(session, FormerMember, [member_id], is_final)
+    final_merge_condition = FormerMember.merged_on < clock.today() - RETENTION.merged_duplicates
+    return with_duplicates(session, FormerMember, [member_id], final_merge_condition)
 
 
 def store_units(

@@ -14,7 +14,7 @@ from sqlalchemy import ColumnElement, String, exists, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from infra.domain.organisation.departures import Departure, MemberData, departed
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges
 from infra.events.event import Event
@@ -138,7 +138,7 @@ class Member:
         return self.membership_end(start.joined_on, start.previous_left_on)
 
 
-def _is_current(model: type[MembershipEnd | Transfer]) -> ColumnElement[bool]:
+def _current_revision_condition(model: type[MembershipEnd | Transfer]) -> ColumnElement[bool]:
     return (model.member_id == KnownMember.member_id) & (model.revision >= KnownMember.revision)
 
 
@@ -148,8 +148,8 @@ MEMBERS = (
     .select_from(KnownMember)
     .outerjoin(MergedMember, MergedMember.member_id == KnownMember.member_id)
     .outerjoin(MembershipStart, MembershipStart.member_id == KnownMember.member_id)
-    .outerjoin(MembershipEnd, _is_current(MembershipEnd))
-    .outerjoin(Transfer, _is_current(Transfer))
+    .outerjoin(MembershipEnd, _current_revision_condition(MembershipEnd))
+    .outerjoin(Transfer, _current_revision_condition(Transfer))
     .order_by(Transfer.moved_on, Transfer.event_id)
     .execution_options(populate_existing=True)
 )
@@ -157,7 +157,7 @@ MEMBERS = (
 
 def load_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
     members = {member_id: Member() for member_id in ids}
-    query = MEMBERS.where(is_among(session, KnownMember.member_id, ids))
+    query = MEMBERS.where(among_condition(session, KnownMember.member_id, ids))
     for known, merge, start, left_on, transfer in session.execute(query):
         member = members[known.member_id]
         member.revision = known.revision
@@ -176,7 +176,7 @@ def unit_of(session: Session, member_id: UUID) -> str | None:
     return load_members(session, [member_id])[member_id].unit
 
 
-def is_void(model: Any) -> ColumnElement[bool]:
+def void_condition(model: Any) -> ColumnElement[bool]:
     """SQL condition: a row of `model` was copied from member data that has since been corrected.
 
     That is the case if the row's `revision` is lower than the member's latest revision.
@@ -192,7 +192,9 @@ def mark_erased(session: Session, members: Collection[UUID]) -> None:
 
 
 def erased_members(session: Session, members: Collection[UUID]) -> set[UUID]:
-    query = select(KnownMember.member_id).where(is_among(session, KnownMember.member_id, members))
+    query = select(KnownMember.member_id).where(
+        among_condition(session, KnownMember.member_id, members)
+    )
     return set(session.scalars(query.where(KnownMember.is_erased)))
 
 
@@ -243,7 +245,7 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
     locked = set(members)
     while True:
         query = select(KnownMember.member_id).where(
-            is_among(session, KnownMember.member_id, locked)
+            among_condition(session, KnownMember.member_id, locked)
         )
         with session.connection().begin_nested() as savepoint:
             session.execute(query.order_by(KnownMember.member_id).with_for_update())

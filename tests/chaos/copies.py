@@ -10,7 +10,7 @@ from tests.chaos.stage import Stage
 from tests.samtal.in_process import operate
 from tests.support.process import eventually
 
-IS_HELD = "started_on IS NOT NULL AND ended_on IS NULL"
+HELD_CONDITION = "started_on IS NOT NULL AND ended_on IS NULL"
 ROLE_COPIES = {
     "access": ("role_id", "known_role", "role != 'elected_office'"),
     "campaign": ("role_id", "board_seat", "true"),
@@ -65,9 +65,9 @@ def _compare(stage: Stage, name: str, excused: set[str]) -> Iterator[str]:
     if name in ROLE_COPIES:
         column, table, condition = ROLE_COPIES[name]
         held = _rows(
-            stage, "membership", f"SELECT id FROM held_role WHERE {IS_HELD} AND {condition}"
+            stage, "membership", f"SELECT id FROM held_role WHERE {HELD_CONDITION} AND {condition}"
         )
-        rows = _rows(stage, name, f"SELECT {column}, member_id FROM {table} WHERE {IS_HELD}")
+        rows = _rows(stage, name, f"SELECT {column}, member_id FROM {table} WHERE {HELD_CONDITION}")
         pairs = (row.split("|") for row in rows)
         if wrong := held ^ {role_id for role_id, member_id in pairs if member_id not in excused}:
             yield f"{name} and membership disagree about the roles {sorted(wrong)}"

@@ -152,8 +152,8 @@ def read_rows(session: Session) -> Iterator[str]:
     stored = Base.metadata.tables.keys() & inspect(session.connection()).get_table_names()
     for name in stored - IGNORED.keys():
         columns = [column for column in Base.metadata.tables[name].c if str(column) not in IGNORED]
-        is_compared = text(f"({IGNORED_ROWS.get(name, 'FALSE')}) IS NOT TRUE")
-        for row in session.execute(select(*columns).where(is_compared)).mappings():
+        compared_condition = text(f"({IGNORED_ROWS.get(name, 'FALSE')}) IS NOT TRUE")
+        for row in session.execute(select(*columns).where(compared_condition)).mappings():
             yield f"{name} {json.dumps(dict(row), default=str, sort_keys=True)}"
 
 

@@ -284,6 +284,9 @@ def test_installation_runs_rebuilds_and_restores(
         running.stop()
     servers.broker.ctl("delete_vhost", "samtal")
     owners = "SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'"
-    is_open = "SELECT has_database_privilege('public', current_database(), 'CONNECT')"
+    public_access_query = "SELECT has_database_privilege('public', current_database(), 'CONNECT')"
     for name in SERVICES:
-        assert servers.database.execute(owners, is_open, database=name).split() == [name, "f"]
+        assert servers.database.execute(owners, public_access_query, database=name).split() == [
+            name,
+            "f",
+        ]

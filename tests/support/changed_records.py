@@ -12,9 +12,9 @@ from infra.database import Database
 from infra.events.outbox import OutboxRow
 
 RESOURCES = ("member", "role", "activity", "conversation", "session", "completion")
-IS_CHANGE = OutboxRow.name.in_([f"{resource}_changed" for resource in RESOURCES])
+CHANGE_EVENT_CONDITION = OutboxRow.name.in_([f"{resource}_changed" for resource in RESOURCES])
 
-OTHER_EVENTS = select(OutboxRow).where(~IS_CHANGE).order_by(OutboxRow.id)
+OTHER_EVENTS = select(OutboxRow).where(~CHANGE_EVENT_CONDITION).order_by(OutboxRow.id)
 """The events that use cases publish themselves, oldest first."""
 
 
@@ -29,7 +29,7 @@ def assert_announces(database: Database, *ids: UUID) -> Iterator[Session]:
 
 def announced_ids(database: Database) -> list[UUID]:
     with database.read_only() as session:
-        bodies = session.scalars(select(OutboxRow.body).where(IS_CHANGE))
+        bodies = session.scalars(select(OutboxRow.body).where(CHANGE_EVENT_CONDITION))
         return [
             UUID(record_id) for body in bodies for record_id in json.loads(body)["data"].values()
         ]

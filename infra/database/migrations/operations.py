@@ -20,11 +20,11 @@ def forbid_changes(table: str, message: str, *, deletable: str = "FALSE") -> Non
     `deletable` is an SQL condition on the row `OLD`, and allows deleting the rows that meet it.
     """
     name = f"{table}_is_append_only"
-    is_kept = f"NOT coalesce({deletable}, FALSE)"
+    kept_condition = f"NOT coalesce({deletable}, FALSE)"
     if op.get_bind().dialect.name == "postgresql":
         op.execute(
             f"CREATE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-            f"IF TG_OP <> 'DELETE' OR {is_kept} THEN RAISE EXCEPTION '{message}'; END IF; "
+            f"IF TG_OP <> 'DELETE' OR {kept_condition} THEN RAISE EXCEPTION '{message}'; END IF; "
             "RETURN OLD; END $$"
         )
         for suffix, verbs, level in (
@@ -36,7 +36,7 @@ def forbid_changes(table: str, message: str, *, deletable: str = "FALSE") -> Non
                 f"FOR EACH {level} EXECUTE FUNCTION {name}()"
             )
         return
-    for verb, condition in (("UPDATE", "TRUE"), ("DELETE", is_kept)):
+    for verb, condition in (("UPDATE", "TRUE"), ("DELETE", kept_condition)):
         op.execute(
             f"CREATE TRIGGER {name}_{verb.lower()} BEFORE {verb} ON {table} WHEN {condition} "
             f"BEGIN SELECT RAISE(ABORT, '{message}'); END"

@@ -120,8 +120,8 @@ def store_departures(
 
 def departed(session: Session, model: Any, member_ids: Collection[UUID]) -> set[UUID]:
     """Return the ids in `member_ids` of members who have left and not rejoined."""
-    has_left = model.left_on > model.rejoined_after
-    query = select(model.member_id).where(model.member_id.in_(member_ids), has_left)
+    departed_condition = model.left_on > model.rejoined_after
+    query = select(model.member_id).where(model.member_id.in_(member_ids), departed_condition)
     return set(session.scalars(query))
 
 

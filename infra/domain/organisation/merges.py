@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database.queries import is_among, rows_by_id
+from infra.database.queries import among_condition, rows_by_id
 from infra.events.event import Event
 
 VOIDED_EVENT = "membership.merge_voided.v1"
@@ -70,7 +70,7 @@ def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> di
     into_ids: dict[UUID, UUID | None] = {}
     unread = set(members)
     while unread:
-        rows = session.execute(query.where(is_among(session, model.member_id, unread))).all()
+        rows = session.execute(query.where(among_condition(session, model.member_id, unread))).all()
         into_ids |= {row.member_id: row.into_id for row in rows}
         unread = {row.into_id for row in rows if row.into_id is not None} - into_ids.keys()
     return {member_id: _end_of_chain(into_ids, member_id) for member_id in members}

@@ -128,7 +128,7 @@ class InvitationEntrypoints(AccessBase):
     def send_invitations(self) -> bool:
         """Mail the next queued invitation, with a new token because tokens are not stored."""
         with self.database.read_only() as session:
-            if not session.scalar(select(exists().where(use_cases.is_due()))):
+            if not session.scalar(select(exists().where(use_cases.due_condition()))):
                 return False
         with self.database.transaction() as session:
             invitation = use_cases.claim_next(session)

@@ -2,13 +2,13 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from uuid import UUID, uuid4
 
-from sqlalchemy import ColumnElement, delete, exists, func, select
+from sqlalchemy import ColumnElement, and_, delete, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound
 from infra.database.job_records import take_first
 from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, equality_filters, is_within
+from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.domain.organisation.held_roles import RoleData
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.events import outbox
@@ -23,7 +23,7 @@ from services.access.invitations.schemas import AppointmentData, Holder, Holders
 from services.access.links.revocations import revoke_tokens
 from services.access.roles.holders import KnownRole, grant_covers_unit
 from services.access.sessions.models import PersonSession
-from services.access.sessions.use_cases import after_restore, lock_member, revoke_sessions
+from services.access.sessions.use_cases import after_restore_condition, lock_member, revoke_sessions
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 
 INVITATION_NOT_FOUND = (
@@ -31,20 +31,24 @@ INVITATION_NOT_FOUND = (
 )
 
 
-def is_open() -> ColumnElement[bool]:
+def open_condition() -> ColumnElement[bool]:
     """SQL condition: a passkey invitation is unexpired, and is for a held role or for setup."""
-    has_role = exists().where(
+    role_condition = exists().where(
         KnownRole.member_id == Invitation.member_id,
         KnownRole.unit == Invitation.unit,
-        KnownRole.is_held(),
+        KnownRole.held_condition(),
     )
-    is_current = (Invitation.expires_at > clock.now()) & after_restore(Invitation.created_at)
-    return is_current & (has_role | (Invitation.cause == "setup"))
+    current_condition = and_(
+        Invitation.expires_at > clock.now(), after_restore_condition(Invitation.created_at)
+    )
+    return current_condition & (role_condition | (Invitation.cause == "setup"))
 
 
 def find_invitation(session: Session, token: str) -> Invitation:
     """Return the valid invitation with this token, or raise NotFound."""
-    invitation = session.scalar(select(Invitation).filter_by(digest=digest(token)).where(is_open()))
+    invitation = session.scalar(
+        select(Invitation).filter_by(digest=digest(token)).where(open_condition())
+    )
     if invitation is None:
         raise NotFound(INVITATION_NOT_FOUND)
     return invitation
@@ -53,8 +57,8 @@ def find_invitation(session: Session, token: str) -> Invitation:
 def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Holder]:
     """Return a page of held roles, each saying whether its holder has a passkey or is invited."""
     statement = select(KnownRole).where(
-        KnownRole.is_held(),
-        is_within(KnownRole.unit, tree, query.unit),
+        KnownRole.held_condition(),
+        subtree_condition(KnownRole.unit, tree, query.unit),
         bool_filter(KnownRole.unit == query.unit, query.own),
         bool_filter(KnownRole.unit.in_(tree.children(query.unit)), query.children),
         bool_filter(KnownRole.role.in_(LEADERS), query.leaders),
@@ -68,7 +72,7 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
     ids = {held_role.member_id for held_role in roles}
     passkeys = select(Passkey.member_id, Passkey.reach).where(Passkey.member_id.in_(ids))
     can_access = {tuple(row) for row in session.execute(passkeys)}
-    query = select(Invitation).where(Invitation.member_id.in_(ids), is_open())
+    query = select(Invitation).where(Invitation.member_id.in_(ids), open_condition())
     invitations = {
         stored_invitation.member_id: stored_invitation
         for stored_invitation in session.scalars(query)
@@ -137,7 +141,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleDa
         ):
             continue
         lock_member(session, data.member_id)
-        query = select(KnownRole).filter_by(role_id=data.role_id).where(KnownRole.is_held())
+        query = select(KnownRole).filter_by(role_id=data.role_id).where(KnownRole.held_condition())
         role = session.scalar(query)
         if role and describe_holders(session, tree, [role])[0].state == "uninvited":
             invite(session, role, "appointment")
@@ -159,13 +163,13 @@ def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
 def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None:
     """Delete an accepted invitation, and the member's passkeys for its unit and units below."""
     session.delete(invitation)
-    is_lower = is_within(Passkey.reach, tree, invitation.unit)
-    remove_passkeys(session, Passkey.member_id == invitation.member_id, is_lower)
+    within_unit_condition = subtree_condition(Passkey.reach, tree, invitation.unit)
+    remove_passkeys(session, Passkey.member_id == invitation.member_id, within_unit_condition)
 
 
 def claim_next(session: Session) -> Invitation | None:
     """Return the next invitation to mail, and reserve it so that other replicas skip it."""
-    query = select(Invitation).where(is_due()).order_by(Invitation.due_at)
+    query = select(Invitation).where(due_condition()).order_by(Invitation.due_at)
     locked = query.with_for_update(skip_locked=True, of=Invitation)
     invitation = take_first(session, locked, Invitation.id)
     if invitation is not None:
@@ -173,5 +177,5 @@ def claim_next(session: Session) -> Invitation | None:
     return invitation
 
 
-def is_due() -> ColumnElement[bool]:
-    return (Invitation.state == "waiting") & (Invitation.due_at <= clock.now()) & is_open()
+def due_condition() -> ColumnElement[bool]:
+    return (Invitation.state == "waiting") & (Invitation.due_at <= clock.now()) & open_condition()

@@ -15,7 +15,7 @@ from infra.core.ids import new_id
 from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, equality_filters, is_within
+from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
@@ -187,34 +187,35 @@ def create_link(
 
 def expire_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
     """Expire the canvass links that `creator` made. Volunteers can still send queued reports."""
-    links = update(CanvassLink).filter_by(creator=creator).where(gives_access(), *where)
+    links = update(CanvassLink).filter_by(creator=creator).where(valid_link_condition(), *where)
     session.execute(links.values(until=clock.now()))
 
 
 def delete_expired_labels(session: Session) -> None:
     """Delete the labels of links that expired long ago, because a label may name volunteers."""
-    is_expired = CanvassLink.label.is_not(None) & (
+    expired_condition = CanvassLink.label.is_not(None) & (
         CanvassLink.until < clock.now() - RETENTION.calls
     )
-    session.execute(update(CanvassLink).where(is_expired).values(label=None))
+    session.execute(update(CanvassLink).where(expired_condition).values(label=None))
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
     """Expire the canvass links of these creators, and erase each link's creator and label."""
     statement = update(CanvassLink).where(CanvassLink.creator.in_(creators))
-    session.execute(statement.where(gives_access()).values(until=clock.now()))
+    session.execute(statement.where(valid_link_condition()).values(until=clock.now()))
     session.execute(statement.values(creator=None, label=None))
 
 
-def gives_access() -> ColumnElement[bool]:
+def valid_link_condition() -> ColumnElement[bool]:
     return CanvassLink.revoked_at.is_(None) & (CanvassLink.until > clock.now())
 
 
 def list_links(session: Session, tree: Tree, query: CanvassLinksQuery) -> Page[CanvassLink]:
     """Return a page of the links of a unit and its descendants, newest first."""
-    statement = select(CanvassLink).where(is_within(CanvassLink.unit, tree, query.unit))
+    statement = select(CanvassLink).where(subtree_condition(CanvassLink.unit, tree, query.unit))
     statement = statement.where(
-        bool_filter(gives_access(), query.open), *equality_filters(CanvassLink, query, "creator")
+        bool_filter(valid_link_condition(), query.open),
+        *equality_filters(CanvassLink, query, "creator"),
     )
     return page(session, statement, (CanvassLink.created_at, CanvassLink.id), query)
 
@@ -230,8 +231,10 @@ def find_link(session: Session, token: str, *, lock: bool = False) -> CanvassLin
 
 def select_canvasses(tree: Tree, unit: str) -> Select[CanvassLink]:
     """Select the valid door-knocking links in the unit's branch that several phones can share."""
-    is_in_branch = CanvassLink.unit.in_(tree.branch_units(unit))
-    return select(CanvassLink).where(is_in_branch, gives_access(), CanvassLink.devices > 1)
+    in_branch_condition = CanvassLink.unit.in_(tree.branch_units(unit))
+    return select(CanvassLink).where(
+        in_branch_condition, valid_link_condition(), CanvassLink.devices > 1
+    )
 
 
 def describe_canvass(tree: Tree, link: CanvassLink) -> OwnCanvass:

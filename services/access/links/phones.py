@@ -6,14 +6,14 @@ from datetime import datetime, timedelta
 from typing import Annotated
 from uuid import UUID, uuid4
 
-from sqlalchemy import LargeBinary, String, case, delete, func, select, update
+from sqlalchemy import LargeBinary, String, and_, case, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, Forbidden, NotFound, Unauthorized
 from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import get_row, is_within
+from infra.database.queries import get_row, subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.link_tokens import digest, new_token
@@ -249,12 +249,12 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
         (revoked_at.is_not(None), "revoked"), (CanvassLink.until <= now, "ended"), else_="open"
     )
     # List recently ended volunteer phones too, so that an officer can still void their reports.
-    is_recent = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
+    recent_condition = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
     statement = (
         select(*columns, *of_link, state.label("state"))
         .join(CanvassLink, CanvassLink.id == device.link_id)
-        .where(is_within(CanvassLink.unit, tree, query.unit))
-        .where(is_recent)
+        .where(subtree_condition(CanvassLink.unit, tree, query.unit))
+        .where(recent_condition)
     )
     if query.link_id is not None:
         statement = statement.where(CanvassLink.id == query.link_id)
@@ -270,8 +270,10 @@ def revoke_device(session: Session, device: DeviceSession, link: CanvassLink) ->
     The link that the device signed in with stops accepting new devices. Otherwise the user could
     sign in again with a new device id.
     """
-    is_same = (DeviceSession.link_id == link.id) & (DeviceSession.subject == device.subject)
-    browsers = update(DeviceSession).where(is_same, DeviceSession.revoked_at.is_(None))
+    same_phone_condition = and_(
+        DeviceSession.link_id == link.id, DeviceSession.subject == device.subject
+    )
+    browsers = update(DeviceSession).where(same_phone_condition, DeviceSession.revoked_at.is_(None))
     session.execute(browsers.values(revoked_at=clock.now()))
     link.devices = max(link.opened, 1)
 

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.events import outbox
 from infra.localisation import clock
@@ -57,7 +57,9 @@ def revoke_tokens(
         if "access:invite" in SCOPES_OF_ROLES.get(held_role.role, ())
     }
     expire_links_of(
-        session, str(member_id), *(~is_within(CanvassLink.unit, tree, unit) for unit in kept)
+        session,
+        str(member_id),
+        *(~subtree_condition(CanvassLink.unit, tree, unit) for unit in kept),
     )
     includes_own = ended != "role"
     if includes_own:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import delete, select, union
+from sqlalchemy import and_, delete, select, union
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.erasures import store_erasures
@@ -70,8 +70,10 @@ def erase_members(session: Session, events: Events) -> None:
 def revoke_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
     """Revoke the sessions, invitations and tokens obtained through a former e-mail address."""
     for member_id, at in _lock_affected_members(session, events):
-        by_code = (PersonSession.member_id == member_id) & (PersonSession.method == "code")
-        revoke_sessions(session, by_code, PersonSession.opened_at <= at)
+        by_code_condition = and_(
+            PersonSession.member_id == member_id, PersonSession.method == "code"
+        )
+        revoke_sessions(session, by_code_condition, PersonSession.opened_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
     for member_id in sorted({event.data.member_id for event in events}):
@@ -81,10 +83,10 @@ def revoke_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None
 def revoke_single_sign_on_sessions(session: Session, tree: Tree, events: Events) -> None:
     """Revoke the single sign-on sessions and the tokens of members whose member number changed."""
     for member_id, at in _lock_affected_members(session, events):
-        by_single_sign_on = (PersonSession.member_id == member_id) & (
-            PersonSession.method == "single_sign_on"
+        single_sign_on_condition = and_(
+            PersonSession.member_id == member_id, PersonSession.method == "single_sign_on"
         )
-        revoke_sessions(session, by_single_sign_on, PersonSession.opened_at <= at)
+        revoke_sessions(session, single_sign_on_condition, PersonSession.opened_at <= at)
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_tokens(session, tree, member_id, "address")
 

@@ -77,6 +77,6 @@ def _list_owned(session: Session) -> list[Connection | Webhook]:
     """Return the connections and webhooks that are not the operator's."""
     rows: list[Connection | Webhook] = []
     for model in OWNED_MODELS:
-        is_owned = model.owner_id.is_not(None) | model.suspended_at.is_not(None)
-        rows += session.scalars(select(model).where(is_owned))
+        owned_condition = model.owner_id.is_not(None) | model.suspended_at.is_not(None)
+        rows += session.scalars(select(model).where(owned_condition))
     return rows

@@ -28,16 +28,16 @@ class KnownRole(RolePeriod, Base):
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     @classmethod
-    def is_held(cls) -> ColumnElement[bool]:
+    def held_condition(cls) -> ColumnElement[bool]:
         """SQL condition: the role has started, has not ended, and is one that gives access."""
-        is_current = cls.started_on.is_not(None) & cls.ended_on.is_(None)
-        return is_current & cls.role.in_(OFFICER_ROLES)
+        current_condition = cls.started_on.is_not(None) & cls.ended_on.is_(None)
+        return current_condition & cls.role.in_(OFFICER_ROLES)
 
 
 def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]:
     """Return a member's roles, the highest unit first."""
     roles = session.scalars(
-        select(KnownRole).where(KnownRole.member_id == member_id, KnownRole.is_held())
+        select(KnownRole).where(KnownRole.member_id == member_id, KnownRole.held_condition())
     )
     return sorted(
         roles,
@@ -52,7 +52,7 @@ def grant_covers_unit(tree: Tree, reach: str | None, unit: str) -> bool:
 
 def holder_ids(session: Session, roles: Collection[str], unit: str) -> Sequence[UUID]:
     query = select(KnownRole.member_id).where(
-        KnownRole.role.in_(roles), KnownRole.unit == unit, KnownRole.is_held()
+        KnownRole.role.in_(roles), KnownRole.unit == unit, KnownRole.held_condition()
     )
     return session.scalars(query.order_by(KnownRole.started_on, KnownRole.role_id)).all()
 

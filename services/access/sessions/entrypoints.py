@@ -21,7 +21,7 @@ from services.access.sessions.browsers import BrowserHeaders, with_cookie
 from services.access.sessions.limits import Attempt
 from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
-from services.access.sessions.use_cases import COOKIE, is_open, revoke_sessions
+from services.access.sessions.use_cases import COOKIE, open_condition, revoke_sessions
 from services.access.sign_in.codes import SignInCode
 from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
 from services.access.sign_in.single_sign_on import SignIn
@@ -88,7 +88,7 @@ class SessionEntrypoints(Service):
         """List the browsers in which the caller is signed in, the last used first."""
         person = self.caller.require_person()
         query = select(PersonSession).filter_by(member_id=person.member_id)
-        query = query.where(use_cases.is_open()).order_by(PersonSession.used_at.desc())
+        query = query.where(use_cases.open_condition()).order_by(PersonSession.used_at.desc())
         use_cases.check_caller(session, self.caller)
         items = [
             from_attributes(
@@ -116,10 +116,10 @@ class SessionEntrypoints(Service):
         with self.database.transaction() as session:
             for model in (Attempt, Challenge, Invitation, SignIn):
                 session.execute(delete(model).where(model.expires_at <= clock.now()))
-            session.execute(delete(SignInCode).where(~SignInCode.is_open()))
+            session.execute(delete(SignInCode).where(~SignInCode.open_condition()))
             remove_unused_passkeys(session)
             delete_expired_labels(session)
-            revoke_sessions(session, ~is_open())
+            revoke_sessions(session, ~open_condition())
         return False
 
 

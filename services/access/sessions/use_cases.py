@@ -3,7 +3,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID, uuid4
 
-from sqlalchemy import ColumnElement, delete, exists, select
+from sqlalchemy import ColumnElement, and_, delete, exists, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.config import Config
@@ -40,7 +40,7 @@ def lock_member(session: Session, member_id: UUID) -> None:
     advisory_lock_by_hash(session, member_id.bytes[-7:])
 
 
-def after_restore(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[bool]:
+def after_restore_condition(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[bool]:
     """SQL condition: the row was created after the last restore from backup, if there was one.
 
     Older credentials are not trusted, because they may have been revoked after the backup was made.
@@ -48,8 +48,8 @@ def after_restore(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[
     return ~exists().where(FeedHead.restored_at >= created_at)
 
 
-def is_open() -> ColumnElement[bool]:
-    return (PersonSession.ends_at > clock.now()) & after_restore(PersonSession.opened_at)
+def open_condition() -> ColumnElement[bool]:
+    return (PersonSession.ends_at > clock.now()) & after_restore_condition(PersonSession.opened_at)
 
 
 def open_session(
@@ -77,8 +77,10 @@ def end_browser_session(session: Session, settings: Config, headers: BrowserHead
 
 def find_session(session: Session, settings: Config, headers: BrowserHeaders) -> PersonSession:
     """Lock and return the browser's session. Raises Unauthorized if it has none."""
-    has_cookie = PersonSession.digest == digest(COOKIE.read(settings, headers))
-    own = session.scalar(select(PersonSession).where(has_cookie, is_open()).with_for_update())
+    cookie_condition = PersonSession.digest == digest(COOKIE.read(settings, headers))
+    own = session.scalar(
+        select(PersonSession).where(cookie_condition, open_condition()).with_for_update()
+    )
     if own is None or (own.method == "demo" and not settings.is_demo):
         raise Unauthorized(NOT_SIGNED_IN)
     return own
@@ -104,8 +106,11 @@ def check_caller(session: Session, caller: Caller) -> None:
     if caller.person is None:
         return
     person = caller.person
-    is_own = (PersonSession.id == person.session_id) & (PersonSession.member_id == person.member_id)
+    own_session_condition = and_(
+        PersonSession.id == person.session_id, PersonSession.member_id == person.member_id
+    )
     roles = select(KnownRole.role).filter_by(member_id=person.member_id, unit=caller.unit)
-    is_holder = set(person.roles) <= set(session.scalars(roles.where(KnownRole.is_held())))
-    if not is_holder or not session.scalar(select(exists().where(is_own, is_open()))):
+    is_holder = set(person.roles) <= set(session.scalars(roles.where(KnownRole.held_condition())))
+    signed_in_condition = exists().where(own_session_condition, open_condition())
+    if not is_holder or not session.scalar(select(signed_in_condition)):
         raise Forbidden("Your session or your role has ended. Sign in again.", code="access_ended")

@@ -125,7 +125,14 @@ def try_sign_in_code(
 
     A code works in any browser. `cookie` only reserves the last attempt for the browser that asked.
     """
-    where = SignInCode.address == address.blind_index
-    is_own = SignInCode.browser == digest(cookie)
+    address_condition = SignInCode.address == address.blind_index
+    own_condition = SignInCode.browser == digest(cookie)
     hash_with_key = partial(keyed_hash, settings)
-    return try_code(session, SignInCode, typed, hash_with_key, where=where, is_own=is_own)
+    return try_code(
+        session,
+        SignInCode,
+        typed,
+        hash_with_key,
+        where=address_condition,
+        own_condition=own_condition,
+    )

@@ -143,10 +143,10 @@ def add_passkey(
 
 def authenticate(session: Session, site: str, credential: str) -> Passkey:
     """Verify a sign-in `credential`, and return its passkey. Raises NotFound for an unknown one."""
-    is_same = Passkey.credential_id == credential_id_of(credential)
-    if member_id := session.scalar(select(Passkey.member_id).where(is_same)):
+    credential_condition = Passkey.credential_id == credential_id_of(credential)
+    if member_id := session.scalar(select(Passkey.member_id).where(credential_condition)):
         lock_member(session, member_id)
-    passkey = session.scalar(select(Passkey).where(is_same).with_for_update())
+    passkey = session.scalar(select(Passkey).where(credential_condition).with_for_update())
     if passkey is None:
         raise NotFound("This passkey opens nothing here. Ask your chair for a new invitation.")
     passkey.sign_count = verify_authentication(session, site, credential, passkey)
@@ -163,9 +163,9 @@ def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
 def remove_unused_passkeys(session: Session) -> None:
     """Remove the passkeys of members who no longer hold a role, so a later role needs a new one."""
     earlier = clock.now() - GRACE_PERIOD
-    is_recent = KnownRole.is_held() | (KnownRole.changed_at > earlier)
-    has_role = exists().where(KnownRole.member_id == Passkey.member_id, is_recent)
-    remove_passkeys(session, ~has_role, Passkey.created_at <= earlier)
+    recent_condition = KnownRole.held_condition() | (KnownRole.changed_at > earlier)
+    role_condition = exists().where(KnownRole.member_id == Passkey.member_id, recent_condition)
+    remove_passkeys(session, ~role_condition, Passkey.created_at <= earlier)
 
 
 CHALLENGE_LIFETIME = timedelta(minutes=15)

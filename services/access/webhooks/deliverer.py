@@ -122,7 +122,7 @@ class Deliverer:
         return self._feeds[source].read(after, PAGE_SIZE, epoch=epoch)
 
     def _due(self) -> set[Key]:
-        query = select(FeedPosition.webhook, FeedPosition.source).where(_is_due())
+        query = select(FeedPosition.webhook, FeedPosition.source).where(_due_condition())
         try:
             with self._database.read_only() as session:
                 due = {Key(*row) for row in session.execute(query)}
@@ -152,7 +152,9 @@ class Deliverer:
         """
         lease = clock.now() + LEASE
         row = update(FeedPosition).filter_by(webhook=feed.webhook, source=feed.source)
-        leasing = row.filter_by(position=feed.position).where(_is_due()).values(leased_until=lease)
+        leasing = (
+            row.filter_by(position=feed.position).where(_due_condition()).values(leased_until=lease)
+        )
         with self._database.transaction() as session:
             failures = session.scalar(leasing.returning(FeedPosition.failures))
             if failures is None:
@@ -218,7 +220,7 @@ def _is_wanted(webhook: Webhook, feed: FeedPosition, entry: Entry) -> bool:
     return entry.time >= feed.started_at
 
 
-def _is_due() -> ColumnElement[bool]:
+def _due_condition() -> ColumnElement[bool]:
     now = clock.now()
     return and_(
         FeedPosition.webhook.in_(select(Webhook.name).filter_by(suspended_at=None)),

@@ -125,8 +125,10 @@ def _joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
     return session.scalars(query).all()
 
 
-def _remove_prospects(session: Session, activity: Activity, *only: ColumnElement[bool]) -> None:
-    rows = delete(ProspectAttendance).filter_by(activity_id=activity.id).where(*only)
+def _remove_prospects(
+    session: Session, activity: Activity, *conditions: ColumnElement[bool]
+) -> None:
+    rows = delete(ProspectAttendance).filter_by(activity_id=activity.id).where(*conditions)
     removed = session.scalars(rows.returning(ProspectAttendance.prospect_id)).all()
     _publish_attendees(session, AttendanceVoided, activity, _joined(session, removed))
 
@@ -212,12 +214,12 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
     The activities' attendance counts do not change.
     """
     session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
-    of_prospects = ProspectAttendance.prospect_id.in_(member_ids)
-    session.execute(delete(ProspectAttendance).where(of_prospects))
-    is_linked = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(
+    prospects_condition = ProspectAttendance.prospect_id.in_(member_ids)
+    session.execute(delete(ProspectAttendance).where(prospects_condition))
+    linked_condition = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(
         member_ids
     )
-    session.execute(delete(JoinedProspect).where(is_linked))
+    session.execute(delete(JoinedProspect).where(linked_condition))
 
 
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
@@ -225,14 +227,18 @@ def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> Non
 
     If both members attended the same activity, the duplicate attendance is voided.
     """
-    is_theirs = Attendance.member_id == member_id
+    member_condition = Attendance.member_id == member_id
     of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)
-    of_both = select(Attendance.activity_id).where(is_theirs, Attendance.activity_id.in_(of_other))
+    of_both = select(Attendance.activity_id).where(
+        member_condition, Attendance.activity_id.in_(of_other)
+    )
     for activity_id in session.scalars(of_both.order_by(Attendance.activity_id)).all():
         activity = get_activity(session, activity_id, lock=True)
-        session.execute(delete(Attendance).where(is_theirs, Attendance.activity_id == activity_id))
+        session.execute(
+            delete(Attendance).where(member_condition, Attendance.activity_id == activity_id)
+        )
         activity.members -= 1
         publish_activity(session, activity, corrected=True)
         _publish_attendees(session, AttendanceVoided, activity, [into_id])
-    session.execute(update(Attendance).where(is_theirs).values(member_id=into_id))
+    session.execute(update(Attendance).where(member_condition).values(member_id=into_id))
     session.execute(update(JoinedProspect).filter_by(member_id=member_id).values(member_id=into_id))

@@ -83,10 +83,10 @@ def erase_seats(session: Session, member_ids: Collection[UUID]) -> None:
 
 def boards_of_member(session: Session, member_id: UUID) -> set[str]:
     """Return the units on whose boards the member sits."""
-    is_title = (BoardSeat.role == ELECTED_OFFICE) & (BoardSeat.sphere == "party")
+    party_office_condition = (BoardSeat.role == ELECTED_OFFICE) & (BoardSeat.sphere == "party")
     query = select(BoardSeat.unit).where(
         BoardSeat.member_id.in_(with_merged_ids(session, [member_id])),
-        BoardSeat.role.in_(BOARD_ROLES) | is_title,
+        BoardSeat.role.in_(BOARD_ROLES) | party_office_condition,
         BoardSeat.started_on <= clock.today(),
         BoardSeat.ended_on.is_(None),
     )
@@ -103,7 +103,7 @@ def holds_public_office(session: Session, member_id: UUID) -> bool:
     return session.scalar(query.limit(1)) is not None
 
 
-def is_visible_to_boards(boards: Collection[str]) -> ColumnElement[bool]:
+def visible_to_boards_condition(boards: Collection[str]) -> ColumnElement[bool]:
     """Return a SQL filter that hides board meetings, except those of the units in `boards`."""
     return ~Activity.board_only | Activity.unit.in_(boards)
 

@@ -137,10 +137,10 @@ def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[
 
 
 def release_leaders(
-    session: Session, member_ids: Collection[UUID], *only: ColumnElement[bool]
+    session: Session, member_ids: Collection[UUID], *conditions: ColumnElement[bool]
 ) -> None:
-    """Delete the members' offers to lead, and remove them from activities that match `only`."""
-    led = update(Activity).where(Activity.leader_id.in_(member_ids), *only)
+    """Delete the members' offers to lead, and remove them from activities meeting `conditions`."""
+    led = update(Activity).where(Activity.leader_id.in_(member_ids), *conditions)
     session.execute(led.values(leader_id=None, leader_answer=None, **NOT_PUBLIC))
     session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))
 

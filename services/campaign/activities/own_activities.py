@@ -17,7 +17,7 @@ from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import grouped_announcements
-from services.campaign.activities.boards import boards_of_member, is_visible_to_boards
+from services.campaign.activities.boards import boards_of_member, visible_to_boards_condition
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.schemas import Organiser
@@ -129,7 +129,7 @@ def _sign_up_once(
 
 
 def _find_signup(session: Session, activity: Activity, member_id: UUID) -> Signup | None:
-    query = select(Signup).where(Signup.activity_id == activity.id, is_own(member_id))
+    query = select(Signup).where(Signup.activity_id == activity.id, own_signup_condition(member_id))
     return session.scalars(query).first()
 
 
@@ -153,7 +153,7 @@ def cancel_signup(
     return cancelled
 
 
-def is_own(member_id: UUID) -> ColumnElement[bool]:
+def own_signup_condition(member_id: UUID) -> ColumnElement[bool]:
     return (Signup.member_id == member_id) & (Signup.status != "cancelled")
 
 
@@ -168,24 +168,27 @@ def list_activities(
     """
     if member.unit is None:
         return Page([], None)
-    is_in_branch = Activity.open & Activity.unit.in_(tree.branch_units(member.unit))
-    is_offered = (Activity.unit.in_(tree.path(member.unit)) | is_in_branch) & (
+    open_in_branch_condition = Activity.open & Activity.unit.in_(tree.branch_units(member.unit))
+    offered_condition = (Activity.unit.in_(tree.path(member.unit)) | open_in_branch_condition) & (
         Activity.status == "planned"
     )
     if member.confirmed_at is None:
-        is_offered &= Activity.open
+        offered_condition &= Activity.open
     boards = boards_of_member(session, member.id)
-    is_offered |= Activity.board_only & (Activity.status == "planned")
-    is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
+    offered_condition |= Activity.board_only & (Activity.status == "planned")
+    signed_up_condition = Activity.id.in_(
+        select(Signup.activity_id).where(own_signup_condition(member.id))
+    )
     statement = select(Activity).where(
-        is_offered | is_signed_up,
-        is_visible_to_boards(boards),
+        offered_condition | signed_up_condition,
+        visible_to_boards_condition(boards),
         Activity.status != "held",
         Activity.ends_at > clock.now(),
     )
     activities = page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
     own_signups = select(Signup).where(
-        is_own(member.id), Signup.activity_id.in_([activity.id for activity in activities.items])
+        own_signup_condition(member.id),
+        Signup.activity_id.in_([activity.id for activity in activities.items]),
     )
     signups = {signup.activity_id: signup for signup in session.scalars(own_signups)}
     items = [

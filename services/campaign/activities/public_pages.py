@@ -13,7 +13,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
-from services.campaign.activities.queries import is_open_near_unit
+from services.campaign.activities.queries import open_near_unit_condition
 
 MAX_LISTED = 50
 
@@ -34,7 +34,7 @@ def list_public_activities(
 
 
 def _group_by_series(session: Session, tree: Tree, unit: str) -> list[list[Activity]]:
-    query = select(Activity).where(is_open_near_unit(tree, unit))
+    query = select(Activity).where(open_near_unit_condition(tree, unit))
     series: dict[tuple[UUID, str], list[Activity]] = {}
     for activity in session.scalars(query.order_by(Activity.starts_at, Activity.id)):
         series.setdefault((activity.series_id or activity.id, activity.unit), []).append(activity)
@@ -47,7 +47,7 @@ def _find_with_later_dates(session: Session, tree: Tree, activity_id: UUID) -> l
     if activity is None or not activity.is_public:
         return []
     later = select(Activity).where(
-        is_open_near_unit(tree, activity.unit),
+        open_near_unit_condition(tree, activity.unit),
         Activity.unit == activity.unit,
         Activity.series_id == (activity.series_id or activity.id),
         Activity.starts_at > activity.starts_at,

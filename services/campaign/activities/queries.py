@@ -11,12 +11,12 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, get_row, is_within
+from infra.database.queries import equality_filters, get_row, subtree_condition
 from infra.domain.pictures import find_pictures
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.activities.boards import is_visible_to_boards
+from services.campaign.activities.boards import visible_to_boards_condition
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import (
     ActivitiesQuery,
@@ -103,8 +103,8 @@ def list_activities(
     `boards` lists the units whose board meetings the caller may see.
     """
     statement = select(Activity).where(
-        is_organised_by(tree, query),
-        is_visible_to_boards(boards),
+        organiser_condition(tree, query),
+        visible_to_boards_condition(boards),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *equality_filters(Activity, query, "kind", "status", "series_id"),
     )
@@ -119,7 +119,7 @@ def list_open_activities(
     session: Session, tree: Tree, query: OpenActivitiesQuery
 ) -> Page[Activity]:
     """Return upcoming activities that are open to the public, soonest first."""
-    statement = select(Activity).where(is_open_near_unit(tree, query.unit))
+    statement = select(Activity).where(open_near_unit_condition(tree, query.unit))
     return page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
 
 
@@ -146,12 +146,12 @@ def describe_open(
     return items
 
 
-def is_open_near_unit(tree: Tree, unit: str) -> ColumnElement[bool]:
+def open_near_unit_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
     """Match the upcoming open activities of a unit, its descendants, ancestors and siblings."""
     path = tree.path(unit)
     siblings = tree.children(path[1]) if len(path) > 1 else []
-    is_around = Activity.unit.in_({*tree.subtree(unit), *path, *siblings})
-    return is_around & Activity.open & stage_conditions()["upcoming"]
+    nearby_condition = Activity.unit.in_({*tree.subtree(unit), *path, *siblings})
+    return nearby_condition & Activity.open & stage_conditions()["upcoming"]
 
 
 def export_rows(
@@ -175,18 +175,22 @@ class StageCounts:
 
 
 def stage_conditions() -> dict[str, ColumnElement[bool]]:
-    is_planned = Activity.status == "planned"
+    planned_condition = Activity.status == "planned"
     now = clock.now()
     return {
-        "upcoming": is_planned & (Activity.ends_at > now),
-        "unreported": is_planned & (Activity.ends_at <= now),
+        "upcoming": planned_condition & (Activity.ends_at > now),
+        "unreported": planned_condition & (Activity.ends_at <= now),
         "held": Activity.status == "held",
         "cancelled": (Activity.status == "cancelled") & (Activity.cancel_reason != "mistake"),
     }
 
 
-def is_organised_by(tree: Tree, query: OrganiserQuery) -> ColumnElement[bool]:
-    return Activity.unit == query.unit if query.own else is_within(Activity.unit, tree, query.unit)
+def organiser_condition(tree: Tree, query: OrganiserQuery) -> ColumnElement[bool]:
+    return (
+        Activity.unit == query.unit
+        if query.own
+        else subtree_condition(Activity.unit, tree, query.unit)
+    )
 
 
 def count_stages(
@@ -198,7 +202,7 @@ def count_stages(
         name: func.count().filter(condition) for name, condition in stage_conditions().items()
     }
     statement = select(year, *counts.values()).where(
-        is_organised_by(tree, query), is_visible_to_boards(boards)
+        organiser_condition(tree, query), visible_to_boards_condition(boards)
     )
     return [
         StageCounts(year=int(row[0]), **dict(zip(counts, row[1:], strict=True)))

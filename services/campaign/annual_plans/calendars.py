@@ -15,7 +15,7 @@ from infra.core.ids import new_id
 from infra.database import UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.formats.ical import Occasion, period
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
@@ -133,7 +133,7 @@ def check_token(session: Session, token: str, unit: str) -> None:
 
 def list_tokens(session: Session, tree: Tree, query: UnitPageQuery) -> Page[CalendarToken]:
     """Return the calendar tokens of a unit and its descendants, newest first."""
-    statement = select(CalendarToken).where(is_within(CalendarToken.unit, tree, query.unit))
+    statement = select(CalendarToken).where(subtree_condition(CalendarToken.unit, tree, query.unit))
     return page(session, statement, (CalendarToken.made_at, CalendarToken.id), query)
 
 

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound, invalid
 from infra.database.paging import Page, page
-from infra.database.queries import is_related, is_within
+from infra.database.queries import related_unit_condition, subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -29,7 +29,7 @@ def list_annual_plans(
 
     `drafts_of` lists the units whose draft plans are included. Pass None to include all drafts.
     """
-    statement = select(AnnualPlan).where(is_related(AnnualPlan.unit, tree, query.unit))
+    statement = select(AnnualPlan).where(related_unit_condition(AnnualPlan.unit, tree, query.unit))
     if drafts_of is not None:
         statement = statement.where(
             or_(AnnualPlan.published_at.is_not(None), AnnualPlan.unit.in_(drafts_of))
@@ -114,7 +114,7 @@ def count_activities(
         .where(
             Activity.entry_id.in_(entry_ids),
             Activity.status.in_(("planned", "held")),
-            is_within(Activity.unit, tree, unit),
+            subtree_condition(Activity.unit, tree, unit),
         )
         .group_by(Activity.unit, Activity.entry_id, Activity.status)
     )
@@ -135,7 +135,7 @@ def _units_that_dropped(
     query = select(AnnualPlanAdaptation.unit).where(
         AnnualPlanAdaptation.entry_id.in_(entry_ids),
         AnnualPlanAdaptation.dropped,
-        is_within(AnnualPlanAdaptation.unit, tree, unit),
+        subtree_condition(AnnualPlanAdaptation.unit, tree, unit),
     )
     return session.scalars(query).all()
 

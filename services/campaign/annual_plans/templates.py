@@ -33,7 +33,7 @@ from infra.database.idempotent_create import (
     matches_request,
 )
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import bool_filter, equality_filters, is_related
+from infra.database.queries import bool_filter, equality_filters, related_unit_condition
 from infra.domain.date_checks import check_not_future
 from infra.domain.takedowns import REMOVED
 from infra.localisation import clock
@@ -323,10 +323,10 @@ def take_down(session: Session, template: Template, part: str) -> None:
     if part == "all":
         template.members_may_host = False
         versions = update(TemplateVersion).filter_by(template_id=template.id)
-        has_text = (TemplateVersion.title != REMOVED) | TemplateVersion.material.is_distinct_from(
-            REMOVED
-        )
-        versions = versions.where(has_text | (TemplateVersion.links.cast(Text) != "[]"))
+        text_left_condition = (
+            TemplateVersion.title != REMOVED
+        ) | TemplateVersion.material.is_distinct_from(REMOVED)
+        versions = versions.where(text_left_condition | (TemplateVersion.links.cast(Text) != "[]"))
         session.execute(versions.values(title=REMOVED, material=REMOVED, links=[]))
 
 
@@ -373,15 +373,17 @@ def list_versions(session: Session, template_id: UUID) -> list[Any]:
 
 def list_templates(session: Session, tree: Tree, query: TemplatesQuery) -> Page[Any]:
     """Return the templates visible to a unit, newest first, each with its latest title."""
-    is_latest = (TemplateVersion.template_id == Template.id) & (
+    latest_version_condition = (TemplateVersion.template_id == Template.id) & (
         TemplateVersion.version == Template.version
     )
     columns = (*Template.__table__.columns, TemplateVersion.title, TemplateVersion.has_material)
-    is_shared = Template.shared_at.is_not(None)
-    is_visible = is_shared | is_related(Template.unit, tree, query.unit)
-    statement = select(*columns).join(TemplateVersion, is_latest)
+    shared_condition = Template.shared_at.is_not(None)
+    visible_condition = shared_condition | related_unit_condition(Template.unit, tree, query.unit)
+    statement = select(*columns).join(TemplateVersion, latest_version_condition)
     statement = statement.where(
-        is_visible, bool_filter(is_shared, query.shared), *equality_filters(Template, query, "kind")
+        visible_condition,
+        bool_filter(shared_condition, query.shared),
+        *equality_filters(Template, query, "kind"),
     )
     return page_of_rows(session, statement, (Template.created_at, Template.id), query)
 

@@ -103,14 +103,14 @@ def publish_annual_plan(session: Session, plan: AnnualPlan) -> AnnualPlan:
         return plan
     if not active_entries(session, plan.id):
         raise Conflict("annual_plan_empty", "The annual plan has no entries. Add one first.")
-    lacks_material = exists().where(
+    missing_material_condition = exists().where(
         AnnualPlanEntry.plan_id == plan.id,
         AnnualPlanEntry.withdrawn_at.is_(None),
         TemplateVersion.template_id == AnnualPlanEntry.template_id,
         TemplateVersion.version == AnnualPlanEntry.version,
         ~TemplateVersion.has_material,
     )
-    if session.scalar(select(lacks_material)):
+    if session.scalar(select(missing_material_condition)):
         raise Conflict(
             "annual_plan_lacks_material",
             "The annual plan has an entry without material. Withdraw it first.",

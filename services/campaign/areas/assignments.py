@@ -209,7 +209,9 @@ def expire_assignments(session: Session, now: datetime, limit: int) -> int:
 
 
 def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
-    query = select(AreaAssignment).where(_of_members(member_ids), AreaAssignment.ended_at.is_(None))
+    query = select(AreaAssignment).where(
+        _assigned_to_condition(member_ids), AreaAssignment.ended_at.is_(None)
+    )
     assignments = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
     now = clock.now()
     end_assignments(
@@ -223,11 +225,11 @@ def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
     """Release the members' areas, and remove the member ids from all area assignments."""
     release_areas_of(session, member_ids)
-    of_members = update(AreaAssignment).where(_of_members(member_ids))
+    of_members = update(AreaAssignment).where(_assigned_to_condition(member_ids))
     session.execute(of_members.values(assignee=ERASED_ASSIGNEE))
 
 
-def _of_members(member_ids: Collection[UUID]) -> ColumnElement[bool]:
+def _assigned_to_condition(member_ids: Collection[UUID]) -> ColumnElement[bool]:
     return AreaAssignment.assignee.in_([str(member_id) for member_id in member_ids])
 
 

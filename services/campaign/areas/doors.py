@@ -236,8 +236,8 @@ def change_entrances(
     position during a round with visits.
     """
     stored = entrances_of(area)
-    is_visited = exists().where(Door.area_id == area.id, Door.round == area.round)
-    if _has_moved(stored, entrances) and session.scalar(select(is_visited)):
+    visited_condition = exists().where(Door.area_id == area.id, Door.round == area.round)
+    if _has_moved(stored, entrances) and session.scalar(select(visited_condition)):
         raise Conflict("doors_in_use", ENTRANCE_MOVED, {"entrances": [ENTRANCE_MOVED]})
     if [entrance.floor_doors for entrance in entrances] != [
         stored_entrance.floor_doors for stored_entrance in stored
@@ -264,5 +264,5 @@ def _replace_doors(session: Session, area: Area, references: Sequence[str]) -> N
         new_door(area.id, reference, number) for number, reference in enumerate(references, start=1)
     ]
     upsert_all(session, Door, doors, "ordinal")
-    is_visited = exists().where(Visit.door_id == Door.id)
-    session.execute(delete(Door).filter_by(area_id=area.id, ordinal=None).where(~is_visited))
+    visited_condition = exists().where(Visit.door_id == Door.id)
+    session.execute(delete(Door).filter_by(area_id=area.id, ordinal=None).where(~visited_condition))

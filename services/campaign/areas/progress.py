@@ -10,13 +10,15 @@ from sqlalchemy import ColumnElement, ForeignKey, Integer, case, exists, func, s
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.campaign.areas import schemas
 from services.campaign.areas.models import STATUSES, Area, AreaAssignment, Door
 
-IN_CURRENT_ROUND = (AreaAssignment.area_id == Area.id) & (AreaAssignment.round == Area.round)
+ASSIGNMENT_IN_ROUND_CONDITION = (AreaAssignment.area_id == Area.id) & (
+    AreaAssignment.round == Area.round
+)
 COUNTS = ("doors", "reached", "conversations")
 
 
@@ -26,9 +28,15 @@ def area_status(since: datetime) -> ColumnElement[str]:
     An area is `assigned` if any of its assignments ends after `since`.
     """
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
-    is_assigned = exists().where(AreaAssignment.area_id == Area.id, end > since).correlate(Area)
-    is_done = exists().where(IN_CURRENT_ROUND, AreaAssignment.release_reason == "done")
-    return case((is_assigned, "assigned"), (is_done.correlate(Area), "done"), else_="free")
+    assigned_condition = (
+        exists().where(AreaAssignment.area_id == Area.id, end > since).correlate(Area)
+    )
+    done_condition = exists().where(
+        ASSIGNMENT_IN_ROUND_CONDITION, AreaAssignment.release_reason == "done"
+    )
+    return case(
+        (assigned_condition, "assigned"), (done_condition.correlate(Area), "done"), else_="free"
+    )
 
 
 class AreaRound(Base):
@@ -54,7 +62,7 @@ class AreaRound(Base):
     outcomes_deleted: Mapped[bool]
 
 
-IS_CURRENT_ROUND = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
+CURRENT_ROUND_CONDITION = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
 _REMOVED_AFTER_VISIT = (
     # PostgreSQL would return the sum of uncast counts as a decimal.
     select(func.count().cast(Integer))
@@ -65,7 +73,10 @@ _REMOVED_AFTER_VISIT = (
 _ROUND_DOORS = func.coalesce(AreaRound.door_count, Area.door_count + _REMOVED_AFTER_VISIT)
 _UNVISITED = _ROUND_DOORS - func.coalesce(AreaRound.doors, 0)
 DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
-"""SQL for an area's unvisited doors. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
+"""SQL for an area's unvisited doors.
+
+The query must outer join `AreaRound` on CURRENT_ROUND_CONDITION.
+"""
 
 
 class RoundProgress(NamedTuple):
@@ -92,7 +103,11 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
 
 def advance_round(session: Session, area: Area) -> None:
     """Store the current round's number of doors, and begin the next round of the locked area."""
-    query = select(AreaRound, _ROUND_DOORS).join(Area, IS_CURRENT_ROUND).where(Area.id == area.id)
+    query = (
+        select(AreaRound, _ROUND_DOORS)
+        .join(Area, CURRENT_ROUND_CONDITION)
+        .where(Area.id == area.id)
+    )
     for ended, door_count in session.execute(query).all():
         ended.door_count = door_count
     area.round += 1
@@ -115,12 +130,12 @@ def rounds_of_area(session: Session, area_id: UUID) -> list[schemas.RoundRespons
 
 def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgressResponse:
     """Return the combined progress per round of all areas in the unit's subtree."""
-    belongs = is_within(Area.unit, tree, unit)
+    unit_condition = subtree_condition(Area.unit, tree, unit)
     status = area_status(clock.now()).label("status")
     areas = (
         select(status, Area.door_count, DOORS_LEFT.label("doors_left"))
-        .outerjoin(AreaRound, IS_CURRENT_ROUND)
-        .where(belongs)
+        .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
+        .where(unit_condition)
         .subquery()
     )
     totals = select(
@@ -133,7 +148,7 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
     rounds = (
         select(AreaRound.round, func.sum(_ROUND_DOORS - Area.door_count), *sums)
         .join(Area, Area.id == AreaRound.area_id)
-        .where(belongs)
+        .where(unit_condition)
         .group_by(AreaRound.round)
         .order_by(AreaRound.round)
     )

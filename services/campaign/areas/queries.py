@@ -7,13 +7,18 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_within, rows_by_id
+from infra.database.queries import equality_filters, rows_by_id, subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.progress import DOORS_LEFT, IS_CURRENT_ROUND, AreaRound, area_status
+from services.campaign.areas.progress import (
+    CURRENT_ROUND_CONDITION,
+    DOORS_LEFT,
+    AreaRound,
+    area_status,
+)
 from services.campaign.areas.schemas import (
     AreaAssignmentResponse,
     AreaResponse,
@@ -25,7 +30,7 @@ from services.campaign.campaigns.campaigns import Campaign
 
 def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResponse]:
     """Return the areas of a unit and its descendants, oldest first."""
-    statement = select(Area).where(is_within(Area.unit, tree, query.unit))
+    statement = select(Area).where(subtree_condition(Area.unit, tree, query.unit))
     statement = statement.where(*equality_filters(Area, query, "district"))
     if query.status is not None:
         statement = statement.where(area_status(clock.now()) == query.status)
@@ -42,8 +47,10 @@ def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse
     query = (
         select(Area.id, status, doors_left, conversations, AreaAssignment)
         .select_from(Area)
-        .outerjoin(AreaRound, IS_CURRENT_ROUND)
-        .outerjoin(AreaAssignment, (AreaAssignment.area_id == Area.id) & is_active(now))
+        .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
+        .outerjoin(
+            AreaAssignment, (AreaAssignment.area_id == Area.id) & active_assignment_condition(now)
+        )
         .where(Area.id.in_([area.id for area in areas]))
     )
     states = {row.id: row for row in session.execute(query)}
@@ -85,7 +92,9 @@ def campaigns_of(
 
 
 def current_assignment(session: Session, area_id: UUID) -> AreaAssignment | None:
-    query = select(AreaAssignment).where(AreaAssignment.area_id == area_id, is_active(clock.now()))
+    query = select(AreaAssignment).where(
+        AreaAssignment.area_id == area_id, active_assignment_condition(clock.now())
+    )
     return session.scalars(query).one_or_none()
 
 
@@ -96,6 +105,6 @@ def assigned_conflict(assignment: AreaAssignment) -> Conflict:
     )
 
 
-def is_active(now: datetime) -> ColumnElement[bool]:
+def active_assignment_condition(now: datetime) -> ColumnElement[bool]:
     """Return the SQL condition for assignments that have not ended."""
     return AreaAssignment.ended_at.is_(None) & (AreaAssignment.until > now)

@@ -15,7 +15,7 @@ from infra.core.ids import new_id
 from infra.database import Base, Created, UtcDateTime, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_related
+from infra.database.queries import equality_filters, related_unit_condition
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -227,7 +227,8 @@ def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -
 def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
     """The campaigns of a unit and the units above and below it, latest start first."""
     statement = select(Campaign).where(
-        is_related(Campaign.unit, tree, query.unit), *equality_filters(Campaign, query, "method")
+        related_unit_condition(Campaign.unit, tree, query.unit),
+        *equality_filters(Campaign, query, "method"),
     )
     return page(session, statement, (Campaign.starts_on, Campaign.id), query)
 

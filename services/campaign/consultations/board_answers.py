@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.weeks import Group
 from infra.core.errors import Conflict
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.takedowns import check_not_reserved
 from infra.events import outbox
 from infra.localisation import clock
@@ -17,7 +17,9 @@ from services.campaign.consultations.events import BoardAnswerPublished
 from services.campaign.consultations.models import AskedUnit, Consultation
 from services.campaign.consultations.schemas import LatestBoardAnswer
 
-IS_UNANSWERED = and_(Consultation.answer_due_on.is_not(None), Consultation.answered_on.is_(None))
+UNANSWERED_CONDITION = and_(
+    Consultation.answer_due_on.is_not(None), Consultation.answered_on.is_(None)
+)
 
 
 def publish_board_answer(session: Session, consultation: Consultation, text: str) -> None:
@@ -59,7 +61,7 @@ def answering_unit(tree: Tree, unit: str) -> str:
 def unanswered_by_unit(session: Session, tree: Tree, unit: str) -> dict[str, Group]:
     """Return how many answers each unit in a subtree owes, and when the first of them is due."""
     query = select(Consultation.unit, Consultation.answer_due_on).where(
-        IS_UNANSWERED, is_within(Consultation.unit, tree, unit)
+        UNANSWERED_CONDITION, subtree_condition(Consultation.unit, tree, unit)
     )
     due: dict[str, list[date]] = defaultdict(list)
     for code, due_on in session.execute(query):
@@ -70,10 +72,10 @@ def unanswered_by_unit(session: Session, tree: Tree, unit: str) -> dict[str, Gro
 
 def latest_board_answer(session: Session, tree: Tree, unit: str) -> LatestBoardAnswer | None:
     """Return the latest answer to a consultation in which all members of `unit` were asked."""
-    is_asked = exists().where(
+    asked_condition = exists().where(
         AskedUnit.consultation_id == Consultation.id, AskedUnit.unit.in_(tree.path(unit))
     )
-    query = select(Consultation).where(is_asked, Consultation.answered_on.is_not(None))
+    query = select(Consultation).where(asked_condition, Consultation.answered_on.is_not(None))
     order = (Consultation.answered_on.desc(), Consultation.closes_at.desc(), Consultation.id)
     latest = session.scalar(query.order_by(*order).limit(1))
     if latest is None or latest.board_answer is None:

@@ -9,12 +9,12 @@ from sqlalchemy import Text, cast, exists, func, or_, select
 from sqlalchemy.orm import Session, selectinload
 
 from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, is_related, is_within
+from infra.database.queries import bool_filter, related_unit_condition, subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
-from services.campaign.consultations.board_answers import IS_UNANSWERED, answering_unit
+from services.campaign.consultations.board_answers import UNANSWERED_CONDITION, answering_unit
 from services.campaign.consultations.models import AskedUnit, Consultation
 from services.campaign.consultations.schemas import (
     ConsultationResponse,
@@ -57,20 +57,22 @@ def list_consultations(
     They are sorted by opening time, latest first. Drafts of the units above are left out, and so
     are drafts that were discarded.
     """
-    is_asked = is_related(AskedUnit.unit, tree, query.unit)
-    asks = exists().where(AskedUnit.consultation_id == Consultation.id)
-    is_local = ~asks.where(AskedUnit.unit.in_(tree.path(query.unit)))
-    statement = select(Consultation).where(asks.where(is_asked), bool_filter(is_local, query.local))
-    is_from_subtree = is_within(Consultation.unit, tree, query.unit)
+    related_condition = related_unit_condition(AskedUnit.unit, tree, query.unit)
+    asks_condition = exists().where(AskedUnit.consultation_id == Consultation.id)
+    local_condition = ~asks_condition.where(AskedUnit.unit.in_(tree.path(query.unit)))
+    statement = select(Consultation).where(
+        asks_condition.where(related_condition), bool_filter(local_condition, query.local)
+    )
+    from_subtree_condition = subtree_condition(Consultation.unit, tree, query.unit)
     statement = statement.where(
-        ~Consultation.is_draft | (is_from_subtree & Consultation.withdrawal_reason.is_(None))
+        ~Consultation.is_draft | (from_subtree_condition & Consultation.withdrawal_reason.is_(None))
     ).options(selectinload(Consultation.statements))
     if query.unanswered is not None:
         units = [
             unit for unit in tree.subtree(query.unit) if answering_unit(tree, unit) == query.unit
         ]
-        is_owed = IS_UNANSWERED & Consultation.unit.in_(units)
-        statement = statement.where(bool_filter(is_owed, query.unanswered))
+        answer_owed_condition = UNANSWERED_CONDITION & Consultation.unit.in_(units)
+        statement = statement.where(bool_filter(answer_owed_condition, query.unanswered))
     now = clock.now()
     if query.status == "withdrawn":
         statement = statement.where(Consultation.withdrawal_reason.is_not(None))
@@ -141,14 +143,14 @@ def list_own_questions(
     now = clock.now()
     units = session.scalars(select(MemberUnit.unit).filter_by(member_id=member.id)).all()
     recorded = cast(Consultation.units_at_opening, Text)
-    is_asked = exists().where(
+    asked_condition = exists().where(
         AskedUnit.consultation_id == Consultation.id,
         AskedUnit.unit.in_({code for unit in units for code in tree.path(unit)}),
     )
     today = clock.today()
     answer_day = func.coalesce(Consultation.answered_on, Consultation.answer_due_on, today)
     query = select(Consultation).where(
-        or_(is_asked, *(recorded.contains(f'"{unit}"') for unit in units)),
+        or_(asked_condition, *(recorded.contains(f'"{unit}"') for unit in units)),
         ~Consultation.is_draft,
         Consultation.withdrawal_reason.is_(None),
         Consultation.opens_at <= now,

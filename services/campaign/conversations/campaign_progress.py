@@ -10,7 +10,7 @@ from sqlalchemy import Select, delete, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.tree import Node, Tree
@@ -84,13 +84,13 @@ def campaign_progress(
         Participation.campaign_id == campaign.id,
         Participation.volunteer != UNNAMED,
         Participation.conversations > 0,
-        is_within(Participation.unit, tree, unit),
+        subtree_condition(Participation.unit, tree, unit),
     )
     workplaces = select(Conversation.workplace).where(
         Conversation.campaign_id == campaign.id,
         Conversation.workplace.is_not(None),
         Conversation.voided_at.is_(None),
-        is_within(Conversation.unit, tree, unit),
+        subtree_condition(Conversation.unit, tree, unit),
     )
     return from_attributes(
         CampaignProgressResponse,
@@ -105,7 +105,7 @@ def campaign_progress(
 def _sum_conversations(session: Session, tree: Tree, campaign: Campaign, unit: str) -> Counter[str]:
     """Return the conversation count per unit, including its descendants."""
     query = select(Participation.unit, func.sum(Participation.conversations)).where(
-        Participation.campaign_id == campaign.id, is_within(Participation.unit, tree, unit)
+        Participation.campaign_id == campaign.id, subtree_condition(Participation.unit, tree, unit)
     )
     sums: Counter[str] = Counter()
     for code, count in session.execute(query.group_by(Participation.unit)):
@@ -184,7 +184,7 @@ def _last_conversations(
         .limit(1)
         .scalar_subquery()
     )
-    query = select(Unit.code, last_day).where(is_within(Unit.code, tree, unit))
+    query = select(Unit.code, last_day).where(subtree_condition(Unit.code, tree, unit))
     last_days: dict[str, date] = {}
     for code, day in session.execute(query):
         if day is not None:
@@ -196,8 +196,8 @@ def _last_conversations(
 def delete_unused_campaign(session: Session, campaign: Campaign) -> None:
     """Delete a campaign with its goals. Raises Conflict if anything else refers to it."""
     models = (Participation, Area, AreaAssignment, Activity)
-    is_used = or_(*(exists().where(model.campaign_id == campaign.id) for model in models))
-    if session.scalar(select(is_used)):
+    used_condition = or_(*(exists().where(model.campaign_id == campaign.id) for model in models))
+    if session.scalar(select(used_condition)):
         raise Conflict(
             "campaign_in_use",
             "The campaign has conversations, areas or activities. End it instead.",

@@ -76,8 +76,10 @@ def log_conversation(
 def _check_limits(session: Session, report: ConversationRequest) -> None:
     if not _is_recent(report.held_on):
         raise invalid("held_on", f"Use one of the last {OPEN_DAYS} days, or ask an officer.")
-    is_counted = Conversation.void_reason.is_distinct_from("mistake")
-    query = select(func.coalesce(func.sum(Conversation.count).filter(is_counted), 0), func.count())
+    counted_condition = Conversation.void_reason.is_distinct_from("mistake")
+    query = select(
+        func.coalesce(func.sum(Conversation.count).filter(counted_condition), 0), func.count()
+    )
     conversations, reports = session.execute(
         query.where(
             Conversation.logged_by == report.logged_by,

@@ -5,7 +5,7 @@ from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import equality_filters, is_within
+from infra.database.queries import equality_filters, subtree_condition
 from infra.programme.tree import Tree
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationsQuery
@@ -43,7 +43,7 @@ def export_rows(session: Session, tree: Tree, query: ConversationsQuery) -> Page
 
 def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[bool]]:
     return [
-        is_within(Conversation.unit, tree, query.unit),
+        subtree_condition(Conversation.unit, tree, query.unit),
         Conversation.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *equality_filters(Conversation, query, "arena", "campaign_id", "workplace"),
     ]

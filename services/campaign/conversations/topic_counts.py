@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import increment_all
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
@@ -84,8 +84,8 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
         select(TopicCount.month, TopicCount.topic, total)
         .where(
             TopicCount.month.between(first_month, last_month),
-            is_within(TopicCount.unit, tree, query.unit),
-            is_topic_visible(),
+            subtree_condition(TopicCount.unit, tree, query.unit),
+            visible_topic_condition(),
         )
         .group_by(TopicCount.month, TopicCount.topic)
     )
@@ -93,7 +93,7 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
     return page_of_rows(session, statement, key, query, ascending=True)
 
 
-def is_topic_visible() -> ColumnElement[bool]:
+def visible_topic_condition() -> ColumnElement[bool]:
     """Return a SQL filter for the topic counts that may be shown, as of the last midnight.
 
     A count covers several reports, such as one volunteer's day in an area, and is hidden only when
@@ -101,8 +101,8 @@ def is_topic_visible() -> ColumnElement[bool]:
     """
     today = clock.today()
     midnight = clock.local_midnight(today)
-    had_valid_report = exists().where(
+    valid_report_condition = exists().where(
         Conversation.topic_group == TopicCount.topic_group,
         or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),
     )
-    return and_(TopicCount.logged_on < today, had_valid_report)
+    return and_(TopicCount.logged_on < today, valid_report_condition)

@@ -14,7 +14,7 @@ from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import is_related, is_within
+from infra.database.queries import related_unit_condition, subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, NewId, QueryInt, StrictInt, UnitCode
@@ -111,7 +111,7 @@ def check_name_is_free(session: Session, name: str) -> None:
 
 def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Workplace]:
     """Return the workplaces of a unit and the units above and below it, sorted by name."""
-    statement = select(Workplace).where(is_related(Workplace.unit, tree, query.unit))
+    statement = select(Workplace).where(related_unit_condition(Workplace.unit, tree, query.unit))
     return page(session, statement, (Workplace.name,), query, ascending=True)
 
 
@@ -121,7 +121,7 @@ def describe_workplace(
     """Return the workplace with the activities that `unit` and the units below it have there."""
     query = (
         select(Activity)
-        .where(_is_held_at(tree, workplace), is_within(Activity.unit, tree, unit))
+        .where(_held_at_condition(tree, workplace), subtree_condition(Activity.unit, tree, unit))
         .where(Activity.status != "cancelled", ~Activity.board_only)
         .order_by(Activity.starts_at.desc(), Activity.id)
     )
@@ -137,7 +137,7 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
         return
     check_name_is_free(session, name)
     session.execute(update(Conversation).filter_by(workplace=workplace.name).values(workplace=name))
-    activities = update(Activity).where(_is_held_at(tree, workplace))
+    activities = update(Activity).where(_held_at_condition(tree, workplace))
     session.execute(activities.values(place=name, version=Activity.version + 1))
     workplace.name = name
     try:
@@ -150,10 +150,10 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
 
 def delete_workplace(session: Session, workplace: Workplace) -> None:
     """Delete a locked workplace. Raises Conflict if it has a report that is not voided."""
-    has_reports = exists().where(
+    reported_condition = exists().where(
         Conversation.workplace == workplace.name, Conversation.voided_at.is_(None)
     )
-    if session.scalar(select(has_reports)):
+    if session.scalar(select(reported_condition)):
         raise Conflict(
             "workplace_in_use",
             "The workplace has reports of conversations. Void them first, or keep it.",
@@ -161,9 +161,11 @@ def delete_workplace(session: Session, workplace: Workplace) -> None:
     session.delete(workplace)
 
 
-def _is_held_at(tree: Tree, workplace: Workplace) -> ColumnElement[bool]:
+def _held_at_condition(tree: Tree, workplace: Workplace) -> ColumnElement[bool]:
     # Match the unit too, because another town can have a place of the same name.
-    return and_(Activity.place == workplace.name, is_within(Activity.unit, tree, workplace.unit))
+    return and_(
+        Activity.place == workplace.name, subtree_condition(Activity.unit, tree, workplace.unit)
+    )
 
 
 def workplaces_reached(session: Session, tree: Tree, unit: str, year: int) -> ReachedResponse:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, invalid
 from infra.database import Created
 from infra.database.idempotent_create import ID_IN_USE, was_created_by_caller
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import (
@@ -31,8 +31,12 @@ from services.campaign.areas.assignments import (
 from services.campaign.areas.doors import AreaSummary, list_next_doors
 from services.campaign.areas.events import MODES
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.progress import IN_CURRENT_ROUND, area_status
-from services.campaign.areas.queries import campaigns_of, current_assignment, is_active
+from services.campaign.areas.progress import ASSIGNMENT_IN_ROUND_CONDITION, area_status
+from services.campaign.areas.queries import (
+    active_assignment_condition,
+    campaigns_of,
+    current_assignment,
+)
 from services.campaign.areas.schemas import (
     MAX_LISTED_DOORS,
     AreaAssignmentRequest,
@@ -149,8 +153,8 @@ def hand_out_area_of_activity(
     if activity.status == "cancelled":
         raise Conflict("activity_cancelled", "The activity was cancelled. Restore it first.")
     check_assignment(tree, activity.unit, request.assigned_at, request.until)
-    is_of_activity = Area.id.in_([UUID(area_id) for area_id in activity.areas])
-    area = _lock_next_area(session, is_of_activity, request)
+    activity_areas_condition = Area.id.in_([UUID(area_id) for area_id in activity.areas])
+    area = _lock_next_area(session, activity_areas_condition, request)
     return assign_area(
         session, tree, area, request, activity_id=activity.id, campaign_id=activity.campaign_id
     )
@@ -164,19 +168,25 @@ def _find_replayed(session: Session, request: HandOutRequest) -> AreaAssignment 
 
 
 def _lock_next_area(
-    session: Session, is_eligible: ColumnElement[bool], request: HandOutRequest
+    session: Session, eligible_condition: ColumnElement[bool], request: HandOutRequest
 ) -> Area:
     """Lock and return the next free area. Raises Conflict if there is none.
 
     Areas in an earlier door-knocking round come first. Within a round, areas that have not been
     assigned yet come first, and areas that cover a whole election district come last.
     """
-    in_round = exists().where(IN_CURRENT_ROUND)
-    is_whole_district = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)
+    assigned_in_round_condition = exists().where(ASSIGNMENT_IN_ROUND_CONDITION)
+    whole_district_condition = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)
     query = (
         select(Area)
-        .where(is_eligible, area_status(request.assigned_at or clock.now()) == "free")
-        .order_by(Area.round, is_whole_district, in_round, Area.created_at, Area.id)
+        .where(eligible_condition, area_status(request.assigned_at or clock.now()) == "free")
+        .order_by(
+            Area.round,
+            whole_district_condition,
+            assigned_in_round_condition,
+            Area.created_at,
+            Area.id,
+        )
         .limit(1)
         .execution_options(populate_existing=True)
     )
@@ -199,8 +209,8 @@ def list_held_areas(
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(
             AreaAssignment.assignee == assignee,
-            is_active(clock.now()),
-            is_within(AreaAssignment.unit, tree, unit),
+            active_assignment_condition(clock.now()),
+            subtree_condition(AreaAssignment.unit, tree, unit),
         )
         .order_by(AreaAssignment.assigned_at.desc(), AreaAssignment.id)
     )
@@ -251,10 +261,10 @@ def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> T
         .order_by(AreaAssignment.id)
         .where(
             AreaAssignment.assignee == request.assignee,
-            is_within(AreaAssignment.unit, tree, request.unit),
+            subtree_condition(AreaAssignment.unit, tree, request.unit),
         )
     )
-    held = session.scalars(query.where(is_active(now)).with_for_update()).all()
+    held = session.scalars(query.where(active_assignment_condition(now)).with_for_update()).all()
     end_assignments(session, held, "released", now)
     if request.done_since is None:
         return TakeBackResponse(released=len(held), reopened=0)

@@ -17,7 +17,7 @@ from infra.localisation import clock
 from infra.security.caller import Caller
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import AreaRound
-from services.campaign.areas.queries import is_active
+from services.campaign.areas.queries import active_assignment_condition
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import check_day, lock_phone, phone_session
 from services.campaign.conversations.schemas import ConversationRequest
@@ -120,9 +120,9 @@ def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
 
     Each door visited counts as one report.
     """
-    is_counted = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
+    counted_condition = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
     query = select(
-        func.coalesce(func.sum(Conversation.count).filter(is_counted), 0),
+        func.coalesce(func.sum(Conversation.count).filter(counted_condition), 0),
         func.count().filter(Conversation.door_report_id.is_(None)),
     ).where(Conversation.logged_by == subject, Conversation.held_on == day)
     conversations, reports = session.execute(query).one()
@@ -177,7 +177,7 @@ def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) ->
 def _check_area_count(session: Session, subject: str) -> None:
     now = clock.now()
     query = select(
-        func.count().filter(is_active(now)),
+        func.count().filter(active_assignment_condition(now)),
         func.count().filter(AreaAssignment.assigned_at > now - timedelta(days=1)),
     ).where(AreaAssignment.assignee == subject)
     held, recent = session.execute(query).one()

@@ -11,14 +11,14 @@ from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, and_, func, select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import IsoDate
 from infra.validation.query_strings import UnitQuery
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation, TopicCount
-from services.campaign.conversations.topic_counts import is_topic_visible
+from services.campaign.conversations.topic_counts import visible_topic_condition
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.fields import FIRST_DAY
 
@@ -161,7 +161,7 @@ def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Rep
         .add_columns(Visit.outcome, func.count())
         .join_from(Visit, AreaAssignment, AreaAssignment.id == Visit.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
-        .where(is_within(Visit.unit, tree, unit), Visit.voided_at.is_(None))
+        .where(subtree_condition(Visit.unit, tree, unit), Visit.voided_at.is_(None))
         .where(Visit.visited_at >= start, Visit.visited_at < end)
         .group_by(*group_key, Visit.outcome)
     )
@@ -176,7 +176,7 @@ def _tallies(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Re
         .add_columns(*(func.sum(getattr(Tally, outcome)) for outcome in OUTCOMES))
         .join_from(Tally, AreaAssignment, AreaAssignment.id == Tally.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
-        .where(is_within(Tally.unit, tree, unit))
+        .where(subtree_condition(Tally.unit, tree, unit))
         .where(Tally.on == day, Tally.voided_at.is_(None))
         .group_by(*group_key)
     )
@@ -190,7 +190,7 @@ def _conversations(session: Session, tree: Tree, unit: str, day: date) -> Iterat
         select(*group_key, func.min(Conversation.logged_at), func.max(Conversation.logged_at))
         .add_columns(func.sum(Conversation.count))
         .outerjoin_from(Conversation, Area, Area.id == Conversation.area_id)
-        .where(_is_at_door(tree, unit), Conversation.held_on == day)
+        .where(_at_door_condition(tree, unit), Conversation.held_on == day)
         .where(Conversation.voided_at.is_(None))
         .group_by(*group_key)
     )
@@ -200,12 +200,12 @@ def _conversations(session: Session, tree: Tree, unit: str, day: date) -> Iterat
 
 def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicResult]:
     groups = select(Conversation.topic_group).where(
-        _is_at_door(tree, unit), Conversation.held_on == day
+        _at_door_condition(tree, unit), Conversation.held_on == day
     )
     total = func.sum(TopicCount.conversations)
     query = (
         select(TopicCount.topic, total)
-        .where(TopicCount.topic_group.in_(groups), is_topic_visible())
+        .where(TopicCount.topic_group.in_(groups), visible_topic_condition())
         .group_by(TopicCount.topic)
         .order_by(total.desc(), TopicCount.topic)
     )
@@ -221,12 +221,12 @@ def _nearest_day(
     assigned_at = AreaAssignment.assigned_at
     nearest = func.min if is_later else func.max
     talked = select(nearest(held_on)).where(
-        _is_at_door(tree, unit),
+        _at_door_condition(tree, unit),
         Conversation.voided_at.is_(None),
         held_on > day if is_later else held_on < day,
     )
     handed_out = select(nearest(assigned_at)).where(
-        is_within(AreaAssignment.unit, tree, unit),
+        subtree_condition(AreaAssignment.unit, tree, unit),
         assigned_at >= clock.local_midnight(day + ONE_DAY)
         if is_later
         else assigned_at < clock.local_midnight(day),
@@ -240,5 +240,5 @@ def _nearest_day(
     return (min if is_later else max)(days, default=None)
 
 
-def _is_at_door(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return and_(Conversation.arena == "door", is_within(Conversation.unit, tree, unit))
+def _at_door_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
+    return and_(Conversation.arena == "door", subtree_condition(Conversation.unit, tree, unit))

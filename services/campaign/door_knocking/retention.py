@@ -20,12 +20,12 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
     Processes at most `limit` rounds, and returns how many were processed.
     """
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
-    is_recent = exists().where(
+    recent_condition = exists().where(
         AreaAssignment.area_id == AreaRound.area_id,
         AreaAssignment.round == AreaRound.round,
         end > now - RETENTION.door_outcomes,
     )
-    due = select(AreaRound).where(~AreaRound.outcomes_deleted, ~is_recent)
+    due = select(AreaRound).where(~AreaRound.outcomes_deleted, ~recent_condition)
     area_ids = take_batch(
         session, due.with_only_columns(AreaRound.area_id).limit(limit), AreaRound.area_id
     )

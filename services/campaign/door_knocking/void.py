@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import get_row, is_within
+from infra.database.queries import get_row, subtree_condition
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -100,7 +100,7 @@ def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidReques
     """Return the ids of the areas ever assigned to a volunteer's device, in and below a unit."""
     query = select(AreaAssignment.area_id).where(
         AreaAssignment.assignee == request.logged_by,
-        is_within(AreaAssignment.unit, tree, request.unit),
+        subtree_condition(AreaAssignment.unit, tree, request.unit),
     )
     return list(session.scalars(query.distinct()))
 
@@ -144,7 +144,7 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
         Conversation.logged_by == request.logged_by,
         Conversation.logged_at.between(*instants_of_day(request.reported_on)),
         Conversation.voided_at.is_(None),
-        is_within(Conversation.unit, tree, request.unit),
+        subtree_condition(Conversation.unit, tree, request.unit),
     )
     # Lock rows in a fixed order to avoid deadlocks.
     ids = session.scalars(query.order_by(Conversation.area_id, Conversation.id).limit(limit)).all()

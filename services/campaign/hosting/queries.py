@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from services.campaign.activities.boards import BoardSeat, is_visible_to_boards
+from services.campaign.activities.boards import BoardSeat, visible_to_boards_condition
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import stage_conditions
 from services.campaign.annual_plans.templates import VersionRequest, read_plan
@@ -48,7 +48,7 @@ def get_hosting(session: Session, tree: Tree, unit: str, boards: Collection[str]
     seats = seats.where(BoardSeat.started_on <= clock.today(), BoardSeat.ended_on.is_(None))
     units = tree.subtree(unit, without=set(session.scalars(seats.distinct())))
     waiting = session.scalars(offers.select_waiting().where(HostOffer.unit.in_(units)))
-    own = select(func.count()).where(Activity.unit == unit, is_visible_to_boards(boards))
+    own = select(func.count()).where(Activity.unit == unit, visible_to_boards_condition(boards))
     return Hosting(
         offers=[offers.describe_offer(session, offer) for offer in waiting],
         unreported=session.scalars(own.where(stage_conditions()["unreported"])).one(),

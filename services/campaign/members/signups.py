@@ -22,17 +22,17 @@ from services.campaign.activities.signups.use_cases import (
 )
 from services.campaign.known_members import resolve_member_ids
 
-IS_ACTIVE = Signup.status != "cancelled"
-HAS_SEAT = Signup.status == "signed_up"
+ACTIVE_CONDITION = Signup.status != "cancelled"
+SEATED_CONDITION = Signup.status == "signed_up"
 
 
 def release_signups(
     session: Session, member_ids: Collection[UUID], *, is_erased: bool = False
 ) -> None:
     """Cancel these people's upcoming sign-ups. With `is_erased`, SeatReleased is not published."""
-    is_theirs = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
+    person_condition = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
     with grouped_announcements(session):
-        for activity, signups in _lock_upcoming(session, is_theirs & IS_ACTIVE):
+        for activity, signups in _lock_upcoming(session, person_condition & ACTIVE_CONDITION):
             for signup in signups:
                 if not is_erased:
                     release_seat(session, activity, signup)
@@ -47,9 +47,9 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     This runs when a departure is voided. If an activity has filled up in the meantime, the member
     goes on the waiting list.
     """
-    is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
+    released_condition = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
     with grouped_announcements(session):
-        for activity, signups in _lock_upcoming(session, is_released):
+        for activity, signups in _lock_upcoming(session, released_condition):
             for signup in signups:
                 signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
             fill_free_seats(session, activity, restored=signups)
@@ -57,8 +57,8 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def make_cancellations_final(session: Session, member_ids: Collection[UUID]) -> None:
-    is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
-    session.execute(update(Signup).where(is_released).values(cancelled_by_departure=False))
+    released_condition = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
+    session.execute(update(Signup).where(released_condition).values(cancelled_by_departure=False))
 
 
 def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
@@ -77,12 +77,12 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
     If both signed up for an activity, the sign-up with a seat is kept, or else the earlier one.
     """
-    seats = update(Signup).where(Signup.member_id == member_id, HAS_SEAT)
+    seats = update(Signup).where(Signup.member_id == member_id, SEATED_CONDITION)
     session.execute(seats.where(Signup.merged_from.is_(None)).values(merged_from=member_id))
-    of_both = Signup.member_id.in_((member_id, into_id)) & IS_ACTIVE
+    either_member_condition = Signup.member_id.in_((member_id, into_id)) & ACTIVE_CONDITION
     shared_activities = (
         select(Signup.activity_id)
-        .where(of_both)
+        .where(either_member_condition)
         .group_by(Signup.activity_id)
         .having(func.count() > 1)
         .order_by(Signup.activity_id)
@@ -90,8 +90,10 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
     with grouped_announcements(session):
         for activity_id in session.scalars(shared_activities).all():
             activity = get_activity(session, activity_id, lock=True)
-            query = select(Signup).where(of_both, Signup.activity_id == activity_id)
-            for duplicate in session.scalars(query.order_by(~HAS_SEAT, Signup.number)).all()[1:]:
+            query = select(Signup).where(either_member_condition, Signup.activity_id == activity_id)
+            for duplicate in session.scalars(
+                query.order_by(~SEATED_CONDITION, Signup.number)
+            ).all()[1:]:
                 duplicate.status = "cancelled"
             if activity.status != "held":
                 fill_free_seats(session, activity)
@@ -115,11 +117,11 @@ def apply_board_changes(session: Session, events: Sequence[Event[SeatData]]) -> 
     """Store who joined or left a unit's board, and publish seats gained or lost at its meetings."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
-    is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))
-    is_theirs = Signup.member_id.in_(member_ids) & HAS_SEAT & is_for_board
+    board_meeting_condition = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))
+    person_condition = Signup.member_id.in_(member_ids) & SEATED_CONDITION & board_meeting_condition
     seats = [
         (activity, signup, is_participant(session, activity, signup))
-        for activity, signups in _lock_upcoming(session, is_theirs)
+        for activity, signups in _lock_upcoming(session, person_condition)
         for signup in signups
     ]
     store_seats(session, events)
@@ -137,10 +139,14 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
     If the member then has several sign-ups for one activity, only one is kept. Sign-ups made on the
     public page have the lowest priority. Among equals, the earliest is kept.
     """
-    is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
+    person_condition = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
     with grouped_announcements(session):
-        for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
-            query = select(Signup).where(Signup.activity_id == activity.id, is_theirs, IS_ACTIVE)
+        for activity, _ in _lock_upcoming(
+            session, (Signup.prospect_id == prospect_id) & ACTIVE_CONDITION
+        ):
+            query = select(Signup).where(
+                Signup.activity_id == activity.id, person_condition, ACTIVE_CONDITION
+            )
             kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
             had_seat = any(signup.status == "signed_up" for signup in duplicates)
             for signup in (kept, *duplicates):

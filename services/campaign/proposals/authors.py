@@ -44,14 +44,14 @@ def set_author(session: Session, cipher: Cipher, proposal: Proposal, member_id: 
     The caller must hold the lock for proposals.
     """
     for slot in _slots(member_id, proposal.week):
-        is_taken = exists().where(Proposal.author_index.in_(cipher.derive_all(slot)))
-        if not session.scalar(select(is_taken)):
+        taken_condition = exists().where(Proposal.author_index.in_(cipher.derive_all(slot)))
+        if not session.scalar(select(taken_condition)):
             _write(cipher, proposal, AuthorData(member_id=str(member_id), slot=slot))
             return True
     return False
 
 
-def is_written_by(
+def written_by_condition(
     session: Session, cipher: Cipher, member_ids: Collection[UUID]
 ) -> ColumnElement[bool]:
     weeks = session.scalars(select(Proposal.week).distinct()).all()

@@ -48,7 +48,7 @@ class Proposal(Base):
         return "waiting" if self.statement_id is None else "included"
 
     @classmethod
-    def is_waiting(cls) -> ColumnElement[bool]:
+    def waiting_condition(cls) -> ColumnElement[bool]:
         return cls.answer.is_(None) & cls.statement_id.is_(None)
 
 

@@ -137,8 +137,8 @@ def take_down_statements(session: Session, unit: str, statements: Sequence[State
     lock_proposals(session)
     for statement in statements:
         # A withdrawn consultation's proposals are back in the inbox, and only their text matches.
-        is_copy = (Proposal.to_unit == unit) & (Proposal.text == statement.text)
-        sources = update(Proposal).where(is_copy | (Proposal.statement_id == statement.id))
+        copy_condition = (Proposal.to_unit == unit) & (Proposal.text == statement.text)
+        sources = update(Proposal).where(copy_condition | (Proposal.statement_id == statement.id))
         session.execute(sources.values(text=REMOVED))
         statement.text = REMOVED
 
@@ -176,7 +176,7 @@ def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> Non
     drafts = select(Consultation).where(Consultation.unit == closed_unit, Consultation.is_draft)
     for draft in session.scalars(drafts).all():
         release_proposals(session, draft)
-    waiting = update(Proposal).where(Proposal.to_unit == closed_unit, Proposal.is_waiting())
+    waiting = update(Proposal).where(Proposal.to_unit == closed_unit, Proposal.waiting_condition())
     session.execute(waiting.values(to_unit=to_unit))
 
 

@@ -24,9 +24,9 @@ from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.known_members import CurrentMember, own_ids
 from services.campaign.proposals.authors import (
     SLOTS_PER_WEEK,
-    is_written_by,
     read_author,
     set_author,
+    written_by_condition,
 )
 from services.campaign.proposals.events import ProposalReceived
 from services.campaign.proposals.models import Proposal, lock_proposals
@@ -151,8 +151,8 @@ def _store(
 def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: UUID) -> None:
     """Delete a member's own proposal. Raises Conflict if it is in a consultation."""
     lock_proposals(session)
-    is_own = is_written_by(session, cipher, own_ids(session, member_id))
-    proposal = session.scalar(select(Proposal).where(Proposal.id == proposal_id, is_own))
+    own_condition = written_by_condition(session, cipher, own_ids(session, member_id))
+    proposal = session.scalar(select(Proposal).where(Proposal.id == proposal_id, own_condition))
     if proposal is None:
         raise NotFound("You have no such proposal. Choose one from your list.")
     if proposal.status == "included":

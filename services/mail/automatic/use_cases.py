@@ -195,10 +195,10 @@ def is_monday_mail_due(session: Session) -> bool:
     """
     today = clock.today()
     monday_morning = morning_of(clock.monday_of(today))
-    is_queued = exists().where(Message.kind == "week", Message.created_at >= monday_morning)
+    queued_condition = exists().where(Message.kind == "week", Message.created_at >= monday_morning)
     is_time = today.weekday() <= FRIDAY and morning_of(today) <= clock.now()
     is_time = is_time and event_cutoff(session) < monday_morning
-    return is_time and not session.scalar(select(is_queued))
+    return is_time and not session.scalar(select(queued_condition))
 
 
 def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:

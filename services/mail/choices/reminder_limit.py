@@ -17,18 +17,22 @@ from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 
 INTERVAL = timedelta(days=30)
-MAY_HAVE_BEEN_SENT = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
-IS_ORDERED = MAY_HAVE_BEEN_SENT | (Delivery.state == "waiting")
+POSSIBLY_SENT_CONDITION = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
+ORDERED_CONDITION = POSSIBLY_SENT_CONDITION | (Delivery.state == "waiting")
 _AT = func.coalesce(Delivery.sent_at, Delivery.due_at)
 
 
 def last_reminded(
-    session: Session, ids: Collection[UUID], counts: ColumnElement[bool] = IS_ORDERED
+    session: Session,
+    ids: Collection[UUID],
+    counted_condition: ColumnElement[bool] = ORDERED_CONDITION,
 ) -> dict[UUID, datetime]:
     """Return the time of each member's last reminder, including those to merged duplicates."""
     ends = follow_merges(session, MergedPerson, with_duplicates(session, MergedPerson, ids))
     query = select(Delivery.person_id, _AT).join(Message).where(Message.kind == "fee_reminder")
-    rows = session.execute(query.where(Delivery.person_id.in_(ends), counts).order_by(_AT))
+    rows = session.execute(
+        query.where(Delivery.person_id.in_(ends), counted_condition).order_by(_AT)
+    )
     return {ends[person_id].last_id: time for person_id, time in rows if person_id}
 
 
@@ -38,8 +42,8 @@ def count_unwarned(session: Session, page: DebtorPage) -> int:
     Further reminders do not restart the wait, or a diligent treasurer would prolong it for ever.
     """
     # A server that refuses every reminder would otherwise hold up its member's whole branch.
-    was_tried = MAY_HAVE_BEEN_SENT | Delivery.reason.in_(("refused", "blocked"))
-    times = last_reminded(session, page.to_end, was_tried & (clock.now() - INTERVAL >= _AT))
+    tried_condition = POSSIBLY_SENT_CONDITION | Delivery.reason.in_(("refused", "blocked"))
+    times = last_reminded(session, page.to_end, tried_condition & (clock.now() - INTERVAL >= _AT))
     warned = {
         person_id
         for person_id, at in times.items()
@@ -50,16 +54,18 @@ def count_unwarned(session: Session, page: DebtorPage) -> int:
 
 
 def lock_reminded(
-    session: Session, ids: Collection[UUID], counts: ColumnElement[bool] = IS_ORDERED
+    session: Session,
+    ids: Collection[UUID],
+    counted_condition: ColumnElement[bool] = ORDERED_CONDITION,
 ) -> set[UUID]:
     """Return those who were reminded too recently. Other senders wait for this transaction."""
     advisory_lock(session, AdvisoryLock.FEE_REMINDERS)
-    times = last_reminded(session, ids, counts)
+    times = last_reminded(session, ids, counted_condition)
     return {person_id for person_id, at in times.items() if at + INTERVAL > clock.now()}
 
 
 def claim_reminder(session: Session, delivery_id: UUID, member_id: UUID) -> bool:
     """Return whether to send the reminder. If so, call `deliveries.begin` in this transaction."""
-    if reminded := lock_reminded(session, [member_id], MAY_HAVE_BEEN_SENT):
+    if reminded := lock_reminded(session, [member_id], POSSIBLY_SENT_CONDITION):
         settle_waiting(session, Delivery.id == delivery_id, "suppressed", "reminded")
     return not reminded

@@ -89,10 +89,10 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             "occasion_over",
             "What the message invites to is over or cancelled. Write a new message.",
         )
-    is_missed = (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
+    missed_condition = (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
     with database.read_only() as session:
-        ids = _person_ids(session, is_missed)
-        bounced = set(_person_ids(session, is_missed & (Delivery.state == "bounced")))
+        ids = _person_ids(session, missed_condition)
+        bounced = set(_person_ids(session, missed_condition & (Delivery.state == "bounced")))
     remaining = lookups.remaining(message.audience, ids)
     reachable = [member_id for member_id, is_reachable in remaining.items() if is_reachable]
     with database.transaction() as session:
@@ -104,7 +104,7 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             if message.kind == "fee_reminder":
                 willing -= lock_reminded(session, chunk)
             # A new delivery has a new return address, so a late bounce notice cannot affect it.
-            replaced = delete(Delivery).where(is_missed, Delivery.person_id.in_(willing))
+            replaced = delete(Delivery).where(missed_condition, Delivery.person_id.in_(willing))
             ids += filter(None, session.scalars(replaced.returning(Delivery.person_id)))
         if ids:
             _reopen(session, message)
@@ -156,8 +156,8 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
         message = session.get(Message, message_id)
         if not message or not message.unit or not _has_letters(message):
             return None
-        has_fault = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
-        ids = _person_ids(session, has_fault)
+        fault_condition = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
+        ids = _person_ids(session, fault_condition)
     details = ""
     is_formal = False
     if message.source and message.about_id:

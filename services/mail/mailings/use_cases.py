@@ -48,7 +48,7 @@ from services.mail.texts.templates import Wording
 
 UNREACHABLE = "Mail cannot reach your address in the register. Have the address corrected."
 TEST_TIMEOUT_SECONDS = 10.0
-IS_WAITING = exists().where(Delivery.message_id == Message.id, Delivery.state == "waiting")
+WAITING_CONDITION = exists().where(Delivery.message_id == Message.id, Delivery.state == "waiting")
 
 
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
@@ -106,7 +106,7 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
     query = select(Message).where(
         Message.unit == merge.code,
         Message.kind.in_(SENT_BY_OFFICERS),
-        ~Message.is_prepared | IS_WAITING | Message.paused_at.is_not(None),
+        ~Message.is_prepared | WAITING_CONDITION | Message.paused_at.is_not(None),
     )
     for message in session.scalars(query.order_by(Message.id).with_for_update()).all():
         audience = message.audience or {}
@@ -153,7 +153,7 @@ def list_messages(
         Message.kind.in_(SENT_BY_OFFICERS),
         Message.unit.in_(tree.subtree(query.unit)),
         ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
-        bool_filter(Message.is_prepared & ~IS_WAITING, query.finished),
+        bool_filter(Message.is_prepared & ~WAITING_CONDITION, query.finished),
         bool_filter(Message.paused_at.is_not(None), query.paused),
     )
     if query.about_id:

@@ -109,9 +109,11 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
 def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:
     ids = with_duplicates(session, MergedPerson, [member_id])
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
-    theirs = Delivery.person_id.in_(ids)
-    is_earlier = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
-    with_token = update(Delivery).where(theirs, is_earlier, Delivery.token_digest.is_not(None))
+    recipient_condition = Delivery.person_id.in_(ids)
+    earlier_condition = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
+    with_token = update(Delivery).where(
+        recipient_condition, earlier_condition, Delivery.token_digest.is_not(None)
+    )
     session.execute(with_token.values(token_digest=None))
 
 

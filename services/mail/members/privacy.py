@@ -27,11 +27,11 @@ _DELIVERIES = select(
     Delivery.reason,
 ).join_from(Delivery, Message)
 
-_IS_NOTICE = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_security])
+_NOTICE_CONDITION = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_security])
 
 SECTIONS = {
-    "deliveries": Section(_DELIVERIES.where(~_IS_NOTICE), Delivery.person_id),
-    "notices": Section(_DELIVERIES.where(_IS_NOTICE), Delivery.person_id, is_secret=True),
+    "deliveries": Section(_DELIVERIES.where(~_NOTICE_CONDITION), Delivery.person_id),
+    "notices": Section(_DELIVERIES.where(_NOTICE_CONDITION), Delivery.person_id, is_secret=True),
     # Secret, or an officer could invent a member to learn whether an e-mail address is in use.
     "shared_copies": Section(
         select(Delivery.sent_at).join_from(SharedCopy, Delivery),

@@ -188,15 +188,15 @@ def new_delivery(message: Message, person_id: UUID, obstacle: str | None = None)
     }
 
 
-def _is_due(priorities: Collection[int]) -> ColumnElement[bool]:
-    is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_(priorities)
-    return is_waiting & (Delivery.due_at <= clock.now())
+def _due_condition(priorities: Collection[int]) -> ColumnElement[bool]:
+    waiting_condition = (Delivery.state == "waiting") & Delivery.priority.in_(priorities)
+    return waiting_condition & (Delivery.due_at <= clock.now())
 
 
 def first_due_priority(
     session: Session, priorities: Collection[int], where: ColumnElement[bool]
 ) -> int | None:
-    query = select(Delivery.priority).where(_is_due(priorities), where)
+    query = select(Delivery.priority).where(_due_condition(priorities), where)
     return session.scalar(query.order_by(Delivery.priority).limit(1))
 
 
@@ -208,7 +208,7 @@ def claim(
     order: Sequence[ColumnElement[Any]] = (),
 ) -> dict[UUID, list[Delivery]]:
     """Lease the next due deliveries, and return them by message id."""
-    query = select(Delivery).where(_is_due(priorities), *where)
+    query = select(Delivery).where(_due_condition(priorities), *where)
     query = query.order_by(Delivery.priority, *order, Delivery.due_at)
     by_message: dict[UUID, list[Delivery]] = {}
     leased_until = clock.now() + LEASE
@@ -220,9 +220,9 @@ def claim(
 
 def release(session: Session, ids: Collection[UUID]) -> None:
     """Return deliveries that a sender reserved, but did not send, to the queue."""
-    unsent = Delivery.id.in_(ids) & (Delivery.state == "waiting")
+    unsent_condition = Delivery.id.in_(ids) & (Delivery.state == "waiting")
     due_at = select(Message.due_at).where(Message.id == Delivery.message_id).scalar_subquery()
-    session.connection().execute(update(Delivery).where(unsent).values(due_at=due_at))
+    session.connection().execute(update(Delivery).where(unsent_condition).values(due_at=due_at))
 
 
 def begin(
@@ -275,8 +275,8 @@ def settle_waiting(
 
 def expired_ids(session: Session) -> list[UUID]:
     """Return the ids of the waiting deliveries whose sign-in code or invitation has expired."""
-    is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, OTHER_SECRET))
-    query = select(Delivery.id).where(is_waiting, Delivery.expires_at <= clock.now())
+    waiting_condition = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, OTHER_SECRET))
+    query = select(Delivery.id).where(waiting_condition, Delivery.expires_at <= clock.now())
     return take_batch(session, query.limit(EXPIRY_BATCH_SIZE), Delivery.id)
 
 
@@ -330,6 +330,6 @@ def measure_queue(session: Session) -> tuple[int, float]:
         Delivery.priority != CODE,
     ).subquery()
     count = session.scalar(select(func.sum(untried.c[1]))) or 0
-    is_waiting = or_(~Message.is_prepared, Message.id.in_(select(untried.c.message_id)))
-    oldest = session.scalar(select(func.min(Message.due_at)).where(is_waiting))
+    waiting_condition = or_(~Message.is_prepared, Message.id.in_(select(untried.c.message_id)))
+    oldest = session.scalar(select(func.min(Message.due_at)).where(waiting_condition))
     return int(count), max(0.0, (now - (oldest or now)).total_seconds())

@@ -14,15 +14,16 @@ BATCH_SIZE = 500
 
 def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     """Delete up to `limit` old deliveries or messages. Returns whether any were deleted."""
-    is_old = Message.created_at < clock.now() - RETENTION.mail
-    is_code = Message.kind.in_(("sign_in_code", "joining", "signature_code"))
+    old_condition = Message.created_at < clock.now() - RETENTION.mail
+    code_condition = Message.kind.in_(("sign_in_code", "joining", "signature_code"))
     # An author of several proposals gets one mail, so the deliveries hint at who shares an author.
-    has_unsent_delivery = exists().where(
+    unsent_delivery_condition = exists().where(
         Delivery.message_id == Message.id, Delivery.state.in_(("waiting", SENDING))
     )
-    has_told_authors = (Message.kind == "proposal_outcome") & ~has_unsent_delivery
-    is_old |= (is_code | has_told_authors) & (Message.created_at < clock.now() - RETENTION.forms)
-    oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
+    authors_told_condition = (Message.kind == "proposal_outcome") & ~unsent_delivery_condition
+    short_lived_condition = code_condition | authors_told_condition
+    old_condition |= short_lived_condition & (Message.created_at < clock.now() - RETENTION.forms)
+    oldest = select(Message.id).where(old_condition).order_by(Message.created_at).limit(limit)
     message_ids = take_batch(session, oldest, Message.id)
     deliveries = select(Delivery.id).where(Delivery.message_id.in_(message_ids)).limit(limit)
     if delivery_ids := session.scalars(deliveries).all():

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import AudiencePage, AudienceRequest
 from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
-from infra.database.job_records import is_not_skipped, take_unless_failed
+from infra.database.job_records import not_skipped_condition, take_unless_failed
 from infra.localisation import clock
 from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed
@@ -42,7 +42,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
 
 def find_due_messages(session: Session) -> Sequence[Message]:
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
-    query = query.where(is_not_skipped(Message.id))
+    query = query.where(not_skipped_condition(Message.id))
     return session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
 
 
@@ -101,8 +101,8 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
 def _supersede(session: Session, message: Message) -> None:
     """Cancel unsent messages that `message` replaces, such as an older notice of a change."""
     covered = set(message.occasion_ids)
-    is_same = Message.about_id.in_(covered) & (Message.kind == message.kind)
-    others = session.scalars(select(Message).where(is_same, Message.id != message.id))
+    same_topic_condition = Message.about_id.in_(covered) & (Message.kind == message.kind)
+    others = session.scalars(select(Message).where(same_topic_condition, Message.id != message.id))
     if ids := [
         other_message.id
         for other_message in others

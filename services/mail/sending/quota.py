@@ -53,5 +53,5 @@ def record_use(session: Session, quota: Quota, use_id: UUID, messages: int) -> N
     now = clock.now()
     reservation = update(QuotaUse).where(QuotaUse.id == use_id)
     session.execute(reservation.values(used_at=now, messages=messages))
-    is_void = (QuotaUse.used_at <= now - quota.period) | (QuotaUse.messages == 0)
-    session.execute(delete(QuotaUse).where(is_void))
+    void_condition = (QuotaUse.used_at <= now - quota.period) | (QuotaUse.messages == 0)
+    session.execute(delete(QuotaUse).where(void_condition))

@@ -57,20 +57,20 @@ class SmtpRelay(Base):
     tried_at: Mapped[datetime] = mapped_column(UtcDateTime)
     paused_until: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
-    def is_in_run(self) -> ColumnElement[bool]:
-        is_open = Delivery.state.in_(("waiting", deliveries.SENDING))
+    def in_run_condition(self) -> ColumnElement[bool]:
+        open_condition = Delivery.state.in_(("waiting", deliveries.SENDING))
         return Delivery.id.in_([UUID(delivery_id) for delivery_id in self.run]) & (
-            is_open | _is_in_doubt()
+            open_condition | _in_doubt_condition()
         )
 
 
-def _is_in_doubt() -> ColumnElement[bool]:
+def _in_doubt_condition() -> ColumnElement[bool]:
     """Match the refused deliveries that can be requeued if the SMTP relay proves to be at fault.
 
     Sign-in codes and invitations cannot be requeued, because they are deleted when they fail.
     """
-    is_refused = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
-    return is_refused & Delivery.expires_at.is_(None)
+    refused_condition = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
+    return refused_condition & Delivery.expires_at.is_(None)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -110,7 +110,7 @@ def lock_relay(session: Session) -> SmtpRelay | None:
     return read_relay(session)
 
 
-def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
+def _sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
     """Match the deliveries that may be sent now.
 
     While sending is paused, these are only sign-in codes, invitations, and untried mail that became
@@ -118,15 +118,15 @@ def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
     """
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
-        is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
-        return (Delivery.priority <= OTHER_SECRET) | is_new
+        newly_due_condition = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
+        return (Delivery.priority <= OTHER_SECRET) | newly_due_condition
     return true()
 
 
 def next_priority(session: Session, quota: Quota | None, priorities: Collection[int]) -> int | None:
     """Return the most urgent of `priorities` that has mail ready to send, or None."""
-    where = _may_be_tried(read_relay(session))
-    priority = deliveries.first_due_priority(session, priorities, where)
+    sendable_condition = _sendable_condition(read_relay(session))
+    priority = deliveries.first_due_priority(session, priorities, sendable_condition)
     if priority is not None and quota and not count_remaining(session, quota, priority):
         return None
     return priority
@@ -140,7 +140,7 @@ def claim_probe(
     is_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2
     attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
     order = (attempts, Delivery.due_at.desc())
-    claimed = deliveries.claim(session, priorities, 1, _may_be_tried(relay), order=order)
+    claimed = deliveries.claim(session, priorities, 1, _sendable_condition(relay), order=order)
     if any(delivery.priority != CODE for [delivery] in claimed.values()):
         relay.tried_at = clock.now()
         relay.paused_until = relay.tried_at + PROBE_INTERVAL
@@ -172,7 +172,7 @@ def record_acceptance(session: Session, message_id: UUID) -> None:
     """Record that the SMTP relay accepted `message_id`. After a long pause, retry refused mail."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_REFUSAL_STREAK:
-            refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")
+            refused = update(Delivery).where(relay.in_run_condition(), Delivery.state == "waiting")
             restarts = Delivery.restarts + case((Delivery.message_id == message_id, 0), else_=1)
             attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
             session.execute(
@@ -185,7 +185,9 @@ def _extend_run(
     session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> SmtpRelay:
     now = clock.now()
-    run = {*session.scalars(select(Delivery.id).where(relay.is_in_run()))} if relay else set()
+    run: set[UUID] = set()
+    if relay:
+        run = set(session.scalars(select(Delivery.id).where(relay.in_run_condition())))
     relay = relay or SmtpRelay(id=1)
     if not run:
         relay.refusals = 0
@@ -202,13 +204,13 @@ def _extend_run(
         seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
         relay.paused_until = now + timedelta(seconds=seconds)
         # Requeue the run's earlier deliveries, which failed before the relay was found at fault.
-        ended = update(Delivery).where(relay.is_in_run(), _is_in_doubt())
+        ended = update(Delivery).where(relay.in_run_condition(), _in_doubt_condition())
         session.execute(ended.values(state="waiting", reason="deferred", due_at=now))
     return relay
 
 
 def _count_recipients(session: Session, relay: SmtpRelay) -> int:
-    query = select(func.count(Delivery.person_id.distinct())).where(relay.is_in_run())
+    query = select(func.count(Delivery.person_id.distinct())).where(relay.in_run_condition())
     return session.scalar(query) or 0
 
 

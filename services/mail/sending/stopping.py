@@ -24,8 +24,9 @@ MAY_INVITE = [*MAY_SEND, "activities", "welcome", "training"]
 def stop_message(session: Session, message: Message) -> None:
     """Stop sending a message, unless it is finished. The caller must hold its row lock."""
     message.paused_at = None
-    is_waiting = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
-    if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
+    waiting_condition = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
+    first_waiting = select(Delivery.id).where(waiting_condition).limit(1)
+    if not message.is_prepared or session.scalar(first_waiting):
         message.stopped_at = clock.now()
         message.is_prepared = True
         settle_waiting(session, Delivery.message_id == message.id, "suppressed", "stopped")

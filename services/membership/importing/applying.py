@@ -121,8 +121,8 @@ def _exceeds(row: WorkingRow, previewed_status: str, previewed: RowContent) -> b
 
 def next_rows(session: Session, upload: Import) -> list[ImportRow]:
     """Lock and return the rows of the next chunk that applying the import has to write."""
-    is_next = upload.has_row() & (ImportRow.position > upload.rows_done)
-    query = select(ImportRow).where(is_next, ImportRow.status.in_(WRITING_STATUSES))
+    next_condition = upload.current_row_condition() & (ImportRow.position > upload.rows_done)
+    query = select(ImportRow).where(next_condition, ImportRow.status.in_(WRITING_STATUSES))
     # Lock the rows, so that our update cannot restore a row that is being erased.
     query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
     rows = session.scalars(query).all()

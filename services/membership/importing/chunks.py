@@ -13,7 +13,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import describe_errors
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from infra.programme.tree import Tree
 from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.member_rows import restore_row
@@ -104,7 +104,7 @@ def _find_earlier_rows(chunk: Chunk, before: int, member_ids: set[UUID]) -> dict
     # Do not filter by import in SQL, because SQLite would then scan all of the import's rows.
     columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)
     query = select(*columns, ImportRow.import_id, ImportRow.attempt)
-    query = query.where(is_among(chunk.session, ImportRow.member_id, member_ids))
+    query = query.where(among_condition(chunk.session, ImportRow.member_id, member_ids))
     return {
         row.member_id: row.number
         for row in chunk.session.execute(query)

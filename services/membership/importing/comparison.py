@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, CompoundSelect, case, exists, func, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.changes import UNWATCHED
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from services.membership.importing.chunks import Chunk
@@ -17,7 +17,7 @@ from services.membership.importing.models import Import, ImportRow
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.changes import differences
-from services.membership.member_details.fee_status import has_payment
+from services.membership.member_details.fee_status import payment_recorded_condition
 from services.membership.member_details.member import Member
 from services.membership.register.fee_system.changes import (
     FORMER_IDENTITY,
@@ -25,28 +25,36 @@ from services.membership.register.fee_system.changes import (
     delete_changes,
     details_of,
 )
-from services.membership.register.fee_system.outgoing import is_joiner
+from services.membership.register.fee_system.outgoing import joiner_condition
 
 MARK_BATCH_SIZE = 2000
 SETTLE_BATCH_SIZE = 200
 
 
-def _has_row(upload: Import, *only: ColumnElement[bool]) -> ColumnElement[bool]:
+def _matched_condition(upload: Import, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
     """SQL condition: a row of this import has matched the member, and meets the conditions `only`.
 
     It is written so that both databases look the member up in an index. PostgreSQL would turn
     EXISTS into a join, and compare every member with every row while its statistics lack the new
     import. With `=` for the import's id, SQLite would read all of the import's rows.
     """
-    in_file = (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
-    rows = select(func.count()).where(ImportRow.member_id == Member.id, in_file, *only)
+    in_file_condition = (ImportRow.import_id != upload.id).is_(False) & (
+        ImportRow.attempt == upload.attempt
+    )
+    rows = select(func.count()).where(
+        ImportRow.member_id == Member.id, in_file_condition, *conditions
+    )
     return rows.scalar_subquery() > 0
 
 
-def is_absent(upload: Import) -> ColumnElement[bool]:
+def absent_condition(upload: Import) -> ColumnElement[bool]:
     """SQL condition: the file has no row for the member, not even a rejected row."""
     other = aliased(Member)
-    rejected = select(ImportRow).where(upload.has_row(), ImportRow.status == "rejected").subquery()
+    rejected = (
+        select(ImportRow)
+        .where(upload.current_row_condition(), ImportRow.status == "rejected")
+        .subquery()
+    )
     named: CompoundSelect[Any] = union(
         select(other.id).join(
             rejected, other.member_number_index == rejected.c.member_number_index
@@ -58,29 +66,35 @@ def is_absent(upload: Import) -> ColumnElement[bool]:
         .join(rejected, other.id == rejected.c.member_id)
         .where(other.merged_into.is_not(None)),
     )
-    return ~_has_row(upload) & Member.id.not_in(named)
+    return ~_matched_condition(upload) & Member.id.not_in(named)
 
 
-def _is_expected(upload: Import) -> ColumnElement[bool]:
+def _expected_condition(upload: Import) -> ColumnElement[bool]:
     """SQL condition: the fee-collecting system knows that the member belongs to the file's unit."""
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
-    has_pending_change = exists().where(
+    pending_change_condition = exists().where(
         UnsentChange.member_id == Member.id,
         UnsentChange.field.in_(fields),
         UnsentChange.status != "assumed",
     )
-    return ~is_joiner() & ~has_pending_change
+    return ~joiner_condition() & ~pending_change_condition
 
 
-def _is_absent_member(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    is_counted = Member.is_current() & ~Member.has_code_name
-    return is_within(Member.unit, tree, upload.unit) & is_counted & is_absent(upload)
+def _absent_member_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    counted_condition = Member.current_condition() & ~Member.has_code_name
+    return (
+        subtree_condition(Member.unit, tree, upload.unit)
+        & counted_condition
+        & absent_condition(upload)
+    )
 
 
 def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int]:
     """Count the unit's members who are not in the file, and those of them who should be."""
-    query = select(func.count(), func.count().filter(_is_expected(upload))).select_from(Member)
-    absent, missing = session.execute(query.where(_is_absent_member(tree, upload))).one()
+    query = select(func.count(), func.count().filter(_expected_condition(upload))).select_from(
+        Member
+    )
+    absent, missing = session.execute(query.where(_absent_member_condition(tree, upload))).one()
     return absent, missing
 
 
@@ -99,18 +113,27 @@ def compare_next(chunk: Chunk) -> bool:
 def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
     upload = chunk.upload
     today = clock.today()
-    is_in_unit = is_within(Member.unit, chunk.tree, upload.unit)
-    was_missing = Member.missing_since.is_not(None)
+    in_unit_condition = subtree_condition(Member.unit, chunk.tree, upload.unit)
+    marked_missing_condition = Member.missing_since.is_not(None)
     marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
     if "paid_until" in fields:
-        is_in_file = _has_row(upload, ImportRow.status != "rejected")
-        has_gap = Member.member_number_index.is_(None) | ~has_payment()
-        marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
+        in_file_condition = _matched_condition(upload, ImportRow.status != "rejected")
+        gap_condition = Member.member_number_index.is_(None) | ~payment_recorded_condition()
+        marks.append(
+            (Member.filed_on.is_(None) & gap_condition & in_file_condition, {"filed_on": today})
+        )
     if "paid_until" in fields or upload.is_complete:
-        marks.append((is_in_unit & was_missing & ~is_absent(upload), {"missing_since": None}))
+        marks.append(
+            (
+                in_unit_condition & marked_missing_condition & ~absent_condition(upload),
+                {"missing_since": None},
+            )
+        )
     if upload.is_complete:
-        is_missing = _is_expected(upload) & _is_absent_member(chunk.tree, upload)
-        marks.append((~was_missing & is_missing, {"missing_since": today}))
+        missing_condition = _expected_condition(upload) & _absent_member_condition(
+            chunk.tree, upload
+        )
+        marks.append((~marked_missing_condition & missing_condition, {"missing_since": today}))
         _assume_departures(chunk)
     for condition, values in marks:
         query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
@@ -124,8 +147,10 @@ def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
 
 def _assume_departures(chunk: Chunk) -> None:
     """Assume that the fee system recorded a departure we sent, if its file omits the member."""
-    is_in_unit = is_within(Member.unit, chunk.tree, chunk.upload.unit)
-    gone = select(Member.id).where(is_in_unit, Member.status == "left", is_absent(chunk.upload))
+    in_unit_condition = subtree_condition(Member.unit, chunk.tree, chunk.upload.unit)
+    gone = select(Member.id).where(
+        in_unit_condition, Member.status == "left", absent_condition(chunk.upload)
+    )
     chunk.session.execute(
         update(UnsentChange)
         .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))
@@ -139,7 +164,7 @@ def _settle_rows(chunk: Chunk, fields: Collection[str]) -> bool:
         select(ImportRow, Member)
         .join(Member, Member.id == ImportRow.member_id)
         .where(
-            upload.has_row(),
+            upload.current_row_condition(),
             ImportRow.position > upload.rows_settled,
             ImportRow.member_id.in_(select(UnsentChange.member_id)),
         )
@@ -172,7 +197,7 @@ def _settle(chunk: Chunk, member: Member, row: RegisterRow, fields: Collection[s
     known = {FORMER_IDENTITY} if personal.get("member_number") else set()
     delete_changes(chunk.session, member.id, (agreed & stated) | known)
     # A fee system may keep its own joining day, such as that of the first payment.
-    is_checked = UnsentChange.field.in_(stated - {"joined_on"})
-    status = case((is_checked, "sent"), else_="assumed")
+    checked_condition = UnsentChange.field.in_(stated - {"joined_on"})
+    status = case((checked_condition, "sent"), else_="assumed")
     sent = update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
     chunk.session.execute(sent.values(status=status))

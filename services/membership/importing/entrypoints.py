@@ -25,7 +25,7 @@ from services.membership.register.lists.fees import FEES_SCOPE
 
 
 def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
-    """Raise Forbidden unless the caller may see the import, as `Import.is_visible_to` defines."""
+    """Raise Forbidden unless the caller may see the import (see `Import.visible_condition`)."""
     is_uploader = upload.who == caller.subject and caller.can_access(tree, upload.who_unit or ROOT)
     if not is_uploader and upload.who_unit != caller.unit:
         raise Forbidden("The import is another unit's. Use a token for that unit.")

@@ -53,7 +53,7 @@ def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
     return b"".join(sorted(blind_indexes)) or None
 
 
-def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
+def in_running_import_condition(session: Session, tree: Tree) -> ColumnElement[bool]:
     """SQL condition: erasing the member could disturb an import that has not been completed.
 
     It holds for every member whom the uploader can reach.
@@ -64,10 +64,10 @@ def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
         if upload.needs_file or upload.status == "applying"
     ]
     units = {code for upload in running for code in tree.subtree(upload.who_unit or ROOT)}
-    has_row = select(ImportRow.id).where(
+    running_rows = select(ImportRow.id).where(
         ImportRow.member_id == Member.id, ImportRow.import_id.in_([upload.id for upload in running])
     )
-    return Member.unit.in_(units) | has_row.exists()
+    return Member.unit.in_(units) | running_rows.exists()
 
 
 def erase_files(session: Session, member: Member) -> None:
@@ -75,8 +75,10 @@ def erase_files(session: Session, member: Member) -> None:
     tree = load_tree(session)
     token_unit = caller_unit()
     with_row = select(ImportRow.import_id).filter_by(member_id=member.id)
-    may_have = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
-    for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
+    possible_import_condition = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
+    for upload in session.scalars(
+        select(Import).where(possible_import_condition).with_for_update()
+    ).all():
         upload.erase_file(
             may_stop=token_unit is None or tree.within(upload.who_unit or "", token_unit)
         )
@@ -92,10 +94,11 @@ def erase_import_rows(session: Session, member: Member) -> None:
     tree = load_tree(session)
     token_unit = caller_unit()
     units = list(tree.path(member.unit))
-    is_found = ImportRow.member_id == member.id
-    is_rejected = ImportRow.status == "rejected"
+    found_condition = ImportRow.member_id == member.id
+    rejected_condition = ImportRow.status == "rejected"
     matches = [
-        (getattr(ImportRow, name) == blind_index) & (is_rejected | ImportRow.member_id.is_(None))
+        (getattr(ImportRow, name) == blind_index)
+        & (rejected_condition | ImportRow.member_id.is_(None))
         for name, blind_index in identifying_indexes(member).items()
         if blind_index
     ]
@@ -103,13 +106,15 @@ def erase_import_rows(session: Session, member: Member) -> None:
     if name_index := _combine(
         session.scalars(select(NameWord.blind_index).filter_by(member_id=member.id))
     ):
-        matches.append(is_rejected & (ImportRow.name_index == name_index))
+        matches.append(rejected_condition & (ImportRow.name_index == name_index))
     if token_unit and (entered_in := member.identified_by):
         # Limit the search, since a unit could invent a member with another member's number.
         units = [u for u in units if tree.within(u, token_unit) or tree.within(u, entered_in)]
-    is_searched = ImportRow.import_id.in_(select(Import.id).where(Import.who_unit.in_(units)))
+    searched_condition = ImportRow.import_id.in_(
+        select(Import.id).where(Import.who_unit.in_(units))
+    )
     # Empty the rows instead of deleting them, so that the counts still match the row lists.
-    rows = update(ImportRow).where(is_found | (is_searched & or_(False, *matches)))
+    rows = update(ImportRow).where(found_condition | (searched_condition & or_(False, *matches)))
     session.execute(
         rows.values(member_id=None, content=b"", finding_ids="", **dict.fromkeys(ROW_INDEXES))
     )

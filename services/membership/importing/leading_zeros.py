@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import select, true
 
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.member_details.formats import other_paddings, typed_words
 from services.membership.member_details.identities import ErasedIndex
@@ -24,8 +24,8 @@ def restore_zeros(chunk: Chunk, rows: Sequence[dict[str, Any]]) -> None:
     written, and exactly one other spelling belongs to a person who may be the row's.
     """
     numbered = [row for row in rows if row.get("member_number", "").isdecimal()]
-    has_number = select(Member.id).where(Member.member_number_index.is_not(None)).limit(1)
-    if not numbered or chunk.session.scalar(has_number) is None:
+    any_numbered_member = select(Member.id).where(Member.member_number_index.is_not(None)).limit(1)
+    if not numbered or chunk.session.scalar(any_numbered_member) is None:
         return
     known = _find_holders(chunk, [row["member_number"] for row in numbered])
     unknown = [row for row in numbered if row["member_number"] not in known]
@@ -49,8 +49,8 @@ def _find_holders(chunk: Chunk, numbers: list[str]) -> dict[str, list[bytes]]:
     holders = defaultdict(list)
     uploader = chunk.upload.uploader
     members = select(Member.member_number_index, Member.personal, Member.unit).where(
-        is_among(chunk.session, Member.member_number_index, by_index),
-        Member.is_current() | (Member.departure_reason == "unpaid")
+        among_condition(chunk.session, Member.member_number_index, by_index),
+        Member.current_condition() | (Member.departure_reason == "unpaid")
         if chunk.upload.is_fees_only
         else true(),
     )
@@ -60,8 +60,8 @@ def _find_holders(chunk: Chunk, numbers: list[str]) -> dict[str, list[bytes]]:
     # Without this, a file that has lost its zeros would bring back a person who was erased.
     unused = [index for index, number in by_index.items() if number not in holders]
     if unused and not chunk.upload.is_fees_only:
-        is_erased = is_among(chunk.session, ErasedIndex.blind_index, unused)
-        for erased in chunk.session.scalars(select(ErasedIndex).where(is_erased)):
+        erased_condition = among_condition(chunk.session, ErasedIndex.blind_index, unused)
+        for erased in chunk.session.scalars(select(ErasedIndex).where(erased_condition)):
             if uploader.can_access(chunk.tree, erased.unit):
                 holders[by_index[erased.blind_index]].append(ERASED)
     return holders

@@ -119,17 +119,19 @@ class Import(ActorMixin, Replayable):
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     @classmethod
-    def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
+    def visible_condition(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
         """SQL condition: the caller may see the import.
 
         The uploader may, and so may those who can read personal data in the uploader's unit. Higher
         units may not, because a file can hold more data than the register.
         """
-        is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
-        is_uploader = (cls.who == caller.subject) & is_reached
+        reached_condition = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(
+            caller.unit == ROOT
+        )
+        uploader_condition = (cls.who == caller.subject) & reached_condition
         if PERSONAL_SCOPE not in caller.scopes:
-            return is_uploader & cls.is_fees_only
-        return (cls.who_unit == caller.unit) | is_uploader
+            return uploader_condition & cls.is_fees_only
+        return (cls.who_unit == caller.unit) | uploader_condition
 
     @property
     def fields(self) -> list[str]:
@@ -232,12 +234,12 @@ class Import(ActorMixin, Replayable):
     def update_details(self, vault: Vault, **changes: Unpack[Details]) -> None:
         self.details = vault.encrypt(self.read_details(vault) | changes)
 
-    def has_row(self) -> ColumnElement[bool]:
+    def current_row_condition(self) -> ColumnElement[bool]:
         """SQL condition: the row comes from the most recent attempt to read this import's file."""
         return (ImportRow.import_id == self.id) & (ImportRow.attempt == self.attempt)
 
-    def lists_row(self) -> ColumnElement[bool]:
-        return self.has_row() & (ImportRow.position <= self.rows_listed)
+    def listed_row_condition(self) -> ColumnElement[bool]:
+        return self.current_row_condition() & (ImportRow.position <= self.rows_listed)
 
 
 class PieceContent(TypedDict):

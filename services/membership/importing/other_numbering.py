@@ -5,9 +5,9 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from services.membership.importing.chunks import Chunk
-from services.membership.importing.comparison import is_absent
+from services.membership.importing.comparison import absent_condition
 from services.membership.importing.files.columns import fields_of_row
 from services.membership.importing.findings import Finding, ask
 from services.membership.importing.models import ImportRow
@@ -16,7 +16,7 @@ from services.membership.importing.spreadsheets.tables import Row
 from services.membership.importing.totals import add_row, id_of
 from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.member import Member
-from services.membership.register.lists.search import may_have_name
+from services.membership.register.lists.search import possible_name_conditions
 
 SAMPLE_ROWS = 10
 MAX_NAMESAKES = 50
@@ -39,7 +39,7 @@ def report_other_numbering(chunk: Chunk) -> None:
     is_most = (rejected + created) * 2 > upload.rows
     if not (is_most and upload.members and "member_number" in columns.values()):
         return
-    query = select(ImportRow).where(upload.has_row(), ImportRow.member_id.is_(None))
+    query = select(ImportRow).where(upload.current_row_condition(), ImportRow.member_id.is_(None))
     sample = chunk.session.scalars(query.order_by(ImportRow.position).limit(SAMPLE_ROWS)).all()
     examples = {}
     shown = set()
@@ -70,12 +70,12 @@ def _find_namesake(chunk: Chunk, person: dict[str, Any]) -> tuple[UUID, str] | N
         return None
     unit = person["unit"] if chunk.tree.get(person.get("unit", "")) else chunk.upload.unit
     query = select(Member).where(
-        Member.is_current(),
-        is_within(Member.unit, chunk.tree, unit),
+        Member.current_condition(),
+        subtree_condition(Member.unit, chunk.tree, unit),
         # Other units' members must not count towards the limit, which would reveal them.
-        is_within(Member.unit, chunk.tree, chunk.upload.uploader.unit),
-        is_absent(chunk.upload),
-        *may_have_name(chunk.vault, Member, words),
+        subtree_condition(Member.unit, chunk.tree, chunk.upload.uploader.unit),
+        absent_condition(chunk.upload),
+        *possible_name_conditions(chunk.vault, Member, words),
     )
     for member in chunk.session.scalars(query.limit(MAX_NAMESAKES)):
         personal = chunk.vault.decrypt(member.personal)

@@ -5,7 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
@@ -64,7 +64,7 @@ def list_imports(
     session: Session, tree: Tree, vault: Vault, caller: Caller, query: UnitPageQuery
 ) -> Page[schemas.ImportResponse]:
     statement = select(Import).where(
-        Import.is_visible_to(caller, tree), is_within(Import.unit, tree, query.unit)
+        Import.visible_condition(caller, tree), subtree_condition(Import.unit, tree, query.unit)
     )
     uploads = page(session, statement, (Import.created_at, Import.id), query)
     return Page([describe_import(vault, caller, upload) for upload in uploads.items], uploads.next)
@@ -210,7 +210,7 @@ def _headers(details: Details) -> list[str]:
 def _page_of_rows(
     session: Session, upload: Import, status: str | None, paging: Paging, finding: str | None = None
 ) -> Page[ImportRow]:
-    statement = select(ImportRow).where(upload.lists_row())
+    statement = select(ImportRow).where(upload.listed_row_condition())
     if status is not None:
         statement = statement.where(ImportRow.status == status)
     if finding is not None:

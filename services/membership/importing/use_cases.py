@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, TooLarge, invalid
 from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, matches_request
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.retention import RETENTION
@@ -147,8 +147,8 @@ def start_preview(
     upload.update_details(vault, choices=choices, findings={}, new_units={})
     _check_fields(chosen_columns(upload.read_details(vault)), upload.fields)
     upload.restart("previewing")
-    is_counted = is_within(Member.unit, tree, upload.unit) & ~Member.has_code_name
-    members = select(func.count()).where(Member.status == "member", is_counted)
+    counted_condition = subtree_condition(Member.unit, tree, upload.unit) & ~Member.has_code_name
+    members = select(func.count()).where(Member.status == "member", counted_condition)
     upload.members = session.scalars(members).one()
 
 
@@ -261,7 +261,7 @@ def stop_import(session: Session, upload: Import, status: Status) -> None:
     upload.status = status
     upload.rows_listed = upload.rows_done
     upload.has_leftovers = True
-    counts = select(ImportRow.status, func.count()).where(upload.lists_row())
+    counts = select(ImportRow.status, func.count()).where(upload.listed_row_condition())
     upload.counts = dict(session.execute(counts.group_by(ImportRow.status)).all())
 
 
@@ -278,9 +278,14 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
         if ids := session.scalars(pieces).all():
             session.execute(delete(ImportPiece).where(ImportPiece.id.in_(ids)))
             return
-    earlier = (ImportRow.import_id == upload.id) & (ImportRow.attempt < upload.attempt)
-    for is_leftover in (earlier, upload.has_row() & (ImportRow.position > upload.rows_listed)):
-        rows = select(ImportRow.id).where(is_leftover).limit(DELETE_BATCH_SIZE)
+    earlier_attempt_condition = (ImportRow.import_id == upload.id) & (
+        ImportRow.attempt < upload.attempt
+    )
+    for leftover_condition in (
+        earlier_attempt_condition,
+        upload.current_row_condition() & (ImportRow.position > upload.rows_listed),
+    ):
+        rows = select(ImportRow.id).where(leftover_condition).limit(DELETE_BATCH_SIZE)
         if row_ids := session.scalars(rows).all():
             session.execute(delete(ImportRow).where(ImportRow.id.in_(row_ids)))
             return

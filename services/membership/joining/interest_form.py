@@ -509,8 +509,10 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
 def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
     """Return the ids of the prospect records that hold interest forms from several people."""
     query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
-    has_several = func.count(InterestToken.person_index.distinct()) > 1
-    return set(session.scalars(query.group_by(InterestToken.prospect_id).having(has_several)))
+    several_people_condition = func.count(InterestToken.person_index.distinct()) > 1
+    return set(
+        session.scalars(query.group_by(InterestToken.prospect_id).having(several_people_condition))
+    )
 
 
 def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:

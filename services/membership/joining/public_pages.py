@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import NotFound
 from infra.database import Base, upsert_all
-from infra.database.queries import is_related, is_within
+from infra.database.queries import related_unit_condition, subtree_condition
 from infra.domain.pictures import Owner, Picture, PublicPicture, describe_picture
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
@@ -62,13 +62,15 @@ def describe_page(session: Session, tree: Tree, code: str) -> PublicPage:
     """Return the content of a unit's public page. Raises NotFound if it is unknown or closed."""
     picture = describe_picture(session, picture_owner(tree, code)).picture
     shows_members = bool(session.scalar(select(PageSettings.shows_members).filter_by(unit=code)))
-    count = select(func.count()).where(is_within(Member.unit, tree, code), Member.is_current())
+    count = select(func.count()).where(
+        subtree_condition(Member.unit, tree, code), Member.current_condition()
+    )
     members = round_down(session.scalars(count).one()) if shows_members else 0
     return PublicPage(
         picture=picture,
         shows_members=shows_members,
         members=members or None,
-        petitions=list_open(session, tree, is_related(Petition.unit, tree, code)),
+        petitions=list_open(session, tree, related_unit_condition(Petition.unit, tree, code)),
     )
 
 

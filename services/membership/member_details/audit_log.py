@@ -247,5 +247,5 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
 
 def erase_from_changes(session: Session, person_ids: Iterable[UUID]) -> None:
     """Remove from the change log whom these changes concerned. Who made them stays."""
-    is_theirs = ChangeEntry.record.in_([str(person_id) for person_id in person_ids])
-    session.execute(update(ChangeEntry).where(is_theirs).values(record=None))
+    own_entry_condition = ChangeEntry.record.in_([str(person_id) for person_id in person_ids])
+    session.execute(update(ChangeEntry).where(own_entry_condition).values(record=None))

@@ -21,7 +21,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapp
 
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.changes import note_changed
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from infra.events import outbox
 from infra.localisation import clock
 from infra.security import context
@@ -154,14 +154,14 @@ def mail_opt_out_times(
 def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
     """Return the people who have opted out of mailings, and have not turned them on since."""
     later = aliased(OptOut)
-    is_taken_back = exists().where(
+    taken_back_condition = exists().where(
         later.member_id == OptOut.member_id,
         later.channel == TURNED_ON,
         later.recorded_at > OptOut.recorded_at,
     )
-    is_off = OptOut.channel.in_(("mail", "mailings", TURNED_OFF))
-    query = select(OptOut.member_id).where(is_off, ~is_taken_back)
-    return set(session.scalars(query.where(is_among(session, OptOut.member_id, person_ids))))
+    turned_off_condition = OptOut.channel.in_(("mail", "mailings", TURNED_OFF))
+    query = select(OptOut.member_id).where(turned_off_condition, ~taken_back_condition)
+    return set(session.scalars(query.where(among_condition(session, OptOut.member_id, person_ids))))
 
 
 @contextmanager
@@ -169,8 +169,10 @@ def announce_opt_outs(session: Session, person_ids: Collection[UUID]) -> Iterato
     """Announce the members whose `mail_opted_out` the block changes. Lock them first."""
     before = find_opted_out(session, person_ids)
     yield
-    is_changed = is_among(session, Member.id, before ^ find_opted_out(session, person_ids))
-    note_changed(session, Member, session.scalars(select(Member.id).where(is_changed)))
+    changed_condition = among_condition(
+        session, Member.id, before ^ find_opted_out(session, person_ids)
+    )
+    note_changed(session, Member, session.scalars(select(Member.id).where(changed_condition)))
 
 
 def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, bool]:
@@ -181,7 +183,7 @@ def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, 
     return {person_id: person_id in opted_out for person_id in person_ids}
 
 
-def has_bounced(
+def bounced_condition(
     person_id: InstrumentedAttribute[UUID], email_index: InstrumentedAttribute[bytes | None]
 ) -> ColumnElement[bool]:
     return exists().where(
@@ -193,7 +195,7 @@ def has_bounced(
 
 def is_flagged(session: Session, member: Member) -> bool:
     """Return whether the member's current e-mail address is flagged as bounced."""
-    query = select(has_bounced(Member.id, Member.email_index)).where(Member.id == member.id)
+    query = select(bounced_condition(Member.id, Member.email_index)).where(Member.id == member.id)
     return bool(session.scalar(query))
 
 
@@ -208,12 +210,12 @@ def remove_bounces_of_address(session: Session, email_index: bytes | None, unit:
     Members of other units keep their flags. An officer could otherwise import an invented member
     with somebody's address as bounced, and see the flag go when that person signs in or joins.
     """
-    is_elsewhere = exists().where(Member.id == BouncedAddress.person_id, Member.unit != unit)
+    elsewhere_condition = exists().where(Member.id == BouncedAddress.person_id, Member.unit != unit)
     flagged = update(BouncedAddress).filter_by(removed_at=None, email_index=email_index)
-    session.execute(flagged.where(~is_elsewhere).values(removed_at=clock.now()))
+    session.execute(flagged.where(~elsewhere_condition).values(removed_at=clock.now()))
 
 
-def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
+def calls_refused_condition(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
     return exists().where(CallChoice.person_id == person_id, CallChoice.do_not_call)
 
 

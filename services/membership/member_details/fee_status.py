@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, Select, case, false, func, null, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.core.errors import invalid
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
@@ -64,16 +64,16 @@ def lapsed_before() -> date:
     return clock.add_months(clock.today(), -PROGRAMME.fees.lapse_months)
 
 
-def has_joined_here() -> ColumnElement[bool]:
+def joined_here_condition() -> ColumnElement[bool]:
     """SQL condition: the member joined through Samtal, which therefore knows of every payment."""
-    is_after_import = Member.imported_on.is_(None) | (Member.joined_on > Member.imported_on)
-    return is_after_import & (Member.source != "import")
+    after_import_condition = Member.imported_on.is_(None) | (Member.joined_on > Member.imported_on)
+    return after_import_condition & (Member.source != "import")
 
 
-def has_payment() -> ColumnElement[bool]:
+def payment_recorded_condition() -> ColumnElement[bool]:
     """SQL condition: a payment is recorded, other than one that expired before a return."""
-    is_relevant = Member.previous_left_on.is_(None) | (Member.paid_until >= Member.joined_on)
-    return Member.paid_until.is_not(None) & is_relevant
+    relevant_condition = Member.previous_left_on.is_(None) | (Member.paid_until >= Member.joined_on)
+    return Member.paid_until.is_not(None) & relevant_condition
 
 
 def units_with_fees(since: date = date.min) -> Select[str]:
@@ -81,9 +81,11 @@ def units_with_fees(since: date = date.min) -> Select[str]:
     payer = aliased(Member)
     unit = aliased(Unit)
     # A payment that a member brings from another unit does not show that this unit records fees.
-    has_paid_here = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
+    paid_here_condition = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
     # The latest payment is one index lookup for each unit, whereas EXISTS may read every payer.
-    latest = select(func.max(payer.fee_recorded_on)).where(payer.unit == unit.code, has_paid_here)
+    latest = select(func.max(payer.fee_recorded_on)).where(
+        payer.unit == unit.code, paid_here_condition
+    )
     return select(unit.code).where(latest.scalar_subquery() >= since)
 
 
@@ -97,12 +99,12 @@ def last_paid_day(*, includes_former: bool = False) -> ColumnElement[date]:
     NULL for unknown fees, where nobody records payments in the unit, for exempt members, and by
     default for former members.
     """
-    is_excluded = false() if includes_former else ~Member.is_current()
+    excluded_condition = false() if includes_former else ~Member.current_condition()
     return case(
-        (is_excluded | Member.has_code_name | Member.is_fee_exempt, null()),
-        (has_payment(), _not_before(Member.paid_until, Member.joined_on)),
+        (excluded_condition | Member.has_code_name | Member.is_fee_exempt, null()),
+        (payment_recorded_condition(), _not_before(Member.paid_until, Member.joined_on)),
         (Member.unit.not_in(units_with_fees()), null()),
-        (has_joined_here(), Member.joined_on),
+        (joined_here_condition(), Member.joined_on),
         else_=_not_before(Member.filed_on, Member.joined_on),
     )
 
@@ -112,42 +114,44 @@ def departure_day(last_paid: Any, moved_on: Any) -> ColumnElement[date]:
     return _not_before(last_paid, moved_on)
 
 
-def has_not_paid_for(day: date) -> ColumnElement[bool]:
+def unpaid_for_condition(day: date) -> ColumnElement[bool]:
     """SQL condition: the member's last paid day is known, and is before `day`."""
     # The first condition is redundant, but quickly rules out most members.
     return (Member.paid_until.is_(None) | (Member.paid_until < day)) & (last_paid_day() < day)
 
 
-def has_paid() -> ColumnElement[bool]:
+def paid_condition() -> ColumnElement[bool]:
     """SQL condition: a recorded payment covers today."""
     return Member.paid_until.is_not(None) & (Member.paid_until >= clock.today())
 
 
-def owes_fee() -> ColumnElement[bool]:
+def fee_owed_condition() -> ColumnElement[bool]:
     """SQL condition: a current member's fee has expired or was never paid. They may have lapsed."""
-    return ~has_paid() & last_paid_day().is_not(None)
+    return ~paid_condition() & last_paid_day().is_not(None)
 
 
-def is_asked_to_pay() -> ColumnElement[bool]:
+def asked_to_pay_condition() -> ColumnElement[bool]:
     """SQL condition: the member owes the fee, or has just joined a unit that records no fees."""
-    is_new = has_joined_here() & (Member.joined_on >= overdue_before())
-    return owes_fee() | (is_new & ~has_paid() & ~Member.is_fee_exempt)
+    newcomer_condition = joined_here_condition() & (Member.joined_on >= overdue_before())
+    return fee_owed_condition() | (newcomer_condition & ~paid_condition() & ~Member.is_fee_exempt)
 
 
-def is_overdue() -> ColumnElement[bool]:
+def overdue_condition() -> ColumnElement[bool]:
     """SQL condition: the member still owes the fee after the grace period."""
-    return has_not_paid_for(overdue_before())
+    return unpaid_for_condition(overdue_before())
 
 
-def has_lapsed() -> ColumnElement[bool]:
+def lapsed_condition() -> ColumnElement[bool]:
     """SQL condition: the person is still a member, but has not paid within the lapse period."""
-    return has_not_paid_for(lapsed_before())
+    return unpaid_for_condition(lapsed_before())
 
 
 def fees_recorded_on(session: Session, tree: Tree, unit: str) -> date | None:
     """Return the day on which a payment was last recorded in the unit or below it, if ever."""
-    is_recorded = Member.fee_recorded_on.is_not(None) & is_within(Member.unit, tree, unit)
-    return session.scalar(select(func.max(Member.fee_recorded_on)).where(is_recorded))
+    recorded_condition = Member.fee_recorded_on.is_not(None) & subtree_condition(
+        Member.unit, tree, unit
+    )
+    return session.scalar(select(func.max(Member.fee_recorded_on)).where(recorded_condition))
 
 
 def _not_before(day: Any, earliest: Any) -> ColumnElement[date]:

@@ -13,7 +13,7 @@ from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert_ignore
 from infra.database.changes import UNWATCHED
-from infra.database.queries import get_row, is_among
+from infra.database.queries import among_condition, get_row
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
@@ -120,7 +120,7 @@ class Matches:
         self._members: dict[tuple[str, bytes | None], list[Member]] = defaultdict(list)
         columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES]
         conditions = [
-            is_among(session, column, values)
+            among_condition(session, column, values)
             for column in columns
             if (values := {indexes.get(column.key) for indexes in people} - {None})
         ]
@@ -324,7 +324,9 @@ class ErasedPeople:
         }
         if blind_indexes:
             for row in session.scalars(
-                select(ErasedIndex).where(is_among(session, ErasedIndex.blind_index, blind_indexes))
+                select(ErasedIndex).where(
+                    among_condition(session, ErasedIndex.blind_index, blind_indexes)
+                )
             ):
                 self._rows[row.blind_index].append(row)
 

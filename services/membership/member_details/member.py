@@ -182,14 +182,14 @@ class Member(Joining, Base):
         return paid_until
 
     @classmethod
-    def never_paid_for(cls, day: date) -> ColumnElement[bool]:
+    def never_paid_for_condition(cls, day: date) -> ColumnElement[bool]:
         """SQL condition: no fee, not even one that was lowered afterwards, lasted until `day`."""
         return (func.coalesce(cls.paid_until, date.min) < day) & (
             func.coalesce(cls.once_paid_until, date.min) < day
         )
 
     @classmethod
-    def is_current(cls) -> ColumnElement[bool]:
+    def current_condition(cls) -> ColumnElement[bool]:
         """SQL condition: the person is a current member. It avoids SQLite's slow status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
 

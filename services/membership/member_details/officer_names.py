@@ -27,10 +27,10 @@ class OfficerName(Base):
 
 def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
     """Save an officer's name before it changes. If a name is already saved, extend its expiry."""
-    was_appointed = exists().where(
+    appointed_condition = exists().where(
         AuditEntry.member_id == member.id, AuditEntry.kind == "role_started"
     )
-    if member.personal and session.scalar(select(was_appointed)):
+    if member.personal and session.scalar(select(appointed_condition)):
         name = vault.encrypt(PersonalData(name=vault.decrypt(member.personal)["name"]))
         row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION.officer_names}
         upsert_all(session, OfficerName, [row], "kept_until")

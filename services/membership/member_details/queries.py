@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, invalid
 from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, equality_filters, is_within
+from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.programme.tree import Tree
 from infra.security import context
@@ -23,7 +23,7 @@ from services.membership.member_details.member import (
 )
 from services.membership.member_details.permissions import CONTACTS_SCOPE, PERSONAL_SCOPE
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.member_details.vocabulary import WordsQuery, has_word
+from services.membership.member_details.vocabulary import WordsQuery, word_condition
 
 MAX_ROWS_PER_READ = 500
 
@@ -137,27 +137,27 @@ def lock_eligible_member(
     return member
 
 
-def is_shown_to_caller() -> ColumnElement[bool]:
+def shown_to_caller_condition() -> ColumnElement[bool]:
     """SQL condition that keeps erased, merged and code-named records out of connections' lists."""
-    is_copied = Member.status.not_in(("erased", "merged")) & ~Member.has_code_name
-    return is_copied if context.current().is_connection else true()
+    copied_condition = Member.status.not_in(("erased", "merged")) & ~Member.has_code_name
+    return copied_condition if context.current().is_connection else true()
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
     """Return the members of a unit and its descendants, by id, since a joining day can change."""
     statement: Select[Member] = select(Member).where(
-        is_within(Member.unit, tree, query.unit),
+        subtree_condition(Member.unit, tree, query.unit),
         *equality_filters(Member, query, "status"),
-        *member_has_words(session, query),
-        is_shown_to_caller(),
+        *member_word_conditions(session, query),
+        shown_to_caller_condition(),
     )
     return page(session, statement, (Member.id,), query)
 
 
-def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
-    has_no_words = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
+def member_word_conditions(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
+    no_words_condition = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
     return (
-        has_word(session, Member.interests, "interest", query.interest),
-        has_word(session, Member.competences, "competence", query.competence),
-        bool_filter(~has_no_words, query.mapped),
+        word_condition(session, Member.interests, "interest", query.interest),
+        word_condition(session, Member.competences, "competence", query.competence),
+        bool_filter(~no_words_condition, query.mapped),
     )

@@ -217,7 +217,7 @@ def _unknown_words(message: str, fields: list[str], *, has_interests: bool) -> I
     return unknown_reference("unknown_word", message, *fields, owner=owner)
 
 
-def has_word(
+def word_condition(
     session: Session, column: InstrumentedAttribute[list[str]], kind: str, word: str | None
 ) -> ColumnElement[bool]:
     """Return an SQL condition that the JSON list in `column` contains `word`.

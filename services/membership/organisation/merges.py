@@ -29,7 +29,7 @@ from services.membership.organisation.units import (
     update_unit,
 )
 from services.membership.roles.held_roles import end_roles, lock_open_roles
-from services.membership.roles.holders import IS_HOLDER, check_may_change
+from services.membership.roles.holders import OFFICER_CONDITION, check_may_change
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
@@ -109,10 +109,12 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
 
 
 def _lock_members(session: Session, unit: str, *, only_holders: bool = False) -> Sequence[Member]:
-    query = select(Member).where(Member.unit == unit, Member.is_current())
+    query = select(Member).where(Member.unit == unit, Member.current_condition())
     if only_holders:
-        is_open = HeldRole.ended_on.is_(None)
-        query = query.where(IS_HOLDER | exists().where(HeldRole.member_id == Member.id, is_open))
+        open_condition = HeldRole.ended_on.is_(None)
+        query = query.where(
+            OFFICER_CONDITION | exists().where(HeldRole.member_id == Member.id, open_condition)
+        )
     return session.scalars(query.order_by(Member.id).with_for_update()).all()
 
 

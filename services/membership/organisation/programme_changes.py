@@ -179,7 +179,7 @@ def _unit_faults(
                 yield Fault(f"{unit.code}.{column}", message, UNITS_FILE)
     for code in changes.removed:
         members = session.scalar(
-            select(func.count()).where(Member.unit == code, Member.is_current())
+            select(func.count()).where(Member.unit == code, Member.current_condition())
         )
         children = list(parents.values()).count(code)
         if members or children:

@@ -29,7 +29,7 @@ from infra.core.ids import new_id
 from infra.database import Base, Created
 from infra.database.idempotent_create import create_one, sent_values
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.organisation.units import Unit
@@ -42,7 +42,7 @@ from infra.validation.schema import from_attributes
 from services.membership.member_details.formats import Note
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.permissions import UnitAccessCheck
-from services.membership.member_details.started_units import has_members
+from services.membership.member_details.started_units import with_members_condition
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (
     ACTIVITY_INDICATORS,
@@ -230,8 +230,10 @@ def void_support_agreement(session: Session, agreement: SupportAgreement) -> Non
 def delete_expired_notes(session: Session) -> None:
     """Delete the texts of the support agreements that ended, or were planned to end, long ago."""
     ended_on = func.coalesce(SupportAgreement.ended_on, SupportAgreement.until)
-    is_expired = SupportAgreement.text.is_not(None) & (ended_on < clock.today() - RETENTION.calls)
-    session.execute(update(SupportAgreement).where(is_expired).values(text=None))
+    expired_condition = SupportAgreement.text.is_not(None) & (
+        ended_on < clock.today() - RETENTION.calls
+    )
+    session.execute(update(SupportAgreement).where(expired_condition).values(text=None))
 
 
 def _count_support_agreement(session: Session, agreement: SupportAgreement, change: int) -> None:
@@ -257,7 +259,7 @@ def list_support_agreements(
 ) -> Page[ListedSupportAgreement]:
     """Return the support agreements of a unit and its descendants, latest first."""
     statement = select(SupportAgreement).where(
-        is_within(SupportAgreement.unit, tree, query.unit), ~SupportAgreement.voided
+        subtree_condition(SupportAgreement.unit, tree, query.unit), ~SupportAgreement.voided
     )
     stored = page(session, statement, (SupportAgreement.agreed_on, SupportAgreement.id), query)
     items = [
@@ -374,9 +376,9 @@ def _activities(
         for activity in counted_in[unit]:
             activity.is_established |= is_established
             activity.add_active_day(max(filter(None, days), default=None))
-    is_open = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
+    open_condition = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
     agreements = select(SupportAgreement.unit, SupportAgreement.until).where(
-        SupportAgreement.unit.in_(counted_in), is_open
+        SupportAgreement.unit.in_(counted_in), open_condition
     )
     for unit, until in session.execute(agreements):
         for activity in counted_in[unit]:
@@ -399,11 +401,11 @@ def _unit_facts(session: Session, units: Collection[str], today: date) -> Iterab
     )
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
     days += (last_day(fact, since) for fact in ACTIVITY_INDICATORS)
-    is_established = has_members(before=today - INACTIVE_AFTER)
-    has_chair = exists().where(
+    established_condition = with_members_condition(before=today - INACTIVE_AFTER)
+    chair_condition = exists().where(
         HeldRole.unit == Unit.code, HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None)
     )
-    query = select(Unit.code, has_chair, is_established, *days)
+    query = select(Unit.code, chair_condition, established_condition, *days)
     return session.execute(query.where(Unit.code.in_(units)))
 
 
@@ -421,13 +423,13 @@ def _member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[Any]:
         query = select(unit, literal(0), sign * func.count(), last_joined_on)
         if unit.class_ is not Member:
             query = query.join_from(unit.class_, Member, Member.id == unit.class_.member_id)
-        query = query.where(is_within(unit, tree, top), day > since)
+        query = query.where(subtree_condition(unit, tree, top), day > since)
         # Skip merged members, because they are duplicates and would be counted twice.
         return query.where(Member.status != "merged").group_by(unit)
 
     now = select(Member.unit, func.count(), literal(0), NO_DAY).group_by(Member.unit)
     return union_all(
-        now.where(is_within(Member.unit, tree, top), Member.status == "member"),
+        now.where(subtree_condition(Member.unit, tree, top), Member.status == "member"),
         changes(1, Member.joined_unit, Member.joined_on).where(~Member.has_code_name),
         changes(-1, Member.unit, Member.left_on).where(Member.status.in_(("left", "erased"))),
         changes(1, PastMembership.unit, PastMembership.joined_on),

@@ -18,7 +18,7 @@ from infra.domain.organisation.apportion import apportion
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
-from services.membership.member_details.contact_flags import has_bounced
+from services.membership.member_details.contact_flags import bounced_condition
 from services.membership.member_details.member import Member
 from services.membership.panel.events import PanelSampleDrawn
 from services.membership.panel.models import SampledMember, Tally, Wave
@@ -101,15 +101,15 @@ def _check(session: Session, wave: Wave, size: int) -> None:
 
 
 def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistrict:
-    is_drawn = exists().where(
+    drawn_condition = exists().where(
         SampledMember.wave_id == wave.id, SampledMember.member_id == Member.id
     )
     query = select(Member.id, Member.unit).where(
         Member.status == "member",
         Member.confirmed_at.is_not(None),
-        ~is_drawn,
+        ~drawn_condition,
         Member.email_index.is_not(None),
-        ~has_bounced(Member.id, Member.email_index),
+        ~bounced_condition(Member.id, Member.email_index),
     )
     by_district: dict[str, list[UUID]] = defaultdict(list)
     # Use the connection directly, because the session would convert all rows before returning the

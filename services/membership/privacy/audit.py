@@ -15,7 +15,7 @@ from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import CHANGE_ORDER, Changes, UnitChangeLogQuery
 from infra.database.job_records import take_batch
 from infra.database.paging import Page, merge_pages, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -107,7 +107,7 @@ def list_audit(
     changes: Iterable[Changes],
 ) -> Page[AuditResponse]:
     """Return a page of the audit log, merged with the services' `changes` for the same query."""
-    statement = select(AuditEntry).where(is_within(AuditEntry.unit, tree, query.unit))
+    statement = select(AuditEntry).where(subtree_condition(AuditEntry.unit, tree, query.unit))
     entries = page(session, statement, (AuditEntry.at, AuditEntry.id), query)
     ids = [one for entry in entries.items for one in (entry.actor_id, entry.member_id)]
     is_named = CONTACTS_SCOPE in caller.scopes

@@ -351,8 +351,10 @@ class PrivacyEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, vault: Vault, query: ChangeLogQuery
     ) -> Page[AuditResponse]:
         """List who changed the membership of the member who has signed in, newest first."""
-        is_own = ChangeEntry.record.in_([str(own_id) for own_id in _own_ids(session)])
-        return describe_changes(session, vault, tree, list_changes(session, is_own, query))
+        own_entry_condition = ChangeEntry.record.in_([str(own_id) for own_id in _own_ids(session)])
+        return describe_changes(
+            session, vault, tree, list_changes(session, own_entry_condition, query)
+        )
 
     @event_handler("access", "invitation_issued")
     def follow_invitations(self, session: Session, events: list[Event[InvitationData]]) -> None:

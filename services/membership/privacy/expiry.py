@@ -10,14 +10,14 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.job_records import take_batch
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security import context
-from services.membership.importing.erasure import is_in_running_import
-from services.membership.joining.applications.forms import has_sender
+from services.membership.importing.erasure import in_running_import_condition
+from services.membership.joining.applications.forms import same_sender_condition
 from services.membership.joining.applications.models import Application
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.audit_log import AuditEntry, record
@@ -67,7 +67,9 @@ def _applicants(session: Session, vault: Vault, members: Select[Member]) -> list
     waiting = select(Application.email_index).where(Application.status == "waiting")
     sharing = session.scalars(members.where(Member.email_index.in_(waiting))).all()
     return [
-        member.id for member in sharing if session.scalar(waiting.where(has_sender(vault, member)))
+        member.id
+        for member in sharing
+        if session.scalar(waiting.where(same_sender_condition(vault, member)))
     ]
 
 
@@ -86,12 +88,14 @@ def _is_own_address_in(session: Session, tree: Tree, member: Member, unit: str) 
 
     It is kept if a current member of the unit shares it, or if `is_trusted_in` fails for the unit.
     """
-    is_used = exists().where(
+    used_condition = exists().where(
         Member.email_index == member.email_index,
-        Member.is_current(),
-        is_within(Member.unit, tree, unit),
+        Member.current_condition(),
+        subtree_condition(Member.unit, tree, unit),
     )
-    return is_trusted_in(tree, member.identified_by, unit) and not session.scalar(select(is_used))
+    return is_trusted_in(tree, member.identified_by, unit) and not session.scalar(
+        select(used_condition)
+    )
 
 
 def _expired_members(session: Session, tree: Tree) -> Select[Member]:
@@ -103,17 +107,17 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     An officer's request has a shorter wait, which no import extends.
     """
     today = clock.today()
-    is_expired = and_(
-        _is_due(today),
+    expired_condition = and_(
+        _due_condition(today),
         ~exists().where(MergeDetails.into_id == Member.id),
-        ~is_in_running_import(session, tree) | _is_due(today - MAX_WAIT_FOR_IMPORTS),
+        ~in_running_import_condition(session, tree) | _due_condition(today - MAX_WAIT_FOR_IMPORTS),
     )
-    has_waited = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
-    is_requested = Member.erasure_unit.is_not(None) & has_waited
-    return select(Member).where(Member.status == "left", is_expired | is_requested)
+    wait_over_condition = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
+    requested_condition = Member.erasure_unit.is_not(None) & wait_over_condition
+    return select(Member).where(Member.status == "left", expired_condition | requested_condition)
 
 
-def _is_due(day: date) -> ColumnElement[bool]:
+def _due_condition(day: date) -> ColumnElement[bool]:
     """SQL condition: the former member's retention period has passed on `day`.
 
     It starts at the departure or a later last paid day, but at the latest on the day of recording.
@@ -121,7 +125,7 @@ def _is_due(day: date) -> ColumnElement[bool]:
     start = day - RETENTION.former_members
     return (
         (Member.left_on < start)
-        & (Member.never_paid_for(start) | (Member.departure_recorded_on < start))
+        & (Member.never_paid_for_condition(start) | (Member.departure_recorded_on < start))
         & (Member.departure_recorded_on < day - RETENTION.recorded_departures)
     )
 
@@ -141,12 +145,12 @@ class LogExpiry(Base):
 def delete_expired_log_entries(session: Session) -> bool:
     """Delete a batch of each log's expired entries. Returns whether more may remain."""
     # An officer's name is saved for the logs only if the audit log shows their appointment.
-    is_needed = (AuditEntry.kind == "role_started") & exists().where(
+    needed_condition = (AuditEntry.kind == "role_started") & exists().where(
         Member.id == AuditEntry.member_id, Member.status.in_(("member", "left"))
     )
     deleted = (
         _delete_entries(session, Access, clock.now() - RETENTION.access_log),
-        _delete_entries(session, AuditEntry, clock.now() - RETENTION.audit_log, ~is_needed),
+        _delete_entries(session, AuditEntry, clock.now() - RETENTION.audit_log, ~needed_condition),
     )
     return ENTRIES_PER_BATCH in deleted
 

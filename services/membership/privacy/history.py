@@ -67,8 +67,8 @@ def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEnt
                 )
     mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
     # A mentorship is undone by ending it on the day that it started.
-    is_not_undone = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
-    for mentorship in session.scalars(mentors.where(is_not_undone)):
+    not_undone_condition = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
+    for mentorship in session.scalars(mentors.where(not_undone_condition)):
         yield HistoryEntry(on=mentorship.started_on, kind="got_mentor", unit=mentorship.unit)
 
 

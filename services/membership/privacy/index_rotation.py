@@ -105,8 +105,8 @@ def advance_indexes(session: Session, cipher: Cipher, keys: IndexKeys) -> None:
     hasher = blind_index_of_keys(added)
     for model, names in INDEXED_COLUMNS.items():
         _rehash_columns(session, hasher, model, names)
-    for model, (name, where) in INDEXED_KEYS.items():
-        _rehash_key(session, hasher, model, name, where)
+    for model, (name, condition) in INDEXED_KEYS.items():
+        _rehash_key(session, hasher, model, name, condition)
     _renew_finding_ids(session, Vault(cipher, blind_index_of_keys(keys["keys"])))
     store_index_keys(session, cipher, keys)
 
@@ -134,7 +134,11 @@ def _rehash_columns(
 
 
 def _rehash_key(
-    session: Session, hasher: BlindIndex, model: type[Base], name: str, where: ColumnElement[bool]
+    session: Session,
+    hasher: BlindIndex,
+    model: type[Base],
+    name: str,
+    condition: ColumnElement[bool],
 ) -> None:
     """Delete the rows and insert them again, because a bulk update cannot change a primary key."""
     columns: list[Any] = list(inspect(model).columns)
@@ -142,11 +146,11 @@ def _rehash_key(
     person = next(
         getattr(model, key.name) for key in inspect(model).primary_key if key.name != name
     )
-    ids = session.scalars(select(person).where(where).distinct()).all()
+    ids = session.scalars(select(person).where(condition).distinct()).all()
     for part in in_chunks(ids, BATCH_SIZE):
-        is_in_part = and_(where, person.in_(part))
-        rows = session.execute(select(*columns).where(is_in_part)).mappings().all()
-        session.execute(delete(model).where(is_in_part))
+        in_part_condition = and_(condition, person.in_(part))
+        rows = session.execute(select(*columns).where(in_part_condition)).mappings().all()
+        session.execute(delete(model).where(in_part_condition))
         insert_all(session, model, [{**row, name: _rehash(hasher, row[name])} for row in rows])
 
 

@@ -32,7 +32,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_records
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import end_roles_and_mentorships
-from services.membership.roles.holders import APPOINT_SCOPE, IS_HELD, check_may_change
+from services.membership.roles.holders import APPOINT_SCOPE, HELD_CONDITION, check_may_change
 from services.membership.roles.models import HeldRole
 
 CODE_NAMES = TEXTS["code_names"]
@@ -81,7 +81,7 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     request = context.current()
     if request.unit is None:
         return
-    held = select(HeldRole.unit, HeldRole.role).where(IS_HELD, HeldRole.member_id.in_(ids))
+    held = select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION, HeldRole.member_id.in_(ids))
     recent = select(AuditEntry.unit, AuditEntry.role).where(
         AuditEntry.member_id.in_(ids),
         AuditEntry.role.is_not(None),

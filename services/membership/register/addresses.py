@@ -33,7 +33,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData, Vault
 from services.membership.member_details.views import Names
 from services.membership.register.duplicates import merged_ids_of
-from services.membership.roles.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
+from services.membership.roles.holders import APPOINT_SCOPE, OFFICER_CONDITION, is_shared
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
@@ -242,7 +242,7 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
     query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
         AddressChange(id=new_id(), member_id=holder_id, at=clock.now(), cause=UNSHARED)
-        for holder_id in session.scalars(query.where(IS_HOLDER)).all()
+        for holder_id in session.scalars(query.where(OFFICER_CONDITION)).all()
     )
 
 
@@ -309,11 +309,11 @@ def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
 def delete_old_addresses(session: Session) -> None:
     oldest = clock.now() - RETENTION.former_addresses
     session.execute(delete(MembershipNotice).where(MembershipNotice.at < oldest))
-    is_expired = AddressChange.former.is_not(None) & (AddressChange.at < oldest)
-    session.execute(delete(AddressChange).where(is_expired).filter_by(member_id=None))
-    session.execute(update(AddressChange).where(is_expired).values(former=None))
-    is_old = AddressRequest.sent_at < clock.now() - RETENTION.forms
-    session.execute(delete(AddressRequest).where(is_old))
+    expired_condition = AddressChange.former.is_not(None) & (AddressChange.at < oldest)
+    session.execute(delete(AddressChange).where(expired_condition).filter_by(member_id=None))
+    session.execute(update(AddressChange).where(expired_condition).values(former=None))
+    old_condition = AddressRequest.sent_at < clock.now() - RETENTION.forms
+    session.execute(delete(AddressRequest).where(old_condition))
 
 
 def export_address_changes(
@@ -350,8 +350,8 @@ def erase_address_changes(session: Session, member_id: UUID) -> None:
     If somebody else changed the address, the pending notice to the old address is kept, so that
     pseudonymising a member cannot hide that their account was hijacked.
     """
-    is_notice = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
-    notices = update(AddressChange).where(is_notice).filter_by(member_id=member_id)
+    notice_condition = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
+    notices = update(AddressChange).where(notice_condition).filter_by(member_id=member_id)
     session.execute(notices.values(member_id=None))
     session.execute(delete(MembershipNotice).filter_by(member_id=member_id))
     session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
@@ -360,8 +360,12 @@ def erase_address_changes(session: Session, member_id: UUID) -> None:
 
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
     """Return the member's e-mail address and who set it, and record this in the access log."""
-    is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
-    query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
+    own_change_condition = AddressChange.member_id.in_(merged_ids_of(session, member.id))
+    query = (
+        select(AddressChange)
+        .where(own_change_condition)
+        .order_by(AddressChange.at, AddressChange.id)
+    )
     changes = session.scalars(query).all()
     change = next(
         (candidate for candidate in reversed(changes) if candidate.cause in get_args(Cause)), None

@@ -28,7 +28,7 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 from infra.core.errors import invalid
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import is_within, rows_by_id
+from infra.database.queries import rows_by_id, subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import UnitPageQuery
@@ -138,8 +138,10 @@ def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row
 
 def count_duplicates(session: Session, tree: Tree, query: PairsQuery) -> int:
     # Planning the search for pairs is slow, and most units have expelled nobody.
-    is_expelled = (Member.departure_reason == EXPELLED) & is_within(Member.unit, tree, query.unit)
-    if query.expelled and not session.scalar(select(exists().where(is_expelled))):
+    expelled_condition = (Member.departure_reason == EXPELLED) & subtree_condition(
+        Member.unit, tree, query.unit
+    )
+    if query.expelled and not session.scalar(select(exists().where(expelled_condition))):
         return 0
     pairs = _open_pairs(tree, query).subquery()
     return session.scalars(select(func.count()).select_from(pairs)).one()
@@ -221,27 +223,31 @@ def _open_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
         .join(second, second.id == LikelyMatch.second)
     ]
     for reason, name in INDEX_OF_REASON.items():
-        is_same = and_(getattr(first, name) == getattr(second, name), first.id < second.id)
+        same_value_condition = and_(
+            getattr(first, name) == getattr(second, name), first.id < second.id
+        )
         sources.append(
             ids.add_columns(literal(reason).label("reason"))
-            .join_from(first, second, is_same)
+            .join_from(first, second, same_value_condition)
             .where(getattr(first, name).in_(_shared_values(tree, query, name)))
         )
     conditions = _conditions(tree, query, first, second)
     pairs = union_all(*(source.where(*conditions) for source in sources)).subquery()
     key = (pairs.c.first, pairs.c.second)
     reasons = [func.count().filter(pairs.c.reason == reason).label(reason) for reason in REASONS]
-    are_different = exists().where(
+    marked_different_condition = exists().where(
         DifferentMembers.first == pairs.c.first, DifferentMembers.second == pairs.c.second
     )
-    return select(*key, *reasons).where(~are_different).group_by(*key)
+    return select(*key, *reasons).where(~marked_different_condition).group_by(*key)
 
 
 def _shared_values(tree: Tree, query: PairsQuery, name: str) -> Select[Any]:
     """Select the values of the blind index column `name` that a few members of the unit share."""
     index = getattr(Member, name)
     other = aliased(Member)
-    values = select(index).where(index.is_not(None), is_within(Member.unit, tree, query.unit))
+    values = select(index).where(
+        index.is_not(None), subtree_condition(Member.unit, tree, query.unit)
+    )
     # These two filters only save time, because they spare the grouping of the whole unit.
     wanted = select(getattr(other, name))
     if query.expelled:
@@ -259,13 +265,13 @@ def _conditions(
     other = second.personal_number_index
     conditions = [or_(one.is_(None), other.is_(None), one == other)]
     for member, wanted in ((first, query.first), (second, query.second)):
-        conditions += [is_within(member.unit, tree, query.unit), member.status != "merged"]
+        conditions += [subtree_condition(member.unit, tree, query.unit), member.status != "merged"]
         if wanted:
             conditions.append(member.id == wanted)
     if query.expelled:
         conditions += [
             or_(first.departure_reason == EXPELLED, second.departure_reason == EXPELLED),
-            or_(first.is_current(), second.is_current()),
+            or_(first.current_condition(), second.current_condition()),
         ]
     return conditions
 
@@ -282,19 +288,25 @@ def store_matches(session: Session, member_id: UUID, likely: Mapping[UUID, Itera
 
 def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Give a merge's target the duplicate's likely matches. The originals are kept for an undo."""
-    for match in session.scalars(select(LikelyMatch).where(_includes(LikelyMatch, from_id))).all():
+    for match in session.scalars(
+        select(LikelyMatch).where(_in_pair_condition(LikelyMatch, from_id))
+    ).all():
         others = {match.first, match.second} - {from_id, into_id}
         store_matches(session, into_id, {other: [match.reason] for other in others})
 
 
 def erase_pairs(session: Session, member_id: UUID) -> None:
-    session.execute(delete(LikelyMatch).where(_includes(LikelyMatch, member_id)))
+    session.execute(delete(LikelyMatch).where(_in_pair_condition(LikelyMatch, member_id)))
     # An expelled member is still matched after erasure, so a dismissed pair must stay dismissed.
     if session.get_one(Member, member_id).departure_reason != EXPELLED:
-        session.execute(delete(DifferentMembers).where(_includes(DifferentMembers, member_id)))
+        session.execute(
+            delete(DifferentMembers).where(_in_pair_condition(DifferentMembers, member_id))
+        )
 
 
-def _includes(model: type[LikelyMatch | DifferentMembers], member_id: UUID) -> ColumnElement[bool]:
+def _in_pair_condition(
+    model: type[LikelyMatch | DifferentMembers], member_id: UUID
+) -> ColumnElement[bool]:
     return or_(model.first == member_id, model.second == member_id)
 
 

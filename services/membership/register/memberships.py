@@ -73,12 +73,12 @@ def end_membership(
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
         # A delayed retry of the request that ended an earlier membership must not end the current
         # one.
-        is_replay = exists().where(
+        replay_condition = exists().where(
             PastMembership.member_id == member.id,
             PastMembership.left_on == left_on,
             PastMembership.reason == reason,
         )
-        if session.scalar(select(is_replay)):
+        if session.scalar(select(replay_condition)):
             return Updated(member, has_changed=False)
     if member.status == "member":
         check_may_change(session, member)
@@ -128,10 +128,10 @@ def transfer_member(
     """
     unit = request.unit
     on = request.on
-    is_replay = exists().where(
+    replay_condition = exists().where(
         Transfer.member_id == member.id, Transfer.to_unit == unit, Transfer.on == on
     )
-    if session.scalar(select(is_replay)):
+    if session.scalar(select(replay_condition)):
         return Updated(member, has_changed=False)
     check_may_change(session, member)
     from_unit = member.unit
@@ -220,11 +220,11 @@ def _is_rejoin_replay(session: Session, member: Member, request: RejoinRequest) 
     if requested == (member.joined_unit, member.joined, member.source):
         return True
     # Skip the first membership, because a rejoin request cannot have created it.
-    earlier = exists().where(
+    earlier_condition = exists().where(
         PastMembership.member_id == member.id,
         PastMembership.number > 1,
         PastMembership.unit == request.unit,
         PastMembership.joined_on == first_day(request.joined_on),
         PastMembership.source == request.source,
     )
-    return bool(session.scalar(select(earlier)))
+    return bool(session.scalar(select(earlier_condition)))

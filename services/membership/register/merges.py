@@ -378,8 +378,8 @@ def planned_erasure_day(session: Session, member: Member) -> date | None:
 
 
 def delete_old_details(session: Session) -> None:
-    is_old = MergeDetails.merged_on < clock.today() - RETENTION.merged_duplicates
-    session.execute(delete(MergeDetails).where(is_old))
+    old_condition = MergeDetails.merged_on < clock.today() - RETENTION.merged_duplicates
+    session.execute(delete(MergeDetails).where(old_condition))
 
 
 def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
@@ -393,5 +393,5 @@ def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapp
 
 
 def erase_details(session: Session, member_id: UUID) -> None:
-    of_member = or_(MergeDetails.id == member_id, MergeDetails.into_id == member_id)
-    session.execute(delete(MergeDetails).where(of_member))
+    own_merge_condition = or_(MergeDetails.id == member_id, MergeDetails.into_id == member_id)
+    session.execute(delete(MergeDetails).where(own_merge_condition))

@@ -16,7 +16,7 @@ from infra.validation.fields import UnitCode
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.views import MemberView
-from services.membership.roles.holders import IS_HELD, has_roles
+from services.membership.roles.holders import HELD_CONDITION, has_roles
 from services.membership.roles.models import HeldRole
 
 
@@ -58,7 +58,7 @@ def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[M
 
 
 def _holders(session: Session, unit: str, registrars: tuple[str, ...]) -> dict[UUID, str]:
-    held = select(HeldRole.member_id, HeldRole.role).where(IS_HELD, HeldRole.unit == unit)
+    held = select(HeldRole.member_id, HeldRole.role).where(HELD_CONDITION, HeldRole.unit == unit)
     rows = session.execute(held.order_by(HeldRole.started_on, HeldRole.id)).all()
     preferred = {
         member_id: role for member_id, role in rows if role in registrars and role not in LEADERS

@@ -17,7 +17,7 @@ from infra.core.errors import Conflict, Problem, invalid
 from infra.core.ids import new_id
 from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, sent_values
-from infra.database.queries import is_among, rows_by_id
+from infra.database.queries import among_condition, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
 from infra.localisation import clock
@@ -278,7 +278,9 @@ def find_earlier_ids(
     found: dict[int, UUID] = {}
     for earlier in vault.earlier():
         ids = [derive(earlier, item) for item in items]
-        stored = set(session.scalars(select(Member.id).where(is_among(session, Member.id, ids))))
+        stored = set(
+            session.scalars(select(Member.id).where(among_condition(session, Member.id, ids)))
+        )
         found |= {n: member_id for n, member_id in enumerate(ids) if member_id in stored}
     return found
 
@@ -346,5 +348,5 @@ def _ids_of_prospects_alone(session: Session, ids: Collection[UUID]) -> set[UUID
     """Return those of `ids` that are the id of a prospect, and not also the id of a member."""
     if not ids:
         return set()
-    is_member = select(Member.id).where(Member.id == Prospect.id).exists()
-    return set(session.scalars(select(Prospect.id).where(Prospect.id.in_(ids), ~is_member)))
+    member_condition = select(Member.id).where(Member.id == Prospect.id).exists()
+    return set(session.scalars(select(Prospect.id).where(Prospect.id.in_(ids), ~member_condition)))

@@ -33,12 +33,14 @@ NOTICES_PER_EVENT = 200
 
 _silenced_id: ContextVar[UUID | None] = ContextVar("silenced_id", default=None)
 
-_IS_REPLACED_ADDRESS = (
+_REPLACED_ADDRESS_CONDITION = (
     (AddressChange.member_id == Member.id)
     & AddressChange.former.is_not(None)
     & AddressChange.cause.in_(("edit", "import"))
 )
-HAS_ADDRESS = Member.email_index.is_not(None) | exists().where(_IS_REPLACED_ADDRESS)
+WITH_ADDRESS_CONDITION = Member.email_index.is_not(None) | exists().where(
+    _REPLACED_ADDRESS_CONDITION
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -118,10 +120,10 @@ def _lapsed_long_ago(
     if departure.reason != "unpaid":
         return False
     query = select(Member.id).filter_by(id=member_id)
-    return session.scalar(query.where(is_old_lapse(literal(departure.left_on)))) is not None
+    return session.scalar(query.where(old_lapse_condition(literal(departure.left_on)))) is not None
 
 
-def is_old_lapse(left_on: ColumnElement[date]) -> ColumnElement[bool]:
+def old_lapse_condition(left_on: ColumnElement[date]) -> ColumnElement[bool]:
     """SQL condition: a departure on `left_on` for an unpaid fee is too old to be mailed.
 
     An officer chooses the day and the reason, so the recorded fees must show the lapse too, and
@@ -129,19 +131,24 @@ def is_old_lapse(left_on: ColumnElement[date]) -> ColumnElement[bool]:
     """
     today = clock.today()
     limit = clock.add_months(today, -OLD_LAPSE_MONTHS)
-    was_edited = exists().where(
+    edited_condition = exists().where(
         UnsentChange.member_id == Member.id,
         UnsentChange.field.in_(("paid_until", "joined_on")),
         UnsentChange.changed_on > today - RETENTION.recorded_departures,
     )
     last_paid = func.coalesce(last_paid_day(includes_former=True), today)
-    return (left_on < limit) & (last_paid < limit) & Member.never_paid_for(limit) & ~was_edited
+    return (
+        (left_on < limit)
+        & (last_paid < limit)
+        & Member.never_paid_for_condition(limit)
+        & ~edited_condition
+    )
 
 
 def _addresses(session: Session, member: Member) -> list[bytes | None]:
     """Return the e-mail addresses that others have lately replaced, and None for a current one."""
-    is_by_other = AddressChange.who.is_distinct_from(str(member.id))
-    replaced = select(AddressChange.former).where(_IS_REPLACED_ADDRESS, is_by_other)
+    by_other_condition = AddressChange.who.is_distinct_from(str(member.id))
+    replaced = select(AddressChange.former).where(_REPLACED_ADDRESS_CONDITION, by_other_condition)
     addresses = list(session.scalars(replaced.where(Member.id == member.id)))
     has_address = session.scalar(select(Member.email_index).filter_by(id=member.id))
     return [*addresses, None] if has_address else addresses

@@ -9,7 +9,7 @@ from services.membership.member_details.member import Member, PastMembership
 
 def select_members() -> Select[str, int]:
     """Select the number of current members by unit."""
-    return select(Member.unit, func.count()).where(Member.is_current()).group_by(Member.unit)
+    return select(Member.unit, func.count()).where(Member.current_condition()).group_by(Member.unit)
 
 
 def select_recruits() -> Select[date, str, str, int]:

@@ -43,15 +43,17 @@ def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> Si
     """
     try:
         if vault.single_sign_on_field == "id":
-            is_named = Member.id == UUID(claim)
+            named_condition = Member.id == UUID(claim)
         elif vault.single_sign_on_field == "member_number":
-            is_named = Member.member_number_index == vault.index("member_number", claim)
+            named_condition = Member.member_number_index == vault.index("member_number", claim)
         else:
             number = normalise_personal_number(claim)
-            is_named = Member.personal_number_index == vault.index("personal_number", number)
+            named_condition = Member.personal_number_index == vault.index("personal_number", number)
     except ValueError:
         return SingleSignOnMember(member_id=None, problem="claim_format")
-    query = select(Member.id, Member.identified_by).where(is_named, Member.is_current())
+    query = select(Member.id, Member.identified_by).where(
+        named_condition, Member.current_condition()
+    )
     rows = session.execute(query).all()
     owners = [row for row in rows if row.identified_by is None] or rows
     if len(owners) > 1:
@@ -61,7 +63,7 @@ def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> Si
 
 def describe_matching(session: Session, field: str) -> SingleSignOnMatching:
     column = Member.id if field == "id" else getattr(Member, f"{field}_index")
-    current = select(column).where(Member.is_current())
+    current = select(column).where(Member.current_condition())
     missing = current.where(column.is_(None))
     repeated = current.where(column.is_not(None)).group_by(column).having(func.count() > 1)
     counts = [select(func.count()).select_from(query.subquery()) for query in (missing, repeated)]

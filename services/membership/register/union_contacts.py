@@ -11,14 +11,14 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.core.errors import Conflict, invalid
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.paging import page_of_rows
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_details.contact_flags import refuses_calls
+from services.membership.member_details.contact_flags import calls_refused_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
@@ -93,10 +93,12 @@ def list_union_contacts(
     agreed = (
         select(UnionConsent.member_id, UnionConsent.consent_at, Member.unit)
         .join(Member, Member.id == UnionConsent.member_id)
-        .where(Member.is_current())
-        .where(is_within(Member.unit, tree, query.unit))
+        .where(Member.current_condition())
+        .where(subtree_condition(Member.unit, tree, query.unit))
     )
-    details = agreed.add_columns(Member.personal, refuses_calls(Member.id).label("refuses_calls"))
+    details = agreed.add_columns(
+        Member.personal, calls_refused_condition(Member.id).label("refuses_calls")
+    )
     page = page_of_rows(session, details, (UnionConsent.consent_at, UnionConsent.member_id), query)
     items = []
     for row in page.items:

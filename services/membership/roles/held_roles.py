@@ -15,7 +15,7 @@ from infra.core.ids import new_id
 from infra.database import Created, Updated
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, equality_filters, is_within
+from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
@@ -206,14 +206,14 @@ def list_roles(session: Session, tree: Tree, query: RolesQuery) -> Page[HeldRole
 def select_roles(tree: Tree, query: RolesQuery) -> Select[HeldRole]:
     children = select(Unit.code).where(Unit.parent == query.unit)
     return select(HeldRole).where(
-        is_within(HeldRole.unit, tree, query.unit),
+        subtree_condition(HeldRole.unit, tree, query.unit),
         ~HeldRole.voided,
         bool_filter(HeldRole.ended_on.is_(None), query.open),
         bool_filter(HeldRole.unit == query.unit, query.own),
         bool_filter(HeldRole.unit.in_(children), query.children),
         bool_filter(HeldRole.role.in_(OFFICER_ROLES), query.officers),
         bool_filter(HeldRole.role.in_(LEADERS), query.leaders),
-        bool_filter(HeldRole.is_elected(), query.elected),
+        bool_filter(HeldRole.elected_condition(), query.elected),
         bool_filter(HeldRole.role.in_(TASK_ROLES), query.tasks),
         *equality_filters(HeldRole, query, "role", "member_id"),
     )
@@ -381,23 +381,25 @@ def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:
 
 
 def check_role_is_free(session: Session, held_role: HeldRole) -> None:
-    overlapping = exists().where(
+    overlap_condition = exists().where(
         HeldRole.id != held_role.id,
         HeldRole.unit == held_role.unit,
         ~HeldRole.voided,
         or_(HeldRole.ended_on.is_(None), HeldRole.ended_on > held_role.started_on),
     )
-    own = overlapping.where(
+    own_overlap_condition = overlap_condition.where(
         HeldRole.member_id == held_role.member_id, HeldRole.role == held_role.role
     )
-    if held_role.role in PROGRAMME.roles and session.scalar(select(own)):
+    if held_role.role in PROGRAMME.roles and session.scalar(select(own_overlap_condition)):
         raise Conflict(
             "role_already_held", "The member already holds this role in the unit at that time."
         )
     # Compare the role too, since it may have become `single` after its holder was appointed.
     position = held_role.single_role
-    rival = overlapping.where((HeldRole.single_role == position) | (HeldRole.role == position))
-    if position is not None and session.scalar(select(rival)):
+    rival_condition = overlap_condition.where(
+        (HeldRole.single_role == position) | (HeldRole.role == position)
+    )
+    if position is not None and session.scalar(select(rival_condition)):
         raise Conflict(
             "role_taken", "Another member holds this role at that time. End that role first."
         )

@@ -26,13 +26,13 @@ from services.membership.roles.models import HeldRole
 
 APPOINT_SCOPE = "membership:appoint"
 
-IS_HELD = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
+HELD_CONDITION = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
 
-IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id)
+OFFICER_CONDITION = exists().where(HELD_CONDITION, HeldRole.member_id == Member.id)
 """SQL condition: the member is an officer."""
 
-_IS_OPEN_ROLE = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TASK_ROLES)
-HOLDS_ROLE = Member.id.in_(select(HeldRole.member_id).where(_IS_OPEN_ROLE))
+_OPEN_ROLE_CONDITION = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TASK_ROLES)
+ROLE_HOLDER_CONDITION = Member.id.in_(select(HeldRole.member_id).where(_OPEN_ROLE_CONDITION))
 """SQL condition: the member has a role other than a task. Ending lapses in bulk skips them."""
 
 
@@ -64,7 +64,9 @@ def check_may_change(
 
 def check_still_holder(session: Session, person: Person, unit: str) -> None:
     """Raise Forbidden if the person has lost a role since their access token was issued."""
-    held = select(HeldRole.role).filter_by(member_id=person.member_id, unit=unit).where(IS_HELD)
+    held = (
+        select(HeldRole.role).filter_by(member_id=person.member_id, unit=unit).where(HELD_CONDITION)
+    )
     if not set(person.roles) <= set(session.scalars(held)):
         raise Forbidden(
             "You no longer hold this role. Reload the page, or ask your chair.",
@@ -82,13 +84,13 @@ def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None
     if ids and context.current().person is not None:
         # Otherwise two chairs who step down at once would each see the other remain.
         advisory_lock(session, AdvisoryLock.PARTY_CHAIRS)
-        others = exists().where(
-            IS_HELD,
+        other_holder_condition = exists().where(
+            HELD_CONDITION,
             HeldRole.role.in_(LEADERS),
             HeldRole.unit == ROOT,
             HeldRole.id.not_in(ids),
         )
-        if not session.scalar(select(others)):
+        if not session.scalar(select(other_holder_condition)):
             raise Conflict(
                 "last_chair", "This is the party's last chair. Appoint another chair first."
             )
@@ -128,7 +130,7 @@ def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | Non
     query = (
         select(Member.id, Member.unit, Member.identified_by, other.unit, other.identified_by)
         .join(other, (other.email_index == Member.email_index) & (other.id != Member.id))
-        .where(Member.id.in_(member_ids), other.is_current())
+        .where(Member.id.in_(member_ids), other.current_condition())
     )
     if not (pairs := session.execute(query).all()):
         return set()

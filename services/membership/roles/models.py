@@ -84,8 +84,8 @@ class HeldRole(Period, Replayable):
     veteran: Mapped[bool | None]
 
     @classmethod
-    def is_elected(cls) -> ColumnElement[bool]:
+    def elected_condition(cls) -> ColumnElement[bool]:
         """SQL condition: the role is filled by election, has not ended, and has a valid term."""
-        has_term = or_(cls.mandate_until.is_(None), cls.mandate_until >= clock.today())
-        is_by_election = cls.elected.is_not(None) | (cls.role == ELECTED_OFFICE)
-        return is_by_election & cls.ended_on.is_(None) & has_term
+        valid_term_condition = or_(cls.mandate_until.is_(None), cls.mandate_until >= clock.today())
+        by_election_condition = cls.elected.is_not(None) | (cls.role == ELECTED_OFFICE)
+        return by_election_condition & cls.ended_on.is_(None) & valid_term_condition

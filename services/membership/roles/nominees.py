@@ -30,7 +30,7 @@ from infra.core.ids import new_id
 from infra.database import Base, Created
 from infra.database.idempotent_create import create_one, sent_values
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
@@ -180,10 +180,11 @@ def list_nominations(
     def is_in_unit(code: str) -> bool:
         return tree.within(code, query.unit)
 
-    is_nominee = (
-        Member.id.in_([nomination.nominee_id for nomination in rows.items]) & Member.is_current()
+    nominee_condition = (
+        Member.id.in_([nomination.nominee_id for nomination in rows.items])
+        & Member.current_condition()
     )
-    nominee_ids = view.session.scalars(select(Member.id).where(is_nominee)).all()
+    nominee_ids = view.session.scalars(select(Member.id).where(nominee_condition)).all()
     contacts = view.contacts(nominee_ids, is_in_unit)
     names = view.names({nomination.nominator_id for nomination in rows.items}, is_in_unit)
     items = [
@@ -225,7 +226,7 @@ def delete_old_nominations(session: Session) -> None:
     )
 
 
-def _is_named(member_id: UUID) -> ColumnElement[bool]:
+def _named_condition(member_id: UUID) -> ColumnElement[bool]:
     return (Nomination.nominator_id == member_id) | (Nomination.nominee_id == member_id)
 
 
@@ -233,7 +234,9 @@ def export_nominations(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
     """Export the nominations that the member made or is named in, without any member ids."""
-    query = select(Nomination).where(_is_named(member_id) | _may_name(session, member_id))
+    query = select(Nomination).where(
+        _named_condition(member_id) | _possibly_named_condition(session, member_id)
+    )
     return [
         {
             "on": nomination.made_on,
@@ -247,7 +250,7 @@ def export_nominations(
     ]
 
 
-def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
+def _possibly_named_condition(session: Session, member_id: UUID) -> ColumnElement[bool]:
     """SQL condition: the nominee is not yet identified, but their name and unit fit this member."""
     words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
     return (
@@ -267,26 +270,28 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
     typed = typed_words(vault.decrypt_as(NominationContent, nomination.content)["name"])
     if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
         return False
-    query = select(Member.id, Member.personal).where(is_within(Member.unit, tree, nomination.unit))
+    query = select(Member.id, Member.personal).where(
+        subtree_condition(Member.unit, tree, nomination.unit)
+    )
     for blind_index in (nomination.first_name_index, nomination.last_name_index):
         query = query.where(
             Member.id.in_(select(NameWord.member_id).filter_by(blind_index=blind_index))
         )
-    rows = session.execute(query.where(Member.is_current() | (Member.id == member.id)))
+    rows = session.execute(query.where(Member.current_condition() | (Member.id == member.id)))
     named = [row.id for row in rows if typed <= words_of_name(vault.decrypt(row.personal)["name"])]
     return named == [member.id]
 
 
 def erase_nominations(session: Session, member_id: UUID) -> None:
     """Delete the nominations that the member made, or is matched to."""
-    session.execute(delete(Nomination).where(_is_named(member_id)))
+    session.execute(delete(Nomination).where(_named_condition(member_id)))
 
 
 def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) -> None:
     """Delete the unmatched nominations whose first and last name are both in the member's name."""
     words = words_of_name(vault.decrypt(member.personal).get("name", ""))
     for nomination in session.scalars(
-        select(Nomination).where(_may_name(session, member.id))
+        select(Nomination).where(_possibly_named_condition(session, member.id))
     ).all():
         names = vault.decrypt_as(NominationContent, nomination.content)["name"].split()
         if all(words_of_name(name) & words for name in (names[0], names[-1])):

@@ -17,7 +17,7 @@ from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID, UnitCode
 from services.membership.events import MembershipEvent
 from services.membership.member_details.audit_log import record
-from services.membership.roles.holders import IS_HELD
+from services.membership.roles.holders import HELD_CONDITION
 from services.membership.roles.models import HeldRole
 
 
@@ -49,7 +49,7 @@ def has_authority(
     if author is None or not HEX_ID.match(author):
         return author is not None
     held = select(HeldRole.role).filter_by(member_id=UUID(author))
-    roles = session.scalars(held.where(IS_HELD, HeldRole.unit.in_(tree.path(unit)))).all()
+    roles = session.scalars(held.where(HELD_CONDITION, HeldRole.unit.in_(tree.path(unit)))).all()
     return any(PROGRAMME.responsibilities_of(role).intersection(responsibilities) for role in roles)
 
 
@@ -74,7 +74,7 @@ def find_overseers(
     `unit` is the lowest unit that contains `used_units` and every unit where the reader has a role.
     The reader therefore cannot choose who is told by choosing which role to use.
     """
-    held = select(HeldRole.unit).where(IS_HELD, HeldRole.member_id == reader_id)
+    held = select(HeldRole.unit).where(HELD_CONDITION, HeldRole.member_id == reader_id)
     unit = _unit_above_all(tree, [*used_units, *session.scalars(held)])
     return unit, _chairs_to_notify(_chairs(session, tree.path(unit)), reader_id)
 

@@ -15,7 +15,7 @@ from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -27,7 +27,7 @@ from services.membership.member_details.vocabulary import (
     VocabularyText,
     check_word,
     check_words,
-    has_word,
+    word_condition,
 )
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import (
@@ -154,15 +154,15 @@ def lock_task_of_unit(session: Session, task_id: UUID, unit: str) -> LocalTask:
 def _check_not_held(session: Session, task: LocalTask) -> None:
     if task.withdrawn:
         raise Conflict("task_withdrawn", "The task was withdrawn. Define a new one.")
-    is_held = exists().where(HeldRole.task_id == task.id, HeldRole.ended_on.is_(None))
-    if session.scalar(select(is_held)):
+    held_condition = exists().where(HeldRole.task_id == task.id, HeldRole.ended_on.is_(None))
+    if session.scalar(select(held_condition)):
         raise Conflict("task_taken", "A member holds the task. End that role first.")
 
 
 def select_open_tasks(tree: Tree, unit: str) -> Select[LocalTask]:
-    is_held = exists().where(HeldRole.task_id == LocalTask.id, HeldRole.ended_on.is_(None))
+    held_condition = exists().where(HeldRole.task_id == LocalTask.id, HeldRole.ended_on.is_(None))
     return select(LocalTask).where(
-        ~is_held, ~LocalTask.withdrawn, is_within(LocalTask.unit, tree, unit)
+        ~held_condition, ~LocalTask.withdrawn, subtree_condition(LocalTask.unit, tree, unit)
     )
 
 
@@ -174,7 +174,7 @@ def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page
     """
     check_word(session, "competence", query.competence)
     statement = select_open_tasks(tree, query.unit).where(
-        has_word(session, LocalTask.interests, "interest", query.interest)
+        word_condition(session, LocalTask.interests, "interest", query.interest)
     )
     tasks = page(session, statement, (LocalTask.id,), query, ascending=True)
     units = {task.unit for task in tasks.items}

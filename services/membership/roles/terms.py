@@ -22,17 +22,23 @@ BATCH_SIZE = 200
 
 def expire_terms(session: Session) -> int:
     """Publish the expiry of up to BATCH_SIZE terms whose last day has passed. Returns how many."""
-    query = select(HeldRole).where(_is_expiry_due()).order_by(HeldRole.id).limit(BATCH_SIZE)
+    query = select(HeldRole).where(_expiry_due_condition()).order_by(HeldRole.id).limit(BATCH_SIZE)
     held_roles = take_batch(session, query.with_for_update(skip_locked=True), HeldRole.id)
     for held_role in held_roles:
         _publish_expiry(session, held_role)
     return len(held_roles)
 
 
-def _is_expiry_due() -> ColumnElement[bool]:
+def _expiry_due_condition() -> ColumnElement[bool]:
     # A role that was ended after its term, while the job was down, has expired in between.
-    outlasted = or_(HeldRole.ended_on.is_(None), HeldRole.ended_on > HeldRole.mandate_until)
-    return (HeldRole.mandate_until < clock.today()) & outlasted & ~HeldRole.is_expiry_published
+    outlasted_condition = or_(
+        HeldRole.ended_on.is_(None), HeldRole.ended_on > HeldRole.mandate_until
+    )
+    return (
+        (HeldRole.mandate_until < clock.today())
+        & outlasted_condition
+        & ~HeldRole.is_expiry_published
+    )
 
 
 def renew_term(session: Session, held_role: HeldRole, elected_on: date, until: date | None) -> None:

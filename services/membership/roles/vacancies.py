@@ -13,8 +13,10 @@ def vacancies_of_units(session: Session, units: Collection[str]) -> dict[str, li
     """Return the vacant officer roles by unit, omitting units without vacancies."""
     if not REQUIRED_ROLES:
         return {}
-    selected = Unit.code.in_(units)
-    vacancies = union_all(*(_vacant(role, selected) for role in REQUIRED_ROLES)).subquery()
+    selected_condition = Unit.code.in_(units)
+    vacancies = union_all(
+        *(_vacant(role, selected_condition) for role in REQUIRED_ROLES)
+    ).subquery()
     query = select(vacancies.c.unit, vacancies.c.role).order_by(*vacancies.c)
     roles: dict[str, list[str]] = {}
     for unit, role in session.execute(query):
@@ -22,10 +24,10 @@ def vacancies_of_units(session: Session, units: Collection[str]) -> dict[str, li
     return roles
 
 
-def _vacant(role: str, units: ColumnElement[bool]) -> Select[str, str]:
-    is_held = exists().where(
+def _vacant(role: str, unit_condition: ColumnElement[bool]) -> Select[str, str]:
+    held_condition = exists().where(
         HeldRole.unit == Unit.code, HeldRole.role == role, HeldRole.ended_on.is_(None)
     )
     return select(Unit.code.label("unit"), literal(role).label("role")).where(
-        units, Unit.kind.in_(UNIT_KINDS_OF_ROLE[role]), Unit.open, ~is_held
+        unit_condition, Unit.kind.in_(UNIT_KINDS_OF_ROLE[role]), Unit.open, ~held_condition
     )

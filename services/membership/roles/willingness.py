@@ -12,7 +12,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra.core.errors import Conflict, invalid
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import bool_filter, equality_filters, is_within
+from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import QueryBool, UnitCode
@@ -22,7 +22,7 @@ from services.membership.member_details.formats import CONSENT_PERIOD
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse
-from services.membership.member_details.vocabulary import VocabularyText, has_word
+from services.membership.member_details.vocabulary import VocabularyText, word_condition
 from services.membership.roles.models import HeldRole
 
 ConsentingMember = Row[UUID, str, list[str], list[str]]
@@ -116,8 +116,8 @@ def consenting_members(
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)
         .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)))
-        .where(Member.is_current())
-        .where(or_(*(is_within(Member.unit, tree, unit) for unit in units)))
+        .where(Member.current_condition())
+        .where(or_(*(subtree_condition(Member.unit, tree, unit) for unit in units)))
         .order_by(Member.joined_on.desc(), Member.id)
     )
     return session.execute(query).all()
@@ -128,8 +128,8 @@ def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
     return (
         select(TaskConsent)
         .join(Member, Member.id == TaskConsent.member_id)
-        .where(TaskConsent.tasks | TaskConsent.offices, is_within(Member.unit, tree, unit))
-        .where(Member.is_current())
+        .where(TaskConsent.tasks | TaskConsent.offices, subtree_condition(Member.unit, tree, unit))
+        .where(Member.current_condition())
     )
 
 
@@ -138,7 +138,7 @@ def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[
     held = select(func.count()).where(
         HeldRole.member_id == Member.id,
         HeldRole.ended_on.is_(None),
-        is_within(HeldRole.unit, tree, query.unit),
+        subtree_condition(HeldRole.unit, tree, query.unit),
     )
     columns: list[Any] = [
         TaskConsent.member_id, TaskConsent.tasks, TaskConsent.offices, TaskConsent.consent_at,
@@ -148,7 +148,7 @@ def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[
     statement = select_willing(tree, query.unit).where(
         bool_filter(TaskConsent.tasks.is_(True), query.tasks),
         bool_filter(TaskConsent.offices.is_(True), query.offices),
-        has_word(session, Member.competences, "competence", query.competence),
+        word_condition(session, Member.competences, "competence", query.competence),
         *equality_filters(TaskConsent, query, "member_id"),
     )
     order = (Member.joined_on, TaskConsent.member_id)

@@ -27,7 +27,7 @@ from sqlalchemy.orm import Session, aliased
 
 from infra.database.change_log import ActorMixin
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
@@ -39,10 +39,13 @@ from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.interest_form import wishes_of
 from services.membership.joining.prospects.asks import latest_asks
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
-from services.membership.joining.prospects.queries import is_to_contact
+from services.membership.joining.prospects.queries import to_contact_condition
 from services.membership.joining.prospects.schemas import Wish
-from services.membership.member_details.contact_flags import has_bounced, refuses_calls
-from services.membership.member_details.fee_status import is_overdue, last_paid_day
+from services.membership.member_details.contact_flags import (
+    bounced_condition,
+    calls_refused_condition,
+)
+from services.membership.member_details.fee_status import last_paid_day, overdue_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.roles.models import HeldRole
@@ -51,9 +54,9 @@ from services.membership.welcome.calls import (
     DAYS_TO_NEXT_CALL,
     WELCOME_WITHIN,
     MemberCall,
-    has_talked,
-    is_latest_call,
+    latest_call_condition,
     latest_calls,
+    talked_condition,
 )
 from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding import (
@@ -63,8 +66,8 @@ from services.membership.welcome.onboarding import (
     Journey,
     OwedTraining,
     Step,
-    is_new_member,
     journey_steps,
+    new_member_condition,
 )
 
 ListName = Literal[
@@ -238,8 +241,8 @@ def _select_list(session: Session, tree: Tree, unit: str, name: ListName) -> Sta
 
 def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
     """Return the mentors of these units, those with the fewest mentees first."""
-    is_mentee = Mentorship.mentor_id == HeldRole.member_id, Mentorship.ended_on.is_(None)
-    mentees = select(func.count()).where(*is_mentee).scalar_subquery().label("mentees")
+    mentee_conditions = Mentorship.mentor_id == HeldRole.member_id, Mentorship.ended_on.is_(None)
+    mentees = select(func.count()).where(*mentee_conditions).scalar_subquery().label("mentees")
     query = (
         select(HeldRole.member_id, func.min(HeldRole.unit).label("unit"), mentees)
         .where(HeldRole.role == "mentor", HeldRole.ended_on.is_(None))
@@ -249,7 +252,7 @@ def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, s
     return session.execute(query.order_by(mentees, HeldRole.member_id)).all()
 
 
-def awaits_welcome() -> ColumnElement[bool]:
+def awaiting_welcome_condition() -> ColumnElement[bool]:
     """SQL condition: the member is new, accepts calls, and has not yet answered a welcome call."""
     if not WELCOME_WITHIN:
         return false()
@@ -259,64 +262,85 @@ def awaits_welcome() -> ColumnElement[bool]:
         Member.joined_precision == "day",
         ~Member.has_code_name,
         Member.status == "member",
-        ~has_talked(),
-        ~refuses_calls(Member.id),
+        ~talked_condition(),
+        ~calls_refused_condition(Member.id),
     )
 
 
-def may_be_called() -> ColumnElement[bool]:
+def call_allowed_condition() -> ColumnElement[bool]:
     """SQL condition: the member accepts calls, and is not in the pause that follows a call."""
     again = MemberCall.call_again_on
     pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
-    return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
+    return and_(Member.id.not_in(select(pauses.c.id)), ~calls_refused_condition(Member.id))
 
 
 def list_statement(
     tree: Tree, unit: str, name: ListName, without: Collection[str] = ()
 ) -> Statement:
     """Select the people on a call list. The columns form the sort key, with the id last."""
-    members = and_(is_within(Member.unit, tree, unit, without), Member.status == "member")
-    prospects = and_(is_within(Prospect.unit, tree, unit, without), is_to_contact())
+    member_condition = and_(
+        subtree_condition(Member.unit, tree, unit, without), Member.status == "member"
+    )
+    prospect_condition = and_(
+        subtree_condition(Prospect.unit, tree, unit, without), to_contact_condition()
+    )
 
     def due(rank: int, key: ColumnElement[int], *conditions: ColumnElement[bool]) -> Statement:
         keys = select(literal(rank).label("rank"), key.label("key"), Member.id).select_from(Member)
         journeys = keys.outerjoin(Journey, Journey.member_id == Member.id)
-        return journeys.where(members, *conditions, may_be_called())
+        return journeys.where(member_condition, *conditions, call_allowed_condition())
 
     match name:
         case "all" | "own":
             lists = (list_statement(tree, unit, due_list, without) for due_list in DUE_LISTS)
             return select(union_all(*lists).subquery())
         case "newcomers":
-            return due(0, -_seconds(Member.joined_on), awaits_welcome())
+            return due(0, -_seconds(Member.joined_on), awaiting_welcome_condition())
         case "prospects":
-            is_open = Prospect.status.in_(OPEN_STATUSES)
-            is_due = and_(~_is_paused(), ~refuses_calls(Prospect.id))
-            return select(*_urgency(), Prospect.id).where(prospects, is_open, is_due)
+            open_condition = Prospect.status.in_(OPEN_STATUSES)
+            due_condition = and_(~_paused_condition(), ~calls_refused_condition(Prospect.id))
+            return select(*_urgency(), Prospect.id).where(
+                prospect_condition, open_condition, due_condition
+            )
         case "offers":
             due_on = func.coalesce(Journey.next_due_on, NO_DUE_DAY)
-            return due(4, _seconds(due_on), is_new_member(), _awaits_offer(), ~awaits_welcome())
+            return due(
+                4,
+                _seconds(due_on),
+                new_member_condition(),
+                _awaiting_offer_condition(),
+                ~awaiting_welcome_condition(),
+            )
         case "fees":
-            is_listed_above = or_(awaits_welcome(), and_(is_new_member(), _awaits_offer()))
-            return due(5, _seconds(last_paid_day()), is_overdue(), ~is_listed_above)
+            listed_above_condition = or_(
+                awaiting_welcome_condition(),
+                and_(new_member_condition(), _awaiting_offer_condition()),
+            )
+            return due(5, _seconds(last_paid_day()), overdue_condition(), ~listed_above_condition)
         case "leaving":
-            return _calls(MemberCall.call_again_on.is_(None), members)
+            return _calls(MemberCall.call_again_on.is_(None), member_condition)
         case "done":
-            return _done(members, prospects)
+            return _done(member_condition, prospect_condition)
         case "requests":
-            is_from_form = Prospect.from_public_form, Prospect.status == "registered"
-            return select(Prospect.consent_at, Prospect.id).where(prospects, *is_from_form)
+            from_form_conditions = Prospect.from_public_form, Prospect.status == "registered"
+            return select(Prospect.consent_at, Prospect.id).where(
+                prospect_condition, *from_form_conditions
+            )
 
 
-def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Statement:
+def _calls(
+    next_call_condition: ColumnElement[bool], *member_conditions: ColumnElement[bool]
+) -> Statement:
     """Select (day, member id) of members' latest calls, filtered by the given SQL conditions."""
     # A join would make SQLite start with all members, instead of these few calls.
-    of_member = exists().where(Member.id == MemberCall.member_id, is_latest_call(), *members)
+    listed_member_condition = exists().where(
+        Member.id == MemberCall.member_id, latest_call_condition(), *member_conditions
+    )
     calls = select(MemberCall.called_on.label("day"), MemberCall.member_id.label("id"))
-    return calls.where(next_call, of_member.correlate(MemberCall))
+    return calls.where(next_call_condition, listed_member_condition.correlate(MemberCall))
 
 
-def _is_paused() -> ColumnElement[bool]:
+def _paused_condition() -> ColumnElement[bool]:
     """SQL condition: it is too soon to call the prospect again, unless they got in touch since."""
     today = clock.today()
     later, no_reply = (
@@ -335,11 +359,14 @@ def _urgency() -> list[ColumnElement[Any]]:
     Prospects with an unanswered request to join come first, newest first. Next are the others who
     want to join or to visit, and then the rest, both with the longest wait first.
     """
-    unanswered = or_(Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on)
-    wants_to_join = and_(Prospect.wish == "join", unanswered)
-    rank = case((wants_to_join, 1), (Prospect.wish.in_(("join", "come")), 2), else_=3)
+    unanswered_condition = or_(
+        Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
+    )
+    wish_to_join_condition = and_(Prospect.wish == "join", unanswered_condition)
+    rank = case((wish_to_join_condition, 1), (Prospect.wish.in_(("join", "come")), 2), else_=3)
     key = case(
-        (wants_to_join, -_seconds(Prospect.consent_at)), else_=_seconds(Prospect.registered_on)
+        (wish_to_join_condition, -_seconds(Prospect.consent_at)),
+        else_=_seconds(Prospect.registered_on),
     )
     return [rank.label("rank"), key.label("key")]
 
@@ -349,7 +376,7 @@ def _seconds(when: Any) -> ColumnElement[int]:
     return cast(extract("epoch", when), BigInteger)
 
 
-def _awaits_offer() -> ColumnElement[bool]:
+def _awaiting_offer_condition() -> ColumnElement[bool]:
     """SQL condition: the member is entitled to a course, and has not yet been offered it.
 
     It also holds on the day of joining, until the training service reports the entitlements.
@@ -358,28 +385,36 @@ def _awaits_offer() -> ColumnElement[bool]:
     if not kinds:
         return false()
     training = aliased(OwedTraining)
-    owed = exists().where(training.member_id == Member.id)
+    owed_condition = exists().where(training.member_id == Member.id)
     # For NOT EXISTS, PostgreSQL would read the entitlements of everybody who ever joined.
     entitlements = select(func.count()).where(training.member_id == Member.id).scalar_subquery()
-    just_joined = and_(Member.joined_on == clock.today(), entitlements == 0)
-    return or_(just_joined, owed.where(training.kind.in_(kinds), training.offered_on.is_(None)))
+    just_joined_condition = and_(Member.joined_on == clock.today(), entitlements == 0)
+    return or_(
+        just_joined_condition,
+        owed_condition.where(training.kind.in_(kinds), training.offered_on.is_(None)),
+    )
 
 
-def _done(members: ColumnElement[bool], prospects: ColumnElement[bool]) -> Statement:
+def _done(
+    member_condition: ColumnElement[bool], prospect_condition: ColumnElement[bool]
+) -> Statement:
     since = clock.today() - timedelta(days=DONE_DAYS)
-    called = _calls(MemberCall.call_again_on > clock.today(), members)
-    since_joining = Member.joined_on >= clock.add_months(clock.today(), -OWED_MONTHS)
-    needs_no_call = ~or_(awaits_welcome(), _awaits_offer())
-    is_done = exists().where(
-        Member.id == OwedTraining.member_id, members, since_joining, needs_no_call
+    called = _calls(MemberCall.call_again_on > clock.today(), member_condition)
+    since_joining_condition = Member.joined_on >= clock.add_months(clock.today(), -OWED_MONTHS)
+    no_call_needed_condition = ~or_(awaiting_welcome_condition(), _awaiting_offer_condition())
+    done_condition = exists().where(
+        Member.id == OwedTraining.member_id,
+        member_condition,
+        since_joining_condition,
+        no_call_needed_condition,
     )
     offered = select(OwedTraining.offered_on, OwedTraining.member_id).where(
-        OwedTraining.offered_on >= since, is_done
+        OwedTraining.offered_on >= since, done_condition
     )
     asked = select(Prospect.last_asked_on, Prospect.id).where(
-        prospects,
+        prospect_condition,
         Prospect.last_asked_on >= since,
-        or_(Prospect.status == "declined", and_(Prospect.status == "asked", _is_paused())),
+        or_(Prospect.status == "declined", and_(Prospect.status == "asked", _paused_condition())),
     )
     days = union_all(called, offered, asked).subquery()
     return select(func.max(days.c.day).label("day"), days.c.id).group_by(days.c.id)
@@ -407,7 +442,7 @@ def _describe_prospects(
     wishes = wishes_of(view.session, ids)
     asks = latest_asks(view.session, ids)
     callers = _callers(view, asks)
-    query = select(Prospect, *_flags(Prospect)).where(Prospect.id.in_(ids))
+    query = select(Prospect, *_flag_conditions(Prospect)).where(Prospect.id.in_(ids))
     for prospect, email_bounced, do_not_call in view.session.execute(query).all():
         if not tree.within(prospect.unit, unit):
             continue
@@ -447,8 +482,10 @@ def _describe_members(
     tasks = _first_tasks(session, ids)
     mentorships = _mentorships(session, ids)
     callers = _callers(view, calls)
-    due_on = case((is_overdue(), last_paid_day()))
-    query = select(Member, awaits_welcome(), due_on, *_flags(Member)).where(Member.id.in_(ids))
+    due_on = case((overdue_condition(), last_paid_day()))
+    query = select(Member, awaiting_welcome_condition(), due_on, *_flag_conditions(Member)).where(
+        Member.id.in_(ids)
+    )
     for member, is_waiting, fee_due_on, email_bounced, do_not_call in session.execute(query).all():
         if not tree.within(member.unit, unit):
             continue
@@ -487,8 +524,10 @@ def _callers(view: MemberView, calls: Mapping[UUID, ActorMixin]) -> dict[UUID, s
     return {person_id: names.of(call.actor_id) for person_id, call in calls.items()}
 
 
-def _flags(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
-    return has_bounced(model.id, model.email_index), refuses_calls(model.id)
+def _flag_conditions(
+    model: type[Member | Prospect],
+) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
+    return bounced_condition(model.id, model.email_index), calls_refused_condition(model.id)
 
 
 def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTask]:

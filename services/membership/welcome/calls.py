@@ -244,7 +244,9 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
 def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, MemberCall]:
     """Return the latest call to each member, ignoring calls before they joined or last paid."""
     query = select(MemberCall).join(Member, Member.id == MemberCall.member_id)
-    calls = session.scalars(query.where(MemberCall.member_id.in_(member_ids), is_latest_call()))
+    calls = session.scalars(
+        query.where(MemberCall.member_id.in_(member_ids), latest_call_condition())
+    )
     return {call.member_id: call for call in calls}
 
 
@@ -259,7 +261,7 @@ def calls_since_joining(session: Session, member: Member) -> Sequence[MemberCall
 
 
 @cache  # Building an alias takes milliseconds, and every officer's page counts the calls.
-def has_talked() -> ColumnElement[bool]:
+def talked_condition() -> ColumnElement[bool]:
     """SQL condition: the member has answered a call since they joined."""
     call = aliased(MemberCall)
     return exists().where(
@@ -271,7 +273,7 @@ def has_talked() -> ColumnElement[bool]:
 
 
 @cache
-def is_latest_call() -> ColumnElement[bool]:
+def latest_call_condition() -> ColumnElement[bool]:
     """SQL condition: the phone call is the latest to the member since they joined or last paid."""
     other = aliased(MemberCall)
     # For NOT EXISTS, PostgreSQL would read every call that was ever recorded.

@@ -20,7 +20,7 @@ from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.vault import Vault
 from services.membership.roles.models import HeldRole
-from services.membership.welcome.mentorships import Mentorship, involves
+from services.membership.welcome.mentorships import Mentorship, involved_condition
 
 CONTACT_ROLES = (
     *(key for key in PROGRAMME.roles_with("welcome") if key not in LEADERS),
@@ -88,7 +88,7 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
         return []
     own = get_visibility(session, member.id)
     shows_own_details = own.shows_phone or own.shows_email
-    query = select(Mentorship).where(involves(member.id), Mentorship.ended_on.is_(None))
+    query = select(Mentorship).where(involved_condition(member.id), Mentorship.ended_on.is_(None))
     contacts = []
     for mentorship in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id)).all():
         is_mentee = mentorship.mentee_id == member.id

@@ -13,7 +13,7 @@ from infra.core.ids import new_id
 from infra.database import Created, Updated
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, is_within
+from infra.database.queries import bool_filter, subtree_condition
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree, check_open_unit
@@ -124,7 +124,7 @@ class MentorshipVoided(MembershipEvent, subject="mentorship/{mentorship_id}"):
 
 def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentorship]:
     """Lock and return the open mentorships in which the member is mentor or mentee."""
-    query = select(Mentorship).where(involves(member_id), Mentorship.ended_on.is_(None))
+    query = select(Mentorship).where(involved_condition(member_id), Mentorship.ended_on.is_(None))
     return session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
 
 
@@ -136,11 +136,11 @@ def list_mentorships(session: Session, tree: Tree, query: MentorshipsQuery) -> P
 
 def select_mentorships(tree: Tree, query: MentorshipsQuery) -> Select[Mentorship]:
     statement: Select[Mentorship] = select(Mentorship).where(
-        is_within(Mentorship.unit, tree, query.unit),
+        subtree_condition(Mentorship.unit, tree, query.unit),
         bool_filter(Mentorship.ended_on.is_(None), query.open),
     )
     if query.member_id is not None:
-        statement = statement.where(involves(query.member_id))
+        statement = statement.where(involved_condition(query.member_id))
     return statement
 
 
@@ -154,7 +154,7 @@ def count_mentees(
     return dict.fromkeys(mentor_ids, 0) | dict(counts)
 
 
-def involves(member_id: UUID) -> ColumnElement[bool]:
+def involved_condition(member_id: UUID) -> ColumnElement[bool]:
     return or_(Mentorship.mentor_id == member_id, Mentorship.mentee_id == member_id)
 
 
@@ -199,10 +199,12 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     Returns the reason for each mentorship that cannot be reopened.
     """
     refusals = {}
-    query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_departure == left_on)
+    query = select(Mentorship).where(
+        involved_condition(member_id), Mentorship.ended_by_departure == left_on
+    )
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
-        both = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
-        current_member_count = select(func.count()).where(both, Member.status == "member")
+        pair_condition = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
+        current_member_count = select(func.count()).where(pair_condition, Member.status == "member")
         if session.scalar(current_member_count) != 2:
             refusals[mentorship.id] = "The other member has left."
         elif _has_mentor(session, mentorship):
@@ -221,7 +223,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
 
 def export_mentorships(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     """The member's mentorships, without the id of the other member."""
-    query = select(Mentorship).where(involves(member_id))
+    query = select(Mentorship).where(involved_condition(member_id))
     return [
         {
             "id": mentorship.id,
@@ -235,7 +237,7 @@ def export_mentorships(session: Session, _: Vault, member_id: UUID) -> list[Mapp
 
 
 def erase_mentorships(session: Session, member_id: UUID) -> None:
-    session.execute(delete(Mentorship).where(involves(member_id)))
+    session.execute(delete(Mentorship).where(involved_condition(member_id)))
 
 
 def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:
@@ -244,7 +246,7 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
     An open mentorship between these two members is ended. If both members have a mentor, the
     mentorship of `from_id` is also ended.
     """
-    query = select(Mentorship).where(or_(involves(from_id), involves(into_id)))
+    query = select(Mentorship).where(or_(involved_condition(from_id), involved_condition(into_id)))
     mentorships = session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
     open_ones = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
     has_mentor = any(mentorship.mentee_id == into_id for mentorship in open_ones)
@@ -275,14 +277,14 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     )
     # Former and unknown members fail this check too. All failures get the same error, so
     # that it reveals nothing about members of other units.
-    is_mentor = exists().where(
+    mentor_condition = exists().where(
         HeldRole.member_id == request.mentor_id,
         HeldRole.role == "mentor",
         HeldRole.unit.in_(tree.path(request.unit)),
         HeldRole.started_on <= request.started_on,
         HeldRole.ended_on.is_(None),
     )
-    if not session.scalar(select(is_mentor)):
+    if not session.scalar(select(mentor_condition)):
         raise invalid("mentor_id", "There is no such mentor in the unit on that day.")
     if _has_mentor(session, request):
         raise Conflict(
@@ -292,12 +294,12 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
 
 def _has_mentor(session: Session, mentorship: Mentorship | MentorshipRequest) -> bool:
     """Return whether the mentee has another mentor on or after this mentorship's start."""
-    others = exists().where(
+    other_mentorship_condition = exists().where(
         Mentorship.id != mentorship.id,
         Mentorship.mentee_id == mentorship.mentee_id,
         or_(Mentorship.ended_on.is_(None), Mentorship.ended_on > mentorship.started_on),
     )
-    return bool(session.scalar(select(others)))
+    return bool(session.scalar(select(other_mentorship_condition)))
 
 
 def _started(mentorship: Mentorship) -> MentorshipStarted:

@@ -102,7 +102,7 @@ COMPLETION_COLUMNS = {
 }
 
 
-def is_new_member() -> ColumnElement[bool]:
+def new_member_condition() -> ColumnElement[bool]:
     """SQL condition: the member joined in the last six months, or still awaits a course offer.
 
     Nobody matches after OWED_MONTHS. The query must outer-join `Journey`.
@@ -116,16 +116,16 @@ def is_new_member() -> ColumnElement[bool]:
     )
 
 
-def has_unknown_past() -> ColumnElement[bool]:
+def unknown_past_condition() -> ColumnElement[bool]:
     """SQL condition: the member was imported long after joining, or their join date is unknown.
 
     An imported register does not say who was called, took a course or came to an activity.
     """
-    is_imported = Member.imported_on.is_not(None) | (Member.source == "import")
+    imported_condition = Member.imported_on.is_not(None) | (Member.source == "import")
     entered_on = func.coalesce(Member.imported_on, clock.today())
     seconds = extract("epoch", entered_on) - extract("epoch", Member.joined_on)
-    was_new = seconds <= NEW_MEMBER_MONTHS * SECONDS_PER_MONTH
-    return (Member.joined_precision == "unknown") | (is_imported & ~was_new)
+    new_condition = seconds <= NEW_MEMBER_MONTHS * SECONDS_PER_MONTH
+    return (Member.joined_precision == "unknown") | (imported_condition & ~new_condition)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -210,7 +210,7 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
         joined_on=member.joined,
         welcome_call=_welcome_call(session, member) if is_owed_call else None,
         has_unknown_past=bool(
-            session.scalar(select(has_unknown_past()).filter(Member.id == member.id))
+            session.scalar(select(unknown_past_condition()).filter(Member.id == member.id))
         ),
         first_task_on=first_role_day(session, member.id),
     )
@@ -386,8 +386,10 @@ def erase_journey(session: Session, member_id: UUID) -> None:
 
 def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:
     """Delete the duties to offer a member training that arose from joining on `opened_on`."""
-    of_membership = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
-    session.execute(delete(OwedTraining).where(of_membership))
+    same_membership_condition = (OwedTraining.member_id == member_id) & (
+        OwedTraining.opened_on == opened_on
+    )
+    session.execute(delete(OwedTraining).where(same_membership_condition))
 
 
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
@@ -434,5 +436,5 @@ def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:
     """Return the ids of the erased or merged members, so their events can be skipped."""
     if not members:
         return set()
-    removed = Member.status.in_(("erased", "merged"))
-    return set(session.scalars(select(Member.id).where(Member.id.in_(members), removed)))
+    removed_condition = Member.status.in_(("erased", "merged"))
+    return set(session.scalars(select(Member.id).where(Member.id.in_(members), removed_condition)))

@@ -20,7 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra.database import Base, increment_all
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import load_tree
 from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import QueryInt, UnitCode
@@ -89,7 +89,7 @@ def keep_step_counts(session: Session, member_id: UUID) -> None:
     tree = load_tree(session)
     for year in {day.year for day in session.scalars(days)}:
         memberships = _new_memberships(tree, ROOT, year)
-        steps = _steps(memberships)
+        steps = _step_conditions(memberships)
         query = select(memberships.c.unit, *steps.values())
         for unit, *taken in session.execute(
             query.where(memberships.c.id == member_id, ~memberships.c.imported)
@@ -104,12 +104,13 @@ def keep_step_counts(session: Session, member_id: UUID) -> None:
 def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
     memberships = _new_memberships(tree, unit, year)
     counts = [
-        func.count().filter(is_taken).label(name) for name, is_taken in _steps(memberships).items()
+        func.count().filter(step_condition).label(name)
+        for name, step_condition in _step_conditions(memberships).items()
     ]
     query = select(func.count().label("joined"), *counts).where(~memberships.c.imported)
     steps = session.execute(query).one()._asdict()
     erased = select(ErasedStep).where(
-        ErasedStep.year == year, is_within(ErasedStep.unit, tree, unit)
+        ErasedStep.year == year, subtree_condition(ErasedStep.unit, tree, unit)
     )
     for erased_step in session.scalars(erased):
         steps[erased_step.step] += erased_step.count
@@ -129,41 +130,50 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     """
     first = date(year, 1, 1)
     last = date(year, 12, 31)
-    is_counted = (Member.status != "merged") & ~Member.has_code_name
+    counted_condition = (Member.status != "merged") & ~Member.has_code_name
     latest = select(
-        Member.id, Member.joined_unit.label("unit"), Member.joined_on, _is_imported(Member)
+        Member.id, Member.joined_unit.label("unit"), Member.joined_on, _imported_condition(Member)
     ).where(
-        is_counted,
-        is_within(Member.joined_unit, tree, unit),
+        counted_condition,
+        subtree_condition(Member.joined_unit, tree, unit),
         Member.joined_on.between(first, last),
         or_(Member.previous_left_on.is_(None), Member.previous_left_on < first),
     )
     past = PastMembership
     earlier = aliased(PastMembership)
-    has_left = exists().where(
+    left_condition = exists().where(
         earlier.member_id == past.member_id, earlier.number < past.number, earlier.left_on >= first
     )
     ended = (
-        select(past.member_id, past.unit, past.joined_on, _is_imported(past))
+        select(past.member_id, past.unit, past.joined_on, _imported_condition(past))
         .join(Member, Member.id == past.member_id)
-        .where(is_counted, is_within(past.unit, tree, unit))
-        .where(past.joined_on.between(first, last), ~has_left)
+        .where(counted_condition, subtree_condition(past.unit, tree, unit))
+        .where(past.joined_on.between(first, last), ~left_condition)
     )
     return union_all(latest, ended).subquery()
 
 
-def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
+def _imported_condition(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
     """SQL condition: the membership was imported, so Samtal never saw the member being welcomed."""
-    is_from_file = Member.imported_on.is_not(None) & (membership.joined_on <= Member.imported_on)
-    is_inexact = membership.joined_precision != "day"
-    return or_(membership.source == "import", is_from_file, is_inexact).label("imported")
+    from_file_condition = Member.imported_on.is_not(None) & (
+        membership.joined_on <= Member.imported_on
+    )
+    inexact_condition = membership.joined_precision != "day"
+    return or_(membership.source == "import", from_file_condition, inexact_condition).label(
+        "imported"
+    )
 
 
-def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
-    def in_first_year(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
-        is_in_time = _digits(day) < _digits(memberships.c.joined_on) + YEAR_IN_DIGITS
+def _step_conditions(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
+    def in_first_year_condition(
+        member_id: Any, day: Any, *conditions: ColumnElement[bool]
+    ) -> ColumnElement[bool]:
+        in_time_condition = _digits(day) < _digits(memberships.c.joined_on) + YEAR_IN_DIGITS
         return exists().where(
-            member_id == memberships.c.id, day >= memberships.c.joined_on, is_in_time, *rules
+            member_id == memberships.c.id,
+            day >= memberships.c.joined_on,
+            in_time_condition,
+            *conditions,
         )
 
     call = MemberCall
@@ -171,12 +181,12 @@ def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
     task = HeldRole
     completion = (done.member_id, done.completed_on, done.count > 0)
     return {
-        "welcomed": in_first_year(
+        "welcomed": in_first_year_condition(
             call.member_id, call.called_on, ~call.voided, call.answer.in_(TALKED_ANSWERS)
         ),
-        "educated": in_first_year(*completion, done.kind == "member_education"),
-        "attended": in_first_year(*completion, done.kind == "activity"),
-        "took_task": in_first_year(task.member_id, task.started_on, ~task.voided),
+        "educated": in_first_year_condition(*completion, done.kind == "member_education"),
+        "attended": in_first_year_condition(*completion, done.kind == "activity"),
+        "took_task": in_first_year_condition(task.member_id, task.started_on, ~task.voided),
     }
 
 
@@ -185,7 +195,7 @@ def _count_other_prospects(session: Session, tree: Tree, unit: str, year: int) -
     first = date(year, 1, 1)
     last = date(year, 12, 31)
     query = select(func.count()).where(
-        is_within(Prospect.unit, tree, unit),
+        subtree_condition(Prospect.unit, tree, unit),
         Prospect.status != WITHDRAWN,
         Prospect.registered_on.between(first, last),
         or_(Prospect.joined_on.is_(None), Prospect.joined_on > last),

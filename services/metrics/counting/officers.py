@@ -87,10 +87,10 @@ def units_with_officers(
     """Return counter changes: +1 on the day a unit fills a role, and -1 when it falls vacant."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     column = CountedRole.role
-    is_counted = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)
+    counted_condition = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)
     query = select(
         CountedRole.unit, CountedRole.role, CountedRole.started_on, CountedRole.ended_on
-    ).where(CountedRole.unit.in_(units), is_counted)
+    ).where(CountedRole.unit.in_(units), counted_condition)
     for unit, role, started_on, ended_on in session.execute(query):
         if started_on is not None:
             intervals[unit, role].append((started_on, units[unit].until(ended_on)))

@@ -80,10 +80,10 @@ def year_sums(
     session: Session, units: Sequence[str], measures: Sequence[str], year: int
 ) -> dict[str, int]:
     """Return each unit's sum of these counters for the year, or a running total at its end."""
-    in_year = YEAR.year <= year if STOCKS.issuperset(measures) else YEAR.year == year
-    matching = or_(*(_match(measure) for measure in measures))
+    year_condition = YEAR.year <= year if STOCKS.issuperset(measures) else YEAR.year == year
+    measures_condition = or_(*(_measure_condition(measure) for measure in measures))
     query = select(YEAR.unit, func.sum(YEAR.value)).group_by(YEAR.unit)
-    rows = session.execute(query.where(YEAR.unit.in_(units), in_year, matching))
+    rows = session.execute(query.where(YEAR.unit.in_(units), year_condition, measures_condition))
     return {unit: int(total) for unit, total in rows}
 
 
@@ -91,9 +91,9 @@ def day_sums(
     session: Session, units: Collection[str], measures: Sequence[str], first: date, last: date
 ) -> dict[str, dict[date, int]]:
     """Return each unit's sums of these counters, for the days from `first` to `last` with data."""
-    matching = or_(*(_match(measure, DAY.measure) for measure in measures))
+    measures_condition = or_(*(_measure_condition(measure, DAY.measure) for measure in measures))
     query = select(DAY.unit, DAY.day, func.sum(DAY.value)).group_by(DAY.unit, DAY.day)
-    query = query.where(DAY.unit.in_(units), DAY.day.between(first, last), matching)
+    query = query.where(DAY.unit.in_(units), DAY.day.between(first, last), measures_condition)
     sums: dict[str, dict[date, int]] = defaultdict(dict)
     for unit, day, total in session.execute(query):
         sums[unit][day] = int(total)
@@ -101,14 +101,14 @@ def day_sums(
 
 
 def first_year_with(session: Session, unit: str, measures: Sequence[str]) -> int | None:
-    matching = or_(*(_match(measure) for measure in measures))
-    query = select(func.min(YEAR.year)).where(YEAR.unit == unit, YEAR.value > 0, matching)
+    measures_condition = or_(*(_measure_condition(measure) for measure in measures))
+    query = select(func.min(YEAR.year)).where(YEAR.unit == unit, YEAR.value > 0, measures_condition)
     return cast("int | None", session.scalar(query))
 
 
 def first_tasks(session: Session, unit: str, year: int) -> Measures:
-    of_year = (YEAR.unit == unit, YEAR.year == year, _match(FIRST_TASK))
-    return {row.measure: row.value for row in session.execute(select(*YEAR).where(*of_year))}
+    conditions = (YEAR.unit == unit, YEAR.year == year, _measure_condition(FIRST_TASK))
+    return {row.measure: row.value for row in session.execute(select(*YEAR).where(*conditions))}
 
 
 # These statements are cached because building them takes as long as running them.
@@ -117,25 +117,29 @@ def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
     year = bindparam("year", type_=YEAR.year.type)
     parts = []
     if flows:
-        is_flow = and_(YEAR.measure.not_in(STOCKS), ~_match(FIRST_TASK), ~_match(ROLES))
-        parts.append(and_(YEAR.year == year, is_flow))
+        flow_condition = and_(
+            YEAR.measure.not_in(STOCKS), ~_measure_condition(FIRST_TASK), ~_measure_condition(ROLES)
+        )
+        parts.append(and_(YEAR.year == year, flow_condition))
     if stocks:
         parts.append(and_(YEAR.year <= year, YEAR.measure.in_(stocks)))
-    of_units = YEAR.unit.in_(bindparam("units", expanding=True))
+    units_condition = YEAR.unit.in_(bindparam("units", expanding=True))
     sums = select(YEAR.unit, YEAR.measure, func.sum(YEAR.value)).group_by(YEAR.unit, YEAR.measure)
-    return sums.where(of_units, or_(*parts))
+    return sums.where(units_condition, or_(*parts))
 
 
 @cache
 def _changes_after() -> Select[Any]:
-    of_units = DAY.unit.in_(bindparam("units", expanding=True))
-    of_measures = DAY.measure.in_(bindparam("measures", expanding=True))
-    days = (DAY.day > bindparam("day"), DAY.day <= bindparam("last"))
+    units_condition = DAY.unit.in_(bindparam("units", expanding=True))
+    measures_condition = DAY.measure.in_(bindparam("measures", expanding=True))
+    day_conditions = (DAY.day > bindparam("day"), DAY.day <= bindparam("last"))
     sums = select(DAY.unit, DAY.measure, func.sum(DAY.value)).group_by(DAY.unit, DAY.measure)
-    return sums.where(of_units, of_measures, *days)
+    return sums.where(units_condition, measures_condition, *day_conditions)
 
 
-def _match(measure: str, column: ColumnElement[str] = YEAR.measure) -> ColumnElement[bool]:
+def _measure_condition(
+    measure: str, column: ColumnElement[str] = YEAR.measure
+) -> ColumnElement[bool]:
     """Return the SQL condition for a measure's name, or for a prefix if it ends with a dot."""
     if not measure.endswith("."):
         return column == measure
@@ -144,5 +148,5 @@ def _match(measure: str, column: ColumnElement[str] = YEAR.measure) -> ColumnEle
         for meeting_measure in OF_DECISION_MEETINGS
         if meeting_measure.startswith(measure)
     ]
-    has_prefix = column.startswith(measure, autoescape=True)
-    return and_(has_prefix, column.not_in(excluded)) if excluded else has_prefix
+    prefix_condition = column.startswith(measure, autoescape=True)
+    return and_(prefix_condition, column.not_in(excluded)) if excluded else prefix_condition

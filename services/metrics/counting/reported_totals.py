@@ -83,8 +83,8 @@ def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[st
 
     They are the latest counts published by `day`. A count withheld for privacy is None.
     """
-    in_period = ReportedSegment.day.between(date(year, 1, 1), min(day, date(year, 12, 31)))
-    last_report = select(func.max(ReportedSegment.day)).where(in_period).scalar_subquery()
+    period_condition = ReportedSegment.day.between(date(year, 1, 1), min(day, date(year, 12, 31)))
+    last_report = select(func.max(ReportedSegment.day)).where(period_condition).scalar_subquery()
     query = select(ReportedSegment).where(
         ReportedSegment.unit == unit, ReportedSegment.day == last_report
     )

@@ -78,17 +78,19 @@ class ShadowDatabase:
         rebuilt = live.to_metadata(MetaData(), schema=self._name)
         current = live.alias("there")
         keys = [column.name for column in live.primary_key]
-        same_key = and_(*(current.c[name] == rebuilt.c[name] for name in keys))
-        differs = or_(*(_differ(current.c[c.name], rebuilt.c[c.name]) for c in live.c))
+        same_key_condition = and_(*(current.c[name] == rebuilt.c[name] for name in keys))
+        changed_condition = or_(
+            *(_distinct_condition(current.c[c.name], rebuilt.c[c.name]) for c in live.c)
+        )
         outdated = (
             select(*(current.c[name] for name in keys))
-            .select_from(current.outerjoin(rebuilt, same_key))
-            .where(differs)
+            .select_from(current.outerjoin(rebuilt, same_key_condition))
+            .where(changed_condition)
         )
         session.execute(delete(live).where(tuple_(*(live.c[name] for name in keys)).in_(outdated)))
         missing = (
             select(rebuilt)
-            .select_from(rebuilt.outerjoin(current, same_key))
+            .select_from(rebuilt.outerjoin(current, same_key_condition))
             .where(current.c[keys[0]].is_(None))
         )
         session.execute(insert(live).from_select([column.name for column in live.c], missing))
@@ -128,7 +130,7 @@ def shadow_database(live: Database, number: str) -> Iterator[ShadowDatabase]:
         shadow.drop()
 
 
-def _differ(left: ColumnElement[Any], right: ColumnElement[Any]) -> ColumnElement[bool]:
+def _distinct_condition(left: ColumnElement[Any], right: ColumnElement[Any]) -> ColumnElement[bool]:
     """SQL condition: the values differ. JSON is compared as text, as PostgreSQL requires."""
     if isinstance(left.type, JSON):
         return left.cast(Text).is_distinct_from(right.cast(Text))

@@ -26,12 +26,12 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
     if not goal.is_followed_in(node.kind):
         raise invalid("unit", "Use the party or a district.")
     own = aliased(PanelCount)
-    is_published = and_(
+    published_condition = and_(
         own.wave_id == PanelCount.wave_id, own.goal == goal.part, own.unit == unit, own.shown
     )
     query = (
         select(PanelCount.wave_id, PanelCount.closed_on, own.answers, own.good)
-        .outerjoin(own, is_published)
+        .outerjoin(own, published_condition)
         # List the waves from the party's rows for all goals, because a wave has no row for a
         # question whose answers were suppressed.
         .where(PanelCount.unit == ROOT)

@@ -15,7 +15,7 @@ from infra.database import AdvisoryLock, Created, advisory_lock, insert_ignore
 from infra.database.changes import note_changed
 from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_related
+from infra.database.queries import equality_filters, related_unit_condition
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
@@ -117,7 +117,8 @@ def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUI
 def list_courses(session: Session, tree: Tree, query: CoursesQuery) -> Page[Course]:
     """Return a page of the courses of a unit, its ancestors and its descendants."""
     courses = select(Course).where(
-        is_related(Course.unit, tree, query.unit), *equality_filters(Course, query, "kind")
+        related_unit_condition(Course.unit, tree, query.unit),
+        *equality_filters(Course, query, "kind"),
     )
     return page(session, courses, (Course.id,), query)
 

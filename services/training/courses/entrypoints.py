@@ -133,7 +133,7 @@ class CourseEntrypoints(Service):
         self, session: Session, tree: Tree, query: sessions.SessionsQuery
     ) -> Page[sessions.SessionResponse]:
         """List the course sessions of a unit and its sub-units, earliest first."""
-        conditions = [unreported.is_unreported()] if query.stage == "unreported" else []
+        conditions = [unreported.unreported_condition()] if query.stage == "unreported" else []
         page = sessions.list_sessions(session, tree, query, *conditions)
         return Page(_session_responses(session, page.items), page.next)
 

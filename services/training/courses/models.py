@@ -117,11 +117,11 @@ class CourseSession(Replayable):
         return self.starts_at <= clock.now()
 
     @classmethod
-    def has_begun_now(cls) -> ColumnElement[bool]:
+    def begun_condition(cls) -> ColumnElement[bool]:
         """`has_begun` as an SQL condition."""
-        is_timed = cls.starts_at.is_not(None)
-        return (is_timed & (cls.starts_at <= clock.now())) | (
-            ~is_timed & (cls.starts_on <= clock.today())
+        timed_condition = cls.starts_at.is_not(None)
+        return (timed_condition & (cls.starts_at <= clock.now())) | (
+            ~timed_condition & (cls.starts_on <= clock.today())
         )
 
     @property

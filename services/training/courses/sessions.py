@@ -15,7 +15,7 @@ from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_within
+from infra.database.queries import equality_filters, subtree_condition
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
 from infra.formats.ical import Occasion, local
@@ -191,16 +191,16 @@ def list_sessions(
 ) -> Page[CourseSession]:
     """Return a page of a subtree's sessions, earliest first, or latest first for stage `begun`."""
     course_sessions = select(CourseSession).where(
-        is_within(CourseSession.unit, tree, query.unit),
+        subtree_condition(CourseSession.unit, tree, query.unit),
         CourseSession.starts_on.between(query.from_ or date.min, query.to or date.max),
         *equality_filters(CourseSession, query, "course_id"),
         *conditions,
     )
     if query.stage is not None:
-        has_begun = CourseSession.has_begun_now()
+        begun_condition = CourseSession.begun_condition()
         course_sessions = course_sessions.where(
             CourseSession.id != CourseSession.course_id,
-            ~has_begun if query.stage == "upcoming" else has_begun,
+            ~begun_condition if query.stage == "upcoming" else begun_condition,
         )
     key = (CourseSession.starts_on, CourseSession.id)
     return page(session, course_sessions, key, query, ascending=query.stage != "begun")

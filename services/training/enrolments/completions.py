@@ -27,7 +27,7 @@ from infra.database import Created, insert_ignore
 from infra.database.changes import track_changes
 from infra.database.idempotent_create import CreateResult, was_created_by_caller
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within, rows_by_id
+from infra.database.queries import get_row, rows_by_id, subtree_condition
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
@@ -138,7 +138,7 @@ READABLE = select(Completion).where(
 
 
 def list_completions(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Completion]:
-    statement = READABLE.where(is_within(Completion.unit, tree, query.unit))
+    statement = READABLE.where(subtree_condition(Completion.unit, tree, query.unit))
     return page(session, statement, (Completion.id,), query)
 
 
@@ -214,10 +214,10 @@ class _CompletionRules:
         self.can_access = can_access
         self.current_ids = lock_known_members(session, {request.member_id for request in requests})
         members = set(self.current_ids.values())
-        is_requested = CourseSession.id.in_({request.session_id for request in requests})
+        requested_condition = CourseSession.id.in_({request.session_id for request in requests})
         booked = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
-        is_coming = CourseSession.id.in_(booked) & ~CourseSession.has_begun_now()
-        query = select(CourseSession).where(is_requested | is_coming)
+        coming_condition = CourseSession.id.in_(booked) & ~CourseSession.begun_condition()
+        query = select(CourseSession).where(requested_condition | coming_condition)
         locking = query.order_by(CourseSession.id).with_for_update()
         locked = session.scalars(locking.execution_options(populate_existing=True)).all()
         self.course_sessions = {course_session.id: course_session for course_session in locked}

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.occasions import Mode, OccasionDetails, Participants
 from infra.contracts.weeks import Seats
 from infra.database.paging import Page, page
-from infra.database.queries import is_related, is_within, rows_by_id
+from infra.database.queries import related_unit_condition, rows_by_id, subtree_condition
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
@@ -86,10 +86,12 @@ def list_upcoming(
     These are the sessions of the unit, its ancestors and descendants that the caller may access,
     and sessions that are open to all units and held nearby, by the district or by the party.
     """
-    is_accessible = is_related(CourseSession.unit, tree, query.unit) & is_within(
-        CourseSession.unit, tree, caller_unit
+    accessible_condition = related_unit_condition(
+        CourseSession.unit, tree, query.unit
+    ) & subtree_condition(CourseSession.unit, tree, caller_unit)
+    statement = select_upcoming().where(
+        open_near_unit_condition(tree, query.unit) | accessible_condition
     )
-    statement = select_upcoming().where(is_open_near_unit(tree, query.unit) | is_accessible)
     key = (CourseSession.starts_on, CourseSession.id)
     sessions = page(session, statement, key, query, ascending=True)
     return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
@@ -97,8 +99,10 @@ def list_upcoming(
 
 def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
     """Return the closest session of the basic course for members that has a free seat, if any."""
-    is_offered = is_open_near_unit(tree, unit) | is_within(CourseSession.unit, tree, unit)
-    statement = select_upcoming().where(is_offered, Course.kind == "member_education")
+    offered_condition = open_near_unit_condition(tree, unit) | subtree_condition(
+        CourseSession.unit, tree, unit
+    )
+    statement = select_upcoming().where(offered_condition, Course.kind == "member_education")
     sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
     upcoming = describe_upcoming(session, tree, unit, sessions)
     for course_session in sorted(
@@ -118,17 +122,23 @@ def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
 
 def select_upcoming() -> Select[CourseSession]:
     """Select the course sessions that are planned for today or later, or are self-paced."""
-    is_always_open = (CourseSession.id == Course.id) & Course.always_open
-    is_coming = (CourseSession.id != Course.id) & (CourseSession.starts_on >= clock.today())
+    always_open_condition = (CourseSession.id == Course.id) & Course.always_open
+    coming_condition = (CourseSession.id != Course.id) & (CourseSession.starts_on >= clock.today())
     statement = select(CourseSession).join(Course, Course.id == CourseSession.course_id)
-    return statement.where(CourseSession.status == "planned", is_always_open | is_coming)
+    return statement.where(
+        CourseSession.status == "planned", always_open_condition | coming_condition
+    )
 
 
-def is_open_near_unit(tree: Tree, unit: str) -> ColumnElement[bool]:
+def open_near_unit_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
     """SQL filter: sessions open to all units, and held nearby, in the district or by the party."""
     district = tree.path(unit)[-2:][0]
-    is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
-    return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
+    nearby_condition = func.coalesce(CourseSession.place, CourseSession.unit).in_(
+        _distances(tree, unit)
+    )
+    return CourseSession.open & (
+        related_unit_condition(CourseSession.unit, tree, district) | nearby_condition
+    )
 
 
 def describe_upcoming(

@@ -19,7 +19,7 @@ from services.training.courses.models import Course, CourseSession, Link
 from services.training.enrolments.invitations import (
     UpcomingSession,
     describe_upcoming,
-    is_open_near_unit,
+    open_near_unit_condition,
     select_upcoming,
 )
 from services.training.enrolments.models import STATES, Enrolment
@@ -95,12 +95,14 @@ def _own_sessions(
         Enrolment.member_id == member_id, Enrolment.state != "withdrawn"
     )
     states = dict(session.execute(enrolments).all())
-    is_offered = is_open_near_unit(tree, unit) | CourseSession.unit.in_(tree.path(unit))
-    is_dated = CourseSession.id != Course.id
+    offered_condition = open_near_unit_condition(tree, unit) | CourseSession.unit.in_(
+        tree.path(unit)
+    )
+    dated_condition = CourseSession.id != Course.id
     query = select_upcoming().where(
-        is_dated | (Course.kind != INTRODUCTION),
-        ((is_offered | CourseSession.id.in_(states)) & Course.id.not_in(completed))
-        | (is_dated & CourseSession.id.in_(states)),
+        dated_condition | (Course.kind != INTRODUCTION),
+        ((offered_condition | CourseSession.id.in_(states)) & Course.id.not_in(completed))
+        | (dated_condition & CourseSession.id.in_(states)),
     )
     rows = session.scalars(query.order_by(CourseSession.starts_on, CourseSession.id)).all()
     links = {

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import NO_SUCH_MEMBER, NotFound, retry_if_stale
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_among
+from infra.database.queries import among_condition, equality_filters
 from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
@@ -72,7 +72,7 @@ def enrolments_of_members(
     """Return these members' enrolments in these course sessions, in enrolment order."""
     query = select(Enrolment).where(
         Enrolment.session_id.in_([course_session.id for course_session in course_sessions]),
-        is_among(session, Enrolment.member_id, members),
+        among_condition(session, Enrolment.member_id, members),
     )
     return session.scalars(query.order_by(Enrolment.session_id, Enrolment.number)).all()
 
@@ -103,18 +103,24 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
 def list_member_courses(session: Session, member_id: UUID) -> list[MemberCourse]:
     """Return the member's courses, the latest day first."""
     member_id = resolve_merged_ids(session, [member_id])[member_id]
-    is_valid = (Completion.member_id == member_id) & Completion.voided_at.is_(None)
+    valid_completion_condition = (Completion.member_id == member_id) & Completion.voided_at.is_(
+        None
+    )
     completions = (
         select(Course.title, Completion.completed_on)
         .join(Course, Course.id == Completion.course_id)
-        .where(is_valid)
+        .where(valid_completion_condition)
     )
     enrolments = (
         select(Course.title, CourseSession.starts_on, Enrolment.state)
         .join(CourseSession, CourseSession.id == Enrolment.session_id)
         .join(Course, Course.id == CourseSession.course_id)
         .where(Enrolment.member_id == member_id, Enrolment.state != "withdrawn")
-        .where(~exists().where(is_valid, Completion.session_id == Enrolment.session_id))
+        .where(
+            ~exists().where(
+                valid_completion_condition, Completion.session_id == Enrolment.session_id
+            )
+        )
     )
     rows = [(title, day, "completed") for title, day in session.execute(completions)]
     rows += [(title, day, state) for title, day, state in session.execute(enrolments)]

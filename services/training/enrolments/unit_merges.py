@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.units import UnitMergeData
 from infra.localisation import clock
 from services.training.courses.models import Course, CourseSession
-from services.training.enrolments.unreported import is_unreported
+from services.training.enrolments.unreported import unreported_condition
 
 
 def hand_over_courses(session: Session, merge: UnitMergeData) -> None:
@@ -15,11 +15,11 @@ def hand_over_courses(session: Session, merge: UnitMergeData) -> None:
     Completions that are already recorded still count for the merged unit.
     """
     session.execute(update(Course).where(Course.unit == merge.code).values(unit=merge.into))
-    is_unfinished = or_(
+    unfinished_condition = or_(
         CourseSession.id == CourseSession.course_id,
         CourseSession.starts_on >= merge.merged_on,
         CourseSession.ends_at >= clock.start_of(merge.merged_on),
-        is_unreported(),
+        unreported_condition(),
     )
-    unfinished = update(CourseSession).where(CourseSession.unit == merge.code, is_unfinished)
+    unfinished = update(CourseSession).where(CourseSession.unit == merge.code, unfinished_condition)
     session.execute(unfinished.values(unit=merge.into))

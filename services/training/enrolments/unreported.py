@@ -19,7 +19,7 @@ class NobodyCompletedRequest:
     """True if nobody completed the course, except those already recorded. False undoes that."""
 
 
-def is_unreported() -> ColumnElement[bool]:
+def unreported_condition() -> ColumnElement[bool]:
     """SQL condition: the session has ended, and nobody has reported who completed it.
 
     A completion before the last day is no report, because it says nothing about the others.
@@ -42,7 +42,7 @@ def is_unreported() -> ColumnElement[bool]:
 
 
 def summarise_unreported(session: Session, unit: str) -> UnreportedSessions | None:
-    query = select(CourseSession).where(CourseSession.unit == unit, is_unreported())
+    query = select(CourseSession).where(CourseSession.unit == unit, unreported_condition())
     if not (waiting := session.scalars(query.order_by(CourseSession.id)).all()):
         return None
     first = min(waiting, key=lambda course_session: course_session.last_day)

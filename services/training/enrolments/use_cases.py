@@ -22,7 +22,11 @@ from services.training.enrolments.queries import enrolment_of, enrolments_of_mem
 from services.training.events import TrainingEvent
 from services.training.known_members import former_members, resolve_merged_ids
 from services.training.obligations.models import MemberState, MemberStates, member_states
-from services.training.obligations.offers import is_void_offer, offer_seats, withdraw_void_offers
+from services.training.obligations.offers import (
+    offer_seats,
+    void_offer_condition,
+    withdraw_void_offers,
+)
 from services.training.obligations.records import Completion, has_completions
 
 
@@ -254,7 +258,7 @@ def update_participants(session: Session, course_session: CourseSession) -> None
     if any(completion.completed_on < first_day for completion in completed):
         text = "A member completed the course before the new start. Void the completion first."
         raise Conflict("course_session_completed", text)
-    if session.scalar(select(exists().where(is_void_offer(course_session)))):
+    if session.scalar(select(exists().where(void_offer_condition(course_session)))):
         text = "The session was offered after that day. Check it, or cancel and plan another."
         raise Conflict("course_session_offered", text)
     of_session = select(Enrolment).filter_by(session_id=course_session.id)

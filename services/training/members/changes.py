@@ -87,9 +87,13 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
         member_id = departure.data.member_id
         left_on = departure.data.left_on
         revision = departure.data.revision
-        same = (MembershipEnd.member_id == member_id) & (MembershipEnd.left_on == left_on)
+        same_end_condition = (MembershipEnd.member_id == member_id) & (
+            MembershipEnd.left_on == left_on
+        )
         if revision:
-            renewed = update(MembershipEnd).where(same, MembershipEnd.revision < revision)
+            renewed = update(MembershipEnd).where(
+                same_end_condition, MembershipEnd.revision < revision
+            )
             session.execute(renewed.values(revision=revision))
     apply_membership_changes(session, departures)
     recompute_members(session, causes)

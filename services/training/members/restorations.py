@@ -56,8 +56,8 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
     enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
     if not enrolments:
         return
-    of_enrolments = CourseSession.id.in_({enrolment.session_id for enrolment in enrolments})
-    query = select(CourseSession).where(of_enrolments).order_by(CourseSession.id)
+    session_condition = CourseSession.id.in_({enrolment.session_id for enrolment in enrolments})
+    query = select(CourseSession).where(session_condition).order_by(CourseSession.id)
     for course_session in session.scalars(query.with_for_update()).all():
         if course_session.status == "planned" and not course_session.is_over:
             restored = [

@@ -9,7 +9,7 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.database.queries import is_among, rows_by_id
+from infra.database.queries import among_condition, rows_by_id
 from infra.domain.organisation.held_roles import (
     ElectedPeriod,
     RoleData,
@@ -85,7 +85,7 @@ def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, O
     """Return a summary of elected offices for each member who holds or has held one."""
     query = (
         select(ElectedOffice)
-        .where(is_among(session, ElectedOffice.member_id, members))
+        .where(among_condition(session, ElectedOffice.member_id, members))
         .order_by(ElectedOffice.started_on, ElectedOffice.role_id)
         .execution_options(populate_existing=True)
     )

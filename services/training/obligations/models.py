@@ -9,7 +9,7 @@ from sqlalchemy import Computed, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
 from services.training.known_members import Member, load_members
@@ -70,7 +70,7 @@ def member_states(session: Session, members: Collection[UUID]) -> MemberStates:
     }
     offers = (
         select(Offer.member_id, Offer)
-        .where(is_among(session, Offer.member_id, members), Offer.withdrawn_at.is_(None))
+        .where(among_condition(session, Offer.member_id, members), Offer.withdrawn_at.is_(None))
         .order_by(Offer.recorded_at, Offer.id)
     )
     for member_id, offer in session.execute(offers):
@@ -78,7 +78,9 @@ def member_states(session: Session, members: Collection[UUID]) -> MemberStates:
     completions = (
         select(Completion.member_id, Completion, Course.kind)
         .join(Course, Course.id == Completion.course_id)
-        .where(is_among(session, Completion.member_id, members), Completion.voided_at.is_(None))
+        .where(
+            among_condition(session, Completion.member_id, members), Completion.voided_at.is_(None)
+        )
     )
     for member_id, completion, kind in session.execute(completions):
         states[member_id].completions[completion] = kind

@@ -210,7 +210,7 @@ def withdraw_offers(
     return latest
 
 
-def is_void_offer(course_session: CourseSession) -> ColumnElement[bool]:
+def void_offer_condition(course_session: CourseSession) -> ColumnElement[bool]:
     """SQL condition: the offer is of this session, which is cancelled or ends before the offer."""
     return and_(
         Offer.session_id == course_session.id,
@@ -221,20 +221,20 @@ def is_void_offer(course_session: CourseSession) -> ColumnElement[bool]:
 
 def withdraw_void_offers(session: Session, course_session: CourseSession) -> None:
     """Withdraw the offers of a cancelled session, which must be locked."""
-    is_void = is_void_offer(course_session)
-    members = set(session.scalars(select(Offer.member_id).where(is_void)))
+    void_condition = void_offer_condition(course_session)
+    members = set(session.scalars(select(Offer.member_id).where(void_condition)))
     if not members:
         return
     # Obligations are locked before offers. A merge during the wait can give an offer a new member.
     lock_obligations(session, members)
-    withdrawal = update(Offer).where(is_void).values(withdrawn_at=clock.now())
+    withdrawal = update(Offer).where(void_condition).values(withdrawn_at=clock.now())
     withdrawn = session.scalars(withdrawal.returning(Offer.member_id))
     recompute_members(session, dict.fromkeys(withdrawn))
 
 
 def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
-    has_details = Offer.member_id.in_(members) & Offer.via.is_not(None)
-    session.execute(update(Offer).where(has_details).values(via=None))
+    details_condition = Offer.member_id.in_(members) & Offer.via.is_not(None)
+    session.execute(update(Offer).where(details_condition).values(via=None))
 
 
 def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list[Obligation]]:

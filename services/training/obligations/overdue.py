@@ -7,7 +7,7 @@ from sqlalchemy import Table, case, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.database.job_records import take_batch
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from infra.events import outbox
 from services.training.known_members import KnownMember
 from services.training.obligations.models import EVENT_OF_STATUS, Obligation
@@ -34,11 +34,13 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
         .with_for_update(skip_locked=True)
     )
     ids = take_batch(session, due, Obligation.id)
-    is_erased = exists().where(KnownMember.member_id == TABLE.c.member_id, KnownMember.is_erased)
-    status = case((is_erased, "cancelled"), else_="overdue")
+    erased_condition = exists().where(
+        KnownMember.member_id == TABLE.c.member_id, KnownMember.is_erased
+    )
+    status = case((erased_condition, "cancelled"), else_="overdue")
     change = (
         update(TABLE)
-        .where(is_among(session, TABLE.c.id, ids))
+        .where(among_condition(session, TABLE.c.id, ids))
         .values(status=status, version=TABLE.c.version + 1)
         .returning(TABLE.c.id.label("obligation_id"), *(TABLE.c[name] for name in EVENT_FIELDS))
     )

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, retry_if_stale
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, is_within
+from infra.database.queries import equality_filters, subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
@@ -38,23 +38,25 @@ EXPORT_COLUMNS = (
     "status",
 )
 
-HAS_LEFT = exists().where(
+DEPARTED_CONDITION = exists().where(
     MemberDeparture.member_id == Obligation.member_id,
     MemberDeparture.left_on >= Obligation.opened_on,
     (MemberDeparture.left_on > MemberDeparture.rejoined_after)
     | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
 )
-IS_ERASED = exists().where(KnownMember.member_id == Obligation.member_id, KnownMember.is_erased)
+ERASED_CONDITION = exists().where(
+    KnownMember.member_id == Obligation.member_id, KnownMember.is_erased
+)
 """SQL condition: the training obligation is for a member whose personal data has been erased.
 
 Lists leave these obligations out, because they would reveal the erased member's unit.
 """
 
-IS_AT_STAGE = {
+CONDITION_BY_STAGE = {
     "owed": Obligation.status.in_(OPEN_STATUSES),
     "offered": Obligation.offered_on.is_not(None)
     & Obligation.completed_on.is_(None)
-    & ~(HAS_LEFT | IS_ERASED),
+    & ~(DEPARTED_CONDITION | ERASED_CONDITION),
 }
 
 StatusCount = Row[str, str, int, int, int]
@@ -74,10 +76,10 @@ def require_any_unit(can_access: UnitAccessCheck, obligations: Iterable[Obligati
 
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
     obligations = select(Obligation).where(
-        is_within(Obligation.unit, tree, query.unit),
+        subtree_condition(Obligation.unit, tree, query.unit),
         # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
-        ~IS_ERASED,
+        ~ERASED_CONDITION,
         *equality_filters(Obligation, query, "kind"),
     )
     if query.status is not None:
@@ -88,7 +90,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         status = Obligation.status + "" if is_local else Obligation.status
         obligations = obligations.where(status == query.status)
     if query.stage is not None:
-        obligations = obligations.where(IS_AT_STAGE[query.stage])
+        obligations = obligations.where(CONDITION_BY_STAGE[query.stage])
     return page(session, obligations, DUE_ORDER, query, ascending=True)
 
 
@@ -109,14 +111,14 @@ def describe_obligations(
     If an obligation was met by completing a course, the response's `completed_in` field names the
     unit that held the course.
     """
-    is_met_by_completion = and_(
+    met_by_completion_condition = and_(
         Completion.member_id == Obligation.member_id,
         Completion.completed_on == Obligation.offered_on,
         Completion.voided_at.is_(None),
     )
     query = (
         select(Obligation.id, CourseSession.unit)
-        .join(Completion, is_met_by_completion)
+        .join(Completion, met_by_completion_condition)
         .join(Course, (Course.id == Completion.course_id) & (Course.kind == Obligation.kind))
         .join(CourseSession, CourseSession.id == Completion.session_id)
         .where(Obligation.id.in_([obligation.id for obligation in obligations]))
@@ -155,14 +157,16 @@ def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Seque
             Obligation.unit,
             Obligation.status,
             func.count().label("total"),
-            func.count().filter(IS_AT_STAGE["offered"]).label("offered"),
+            func.count().filter(CONDITION_BY_STAGE["offered"]).label("offered"),
             func.count(Obligation.completed_on).label("took_part"),
         )
         .where(
-            is_within(Obligation.unit, tree, query.unit),
+            subtree_condition(Obligation.unit, tree, query.unit),
             *equality_filters(Obligation, query, "kind"),
         )
-        .where(Obligation.kind.in_(OBLIGATION_KINDS), ~(IS_AT_STAGE["owed"] & IS_ERASED))
+        .where(
+            Obligation.kind.in_(OBLIGATION_KINDS), ~(CONDITION_BY_STAGE["owed"] & ERASED_CONDITION)
+        )
         .group_by(Obligation.unit, Obligation.status)
     )
     return session.execute(counts).all()

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.idempotent_create import Replayable
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 
 
 class Offer(Replayable):
@@ -63,7 +63,7 @@ class MovedRecord(Base):
 def valid_completions(session: Session, members: Collection[UUID]) -> Sequence[Completion]:
     """Return the members' completions that are not voided, oldest first."""
     query = select(Completion).where(
-        is_among(session, Completion.member_id, members), Completion.voided_at.is_(None)
+        among_condition(session, Completion.member_id, members), Completion.voided_at.is_(None)
     )
     return session.scalars(query.order_by(Completion.completed_on, Completion.id)).all()
 

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import invalid
 from infra.database import insert_ignore
 from infra.database.bulk import flush_all
-from infra.database.queries import is_among, is_within
+from infra.database.queries import among_condition, subtree_condition
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
 from infra.events.event import DomainEvent, Event
@@ -27,9 +27,9 @@ from services.training.known_members import (
     MembershipStart,
     MergedMember,
     Transfer,
-    is_void,
     lock_members,
     store_revisions,
+    void_condition,
 )
 from services.training.obligations.deadlines import (
     INTRODUCTION,
@@ -88,7 +88,7 @@ def lock_obligations(
     """Lock the members' obligations until the commit, and return them by member, oldest first."""
     query = (
         select(Obligation)
-        .where(is_among(session, Obligation.member_id, members))
+        .where(among_condition(session, Obligation.member_id, members))
         .order_by(*LOCK_ORDER)
     )
     obligations: defaultdict[UUID, list[Obligation]] = defaultdict(list)
@@ -226,21 +226,21 @@ def _memberships_without_introduction(
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
         Transfer.moved_on >= MembershipStart.joined_on,
-        ~is_void(Transfer),
+        ~void_condition(Transfer),
     )
     last_move = moves.order_by(Transfer.moved_on.desc(), Transfer.event_id.desc()).limit(1)
     return select(MembershipStart).where(
-        is_within(
+        subtree_condition(
             func.coalesce(last_move.scalar_subquery(), MembershipStart.unit), tree, request.unit
         ),
         MembershipStart.joined_on > LONG_AGO,
         MembershipStart.joined_on < request.joined_before,
-        ~is_void(MembershipStart),
+        ~void_condition(MembershipStart),
         ~exists().where(
             MembershipEnd.member_id == MembershipStart.member_id,
             MembershipEnd.left_on >= MembershipStart.joined_on,
             MembershipEnd.left_on.is_distinct_from(MembershipStart.previous_left_on),
-            ~is_void(MembershipEnd),
+            ~void_condition(MembershipEnd),
         ),
         ~exists().where(KnownMember.member_id == MembershipStart.member_id, KnownMember.is_erased),
         ~exists().where(

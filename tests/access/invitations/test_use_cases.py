@@ -15,7 +15,7 @@ from infra.localisation import clock
 from infra.programme.tree import Node, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
-from services.access.invitations.use_cases import invite, invite_appointed, is_open
+from services.access.invitations.use_cases import invite, invite_appointed, open_condition
 from services.access.roles.holders import KnownRole, sync_roles
 from services.access.sign_in.passkeys import Passkey, remove_unused_passkeys
 
@@ -39,7 +39,7 @@ def appoint(session: Session, ago: timedelta = timedelta(), **changes: Any) -> N
 
 
 def open_invitations(session: Session) -> int:
-    return len(session.scalars(select(Invitation).where(is_open())).all())
+    return len(session.scalars(select(Invitation).where(open_condition())).all())
 
 
 def test_old_roles_corrections_and_tasks_cause_no_invitation(session: Session) -> None:

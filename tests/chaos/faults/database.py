@@ -26,7 +26,7 @@ AS $$ BEGIN RAISE program_limit_exceeded; END $$;
 CREATE TRIGGER refuse BEFORE INSERT OR UPDATE ON day_counter
 FOR EACH ROW WHEN (NEW.day = '{REFUSED_DAY}') EXECUTE FUNCTION refuse()
 """
-IS_REFUSED = "error LIKE '%[54000]%'"
+REFUSED_CONDITION = "error LIKE '%[54000]%'"
 
 
 def restart(stage: Stage, chance: Random, pace: float) -> None:
@@ -100,7 +100,7 @@ def refuse_event(stage: Stage, chance: Random, pace: float) -> None:
     execute = partial(stage.database.execute, database="metrics")
 
     def count_refused() -> int:
-        return int(execute(f"SELECT count(*) FROM dead_letter WHERE {IS_REFUSED}"))
+        return int(execute(f"SELECT count(*) FROM dead_letter WHERE {REFUSED_CONDITION}"))
 
     if stage.has_lost_events:
         # The trigger would also refuse the rows of a rebuild.
@@ -115,7 +115,7 @@ def refuse_event(stage: Stage, chance: Random, pace: float) -> None:
     if (count := count_refused()) != 1:
         stage.complaints.append(f"one refused event gave {count} dead letters")
     execute("DROP FUNCTION refuse CASCADE")
-    execute(f"UPDATE dead_letter SET retry_at = now() WHERE {IS_REFUSED}")
+    execute(f"UPDATE dead_letter SET retry_at = now() WHERE {REFUSED_CONDITION}")
     eventually(lambda: count_refused() == 0, "the refused event is counted", 120)
 
 

@@ -84,7 +84,7 @@ def mailing(request: pytest.FixtureRequest, filled: Filled) -> Database:
 
 
 SECRETS = (CODE, OTHER_SECRET)
-IS_CHOSEN = Delivery.id == ID
+CHOSEN_CONDITION = Delivery.id == ID
 SENDING_STEPS: dict[str, Callable[[Session], object]] = {
     "find mail": partial(deliveries.first_due_priority, priorities=(TIMELY, BULK), where=true()),
     "find code": partial(deliveries.first_due_priority, priorities=SECRETS, where=true()),
@@ -92,7 +92,7 @@ SENDING_STEPS: dict[str, Callable[[Session], object]] = {
     "begin": partial(deliveries.begin, delivery_id=ID, address_id=None, token_digest=b"digest"),
     "mark sent": partial(deliveries.mark_sent, delivery_id=ID, reason=None),
     "release": partial(deliveries.release, ids=[ID]),
-    "drop": partial(deliveries.settle_waiting, where=IS_CHOSEN, state="failed", reason=None),
+    "drop": partial(deliveries.settle_waiting, where=CHOSEN_CONDITION, state="failed", reason=None),
     "find expired": deliveries.expired_ids,
     "find interrupted": deliveries.interrupted_ids,
 }

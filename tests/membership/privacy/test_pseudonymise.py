@@ -13,8 +13,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.pseudonymise import pseudonymise
-from services.membership.register.lists.named_lists import is_on_list
-from services.membership.welcome.call_lists import awaits_welcome
+from services.membership.register.lists.named_lists import on_list_condition
+from services.membership.welcome.call_lists import awaiting_welcome_condition
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
@@ -84,8 +84,10 @@ def test_code_name_is_owed_nothing(do: Changes, monkeypatch: pytest.MonkeyPatch)
     new_id = code_name_for(do, do.join(joined_on=date(2026, 1, 5), paid_until=date(2026, 1, 6)))
 
     with do.database.read_only() as session:
-        is_owed = awaits_welcome() | is_on_list("new") | is_on_list("unpaid")
-        assert session.scalars(select(Member.id).where(is_owed)).all() == []
+        owed_condition = (
+            awaiting_welcome_condition() | on_list_condition("new") | on_list_condition("unpaid")
+        )
+        assert session.scalars(select(Member.id).where(owed_condition)).all() == []
         assert session.get_one(Member, new_id).joined_on == date(2026, 1, 1)
 
 

@@ -19,7 +19,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.lapses.endings import reinstate
 from services.membership.register.lists import fees
-from services.membership.register.lists.named_lists import is_on_list
+from services.membership.register.lists.named_lists import on_list_condition
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.welcome.call_lists import list_statement
 from tests.membership.concurrency import locked
@@ -173,7 +173,8 @@ def test_lists_and_calls_agree_on_who_owes(any_database: Database, vault: Vault)
     with any_database.read_only() as session:
         calls = session.execute(list_statement(load_tree(session), "SE", "fees"))
         assert [person.id for person in calls] == [debtor]
-        assert session.scalars(select(Member.id).where(is_on_list("unpaid"))).all() == [debtor]
+        unpaid = select(Member.id).where(on_list_condition("unpaid"))
+        assert session.scalars(unpaid).all() == [debtor]
     assert read_fee_list(do, "never_paid") == read_fee_list(do, "lapsed") == ["Nils"]
     assert read_fee_list(do, "exempt") == ["Hedda", "Liv"]
     assert read_fee_list(do, "unknown") == ["Ulla"]

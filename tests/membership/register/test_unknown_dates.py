@@ -21,7 +21,7 @@ from services.membership.privacy.history import membership_history
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
-from services.membership.welcome.call_lists import awaits_welcome
+from services.membership.welcome.call_lists import awaiting_welcome_condition
 from services.metrics.counting import goal_rules, schemas
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member, published_events, stored_member
@@ -100,7 +100,7 @@ def test_inexact_joining_day_is_never_shown_or_welcomed(
         assert isinstance(export, dict)
         assert export["joined_on"] == joined_on
         assert [entry.on for entry in membership_history(session, tree, member)] == [joined_on]
-        assert not session.scalar(select(exists().where(awaits_welcome())))
+        assert not session.scalar(select(exists().where(awaiting_welcome_condition())))
 
 
 def test_year_does_not_replace_day_within_it(database: Database, vault: Vault) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import OccasionDetails, Participants, SeriesDate
 from infra.contracts.weeks import AnnualMeeting, Calendar, Calendars, Group, year_turn_ends_on
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
@@ -101,18 +101,22 @@ def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | No
 
 
 def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
-    is_coming = (Activity.status == "planned") & (Activity.ends_at > clock.now())
-    is_listed = (Activity.status != "cancelled") & ~Activity.board_only
+    coming_condition = (Activity.status == "planned") & (Activity.ends_at > clock.now())
+    listed_condition = (Activity.status != "cancelled") & ~Activity.board_only
     coming = select(Activity.unit, func.min(Activity.held_on)).group_by(Activity.unit)
-    coming = coming.where(is_within(Activity.unit, tree, unit), is_listed, is_coming)
+    coming = coming.where(
+        subtree_condition(Activity.unit, tree, unit), listed_condition, coming_condition
+    )
     next_on = dict(session.execute(coming).all())
     # One lookup for each unit, because grouping would read every activity that was ever held.
-    past = select(Activity.held_on).where(Activity.unit == Unit.code, is_listed, ~is_coming)
+    past = select(Activity.held_on).where(
+        Activity.unit == Unit.code, listed_condition, ~coming_condition
+    )
     latest = past.order_by(Activity.held_on.desc()).limit(1).scalar_subquery()
-    units = select(Unit.code, latest).where(is_within(Unit.code, tree, unit))
+    units = select(Unit.code, latest).where(subtree_condition(Unit.code, tree, unit))
     last_on = {code: day for code, day in session.execute(units) if day}
     unreported = select(func.count(), func.min(Activity.held_on)).where(
-        Activity.unit == unit, Activity.status == "planned", is_listed, ~is_coming
+        Activity.unit == unit, Activity.status == "planned", listed_condition, ~coming_condition
     )
     count, first_on = session.execute(unreported).one()
     return Calendars(

@@ -166,12 +166,12 @@ def sign_up_prospect(
         return
     later = lock_later_dates(session, first) if series else []
     first = get_activity(session, activity_id, lock=True)
-    is_this_signup = Signup.activity_id.in_([activity.id for activity in (first, *later)]) & (
-        public_id == signup_id
-    )
+    same_signup_condition = Signup.activity_id.in_(
+        [activity.id for activity in (first, *later)]
+    ) & (public_id == signup_id)
     stored = {
         stored_signup.activity_id: stored_signup
-        for stored_signup in session.scalars(select(Signup).where(is_this_signup))
+        for stored_signup in session.scalars(select(Signup).where(same_signup_condition))
     }
     if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
         return
@@ -187,9 +187,9 @@ def sign_up_prospect(
 
 def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
     # A new sign-up replaces an earlier one, whose withdrawal event may still be on its way.
-    is_earlier = Signup.public & (public_id < (signup.first_signup_id or signup.id))
+    earlier_condition = Signup.public & (public_id < (signup.first_signup_id or signup.id))
     theirs = _active_signups(activity).where(Signup.prospect_id == signup.prospect_id)
-    replaced = session.scalars(theirs.where(is_earlier)).all()
+    replaced = session.scalars(theirs.where(earlier_condition)).all()
     for earlier in replaced:
         earlier.status = "cancelled"
     signup.number = _next_number(session, activity)
@@ -220,10 +220,10 @@ def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID)
         number = _next_number(session, first)
         values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
         session.add(Signup(id=signup_id, activity_id=activity_id, **values))
-    is_of_series = Activity.id == first.id
+    series_condition = Activity.id == first.id
     if first.series_id:
-        is_of_series = Activity.series_id == first.series_id
-    query = select(Activity, Signup).join(Signup).where(is_of_series, public_id == signup_id)
+        series_condition = Activity.series_id == first.series_id
+    query = select(Activity, Signup).join(Signup).where(series_condition, public_id == signup_id)
     with grouped_announcements(session):
         for activity, signup in session.execute(query.where(Activity.status != "held")).all():
             release_seat(session, activity, signup)
@@ -247,10 +247,10 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
         raise retry_if_stale(
             invalid("member_id", "The meeting is for the board. Choose one of its members.")
         )
-    is_same_person = Signup.member_id == signup.member_id
+    same_person_condition = Signup.member_id == signup.member_id
     if signup.member_id is None:
-        is_same_person = Signup.prospect_id == signup.prospect_id
-    if session.scalars(_active_signups(activity).where(is_same_person)).first() is not None:
+        same_person_condition = Signup.prospect_id == signup.prospect_id
+    if session.scalars(_active_signups(activity).where(same_person_condition)).first() is not None:
         raise Conflict("already_signed_up", "The person has signed up before.")
 
 
@@ -330,9 +330,9 @@ def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID
     """Return the number of sign-ups for each activity, excluding the waiting list."""
     counts = dict.fromkeys(activity_ids, SignupCounts(0, 0))
     query = select(Signup.activity_id, func.count(Signup.member_id), func.count(Signup.prospect_id))
-    signed_up = Signup.activity_id.in_(activity_ids) & (Signup.status == "signed_up")
+    signed_up_condition = Signup.activity_id.in_(activity_ids) & (Signup.status == "signed_up")
     for activity_id, *numbers in session.execute(
-        query.where(signed_up).group_by(Signup.activity_id)
+        query.where(signed_up_condition).group_by(Signup.activity_id)
     ):
         counts[activity_id] = SignupCounts(*numbers)
     return counts

@@ -87,8 +87,8 @@ class LedActivity:
 
 
 def _select_led(member_id: UUID) -> Select[Activity]:
-    is_recent = Activity.ends_at > clock.now() - SHEET_PERIOD
-    return select(Activity).where(Activity.leader_id == member_id, is_recent)
+    recent_condition = Activity.ends_at > clock.now() - SHEET_PERIOD
+    return select(Activity).where(Activity.leader_id == member_id, recent_condition)
 
 
 def _get_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:

@@ -15,7 +15,7 @@ from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.member import Member
-from services.membership.register.lists.search import may_have_name
+from services.membership.register.lists.search import possible_name_conditions
 
 
 def match_payers(run: Run, rows: list[WorkingRow]) -> None:
@@ -29,7 +29,7 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
     )
     members: dict[object, Member] = {}
     # Sort current members last, so that they replace former members with the same number.
-    for candidate in run.session.scalars(query.order_by(Member.is_current())):
+    for candidate in run.session.scalars(query.order_by(Member.current_condition())):
         if run.can_access(candidate.unit):
             members[candidate.id] = members[candidate.member_number_index] = candidate
     for row, blind_index in zip(rows, blind_indexes, strict=True):
@@ -54,7 +54,8 @@ def _find_by_name(run: Run, row: RegisterRow) -> Member | None:
     if not row.name:
         return None
     query = select(Member).where(
-        Member.is_current(), *may_have_name(run.vault, Member, typed_words(row.name))
+        Member.current_condition(),
+        *possible_name_conditions(run.vault, Member, typed_words(row.name)),
     )
     if row.member_number:
         query = query.where(Member.member_number_index.is_(None))

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from services.membership.importing.register_row import RegisterRow
 from services.membership.member_details.formats import typed_words
 from services.membership.member_details.identities import Indexes
@@ -40,7 +40,7 @@ def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
     """Return the members created by `samtal setup` who share an e-mail address with `people`."""
     blind_indexes = {indexes["email_index"] for indexes in people} - {None}
     query = select(Member).where(
-        is_among(session, Member.email_index, blind_indexes), Member.recruited_by == SETUP
+        among_condition(session, Member.email_index, blind_indexes), Member.recruited_by == SETUP
     )
     return list(session.scalars(query.order_by(Member.id))) if blind_indexes else []
 

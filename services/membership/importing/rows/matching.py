@@ -30,7 +30,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import FORMER_IDENTITY, UnsentChange
-from services.membership.register.lists.search import may_have_name
+from services.membership.register.lists.search import possible_name_conditions
 from services.membership.register.new_memberships import find_earlier_ids
 
 
@@ -99,9 +99,11 @@ def _find_namesakes(run: Run, row: RegisterRow) -> set[UUID]:
     if row.has_key or not row.name:
         return set()
     units = [unit for unit in run.tree.branch_units(row.unit or "") if run.can_access(unit)]
-    is_named = may_have_name(run.vault, Member, typed_words(row.name))
+    name_conditions = possible_name_conditions(run.vault, Member, typed_words(row.name))
     namesakes = set()
-    for member in run.session.scalars(select(Member).where(Member.unit.in_(units), *is_named)):
+    for member in run.session.scalars(
+        select(Member).where(Member.unit.in_(units), *name_conditions)
+    ):
         personal = run.vault.decrypt(member.personal)
         born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
         if is_same_name(row.name, personal["name"]) and agree(row.birth_date or None, born):

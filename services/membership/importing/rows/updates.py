@@ -7,7 +7,7 @@ from sqlalchemy.orm import undefer
 
 from infra.core.errors import Problem
 from infra.database.bulk import flush_all
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from infra.validation.partial_dates import last_day
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.rows.changes import apply_row, find_changes, stored_value
@@ -50,7 +50,7 @@ def _lock_payers(run: Run, rows: list[WorkingRow]) -> None:
         for row in rows
         if row.values.paid_until and row.values.paid_until != stored_value(row.member, "paid_until")
     ]
-    query = select(Member).where(is_among(run.session, Member.id, ids)).order_by(Member.id)
+    query = select(Member).where(among_condition(run.session, Member.id, ids)).order_by(Member.id)
     query = query.options(undefer("*")).execution_options(populate_existing=True)
     run.session.scalars(query.with_for_update()).all()
 

@@ -6,7 +6,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.database.queries import is_among
+from infra.database.queries import among_condition
 from services.membership.importing.findings import SKIP, Finding
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.contact_flags import (
@@ -52,7 +52,7 @@ def store_wishes(run: Run, rows: list[WorkingRow]) -> None:
 
 def _store_opt_outs(session: Session, rows: dict[UUID, WorkingRow]) -> None:
     query = select(OptOut.member_id, OptOut.channel)
-    stored = session.execute(query.where(is_among(session, OptOut.member_id, rows)))
+    stored = session.execute(query.where(among_condition(session, OptOut.member_id, rows)))
     known = {tuple(opt_out) for opt_out in stored}
     opt_outs = [
         (member_id, channel)
@@ -67,7 +67,9 @@ def _store_opt_outs(session: Session, rows: dict[UUID, WorkingRow]) -> None:
 
 def _store_bounces(session: Session, rows: dict[UUID, WorkingRow]) -> None:
     bounced = [member_id for member_id, row in rows.items() if row.values.has_bounced]
-    addresses = select(Member.id, Member.email_index).where(is_among(session, Member.id, bounced))
+    addresses = select(Member.id, Member.email_index).where(
+        among_condition(session, Member.id, bounced)
+    )
     flags = [
         BouncedAddress(person_id=member_id, email_index=stored)
         for member_id, stored in session.execute(addresses)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, NotFound, TooManyRequests, invalid
 from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code, try_link
 from infra.domain.organisation.units import load_tree
 from infra.events import outbox
@@ -64,7 +64,9 @@ MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
 
 SIGN_IN_GRACE = timedelta(minutes=5)
 
-AWAITS_CODE = (Application.status == "unconfirmed") & Application.mailbox_index.is_not(None)
+AWAITING_CODE_CONDITION = (Application.status == "unconfirmed") & Application.mailbox_index.is_not(
+    None
+)
 
 
 def submit_form(
@@ -148,20 +150,20 @@ def decline(session: Session, application: Application) -> None:
 def delete_expired(session: Session) -> None:
     """Delete the expired forms, and clear the hashed IP addresses that no rate limit needs."""
     session.execute(delete(Application).where(Application.expires_at <= clock.now()))
-    is_old = Application.sent_at <= clock.now() - RETENTION.forms
-    indexed = update(Application).where(is_old, Application.client_index.is_not(None))
+    old_condition = Application.sent_at <= clock.now() - RETENTION.forms
+    indexed = update(Application).where(old_condition, Application.client_index.is_not(None))
     session.execute(indexed.values(client_index=None))
 
 
-def has_sender(
+def same_sender_condition(
     vault: Vault, person: Member | Prospect, form: type[Application | Signature] = Application
 ) -> ColumnElement[bool]:
     """SQL condition: the form has the person's e-mail address and first name."""
     if person.email_index is None:
         return false()
     name = vault.decrypt(person.personal or b"").get("name") or ""
-    has_name = form.first_name_index == blind_index_of_first_name(vault, name)
-    return (form.email_index == person.email_index) & has_name
+    same_name_condition = form.first_name_index == blind_index_of_first_name(vault, name)
+    return (form.email_index == person.email_index) & same_name_condition
 
 
 def erase_applications(session: Session, vault: Vault, person: Member | Prospect) -> None:
@@ -172,10 +174,10 @@ def erase_applications(session: Session, vault: Vault, person: Member | Prospect
     with the applicant's details, and then erasing that member.
     """
     # A member who joined with a proof may have changed their name or e-mail address since.
-    is_source = (Application.id == person.id) & Application.used_proof
-    forms = update(Application).where(has_sender(vault, person) | is_source)
+    source_condition = (Application.id == person.id) & Application.used_proof
+    forms = update(Application).where(same_sender_condition(vault, person) | source_condition)
     if callers_unit := caller_unit():
-        forms = forms.where(is_within(Application.unit, load_tree(session), callers_unit))
+        forms = forms.where(subtree_condition(Application.unit, load_tree(session), callers_unit))
     session.execute(
         forms.values(
             personal=None,
@@ -195,19 +197,22 @@ def lock_by_token(session: Session, token: str) -> Application | None:
 
 def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -> None:
     """Raise TooManyRequests if this IP address has too many unconfirmed forms in a day."""
-    is_open = Application.status == "unconfirmed"
+    open_condition = Application.status == "unconfirmed"
     is_unit_full = (
-        _count_recent_forms(session, is_open & (Application.unit == unit))
+        _count_recent_forms(session, open_condition & (Application.unit == unit))
         >= MAX_UNCONFIRMED_PER_UNIT
     )
     limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_unit_full else MAX_UNCONFIRMED_PER_CLIENT
-    if _count_recent_forms(session, is_open & (Application.client_index == client_index)) >= limit:
+    if (
+        _count_recent_forms(session, open_condition & (Application.client_index == client_index))
+        >= limit
+    ):
         raise TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
 
 
 def has_too_many_new_memberships(session: Session, client_index: bytes | None) -> bool:
-    has_joined = (Application.client_index == client_index) & (Application.status == "joined")
-    return _count_recent_forms(session, has_joined) >= MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT
+    joined_condition = (Application.client_index == client_index) & (Application.status == "joined")
+    return _count_recent_forms(session, joined_condition) >= MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT
 
 
 def mailbox_index_if_under_limit(
@@ -215,15 +220,15 @@ def mailbox_index_if_under_limit(
 ) -> bytes | None:
     """Return a hash that identifies the mailbox, or None if it has had too many mails today."""
     blind_index = vault.index("mailbox", mailbox_of(email))
-    is_mailed = Application.mailbox_index == blind_index
-    total = _count_recent_forms(session, is_mailed)
-    own = _count_recent_forms(session, is_mailed & (Application.client_index == client))
+    mailed_condition = Application.mailbox_index == blind_index
+    total = _count_recent_forms(session, mailed_condition)
+    own = _count_recent_forms(session, mailed_condition & (Application.client_index == client))
     return blind_index if total < MAX_DAILY_MAILS and own < MAX_DAILY_MAILS_PER_CLIENT else None
 
 
-def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
-    is_recent = Application.sent_at > clock.now() - RETENTION.forms
-    return session.scalars(select(func.count()).where(where, is_recent)).one()
+def _count_recent_forms(session: Session, condition: ColumnElement[bool]) -> int:
+    recent_condition = Application.sent_at > clock.now() - RETENTION.forms
+    return session.scalars(select(func.count()).where(condition, recent_condition)).one()
 
 
 class BrowserForm(Enum):
@@ -256,19 +261,26 @@ def try_joining_code(
     have sent another with the same e-mail address.
     """
     email_index = vault.index("email", request.email.casefold())
-    is_from_browser = Application.token_digest == digest(request.token)
-    if browser_form := session.scalar(select(Application).where(is_from_browser)):
+    same_browser_condition = Application.token_digest == digest(request.token)
+    if browser_form := session.scalar(select(Application).where(same_browser_condition)):
         state = _state_of(browser_form, request.form_id, email_index)
         if state is BrowserForm.CANNOT_BE_CONFIRMED:
             return None
         if state is BrowserForm.ALREADY_CONFIRMED:
             return AcceptedCode(browser_form.id, confirmed=None)
-    where = AWAITS_CODE & (Application.email_index == email_index)
+    awaiting_condition = AWAITING_CODE_CONDITION & (Application.email_index == email_index)
     code = request.code
     form_with_code = (
-        try_link(session, Application, request.form_id, code, vault.index, where=where)
+        try_link(session, Application, request.form_id, code, vault.index, where=awaiting_condition)
         if request.form_id
-        else try_code(session, Application, code, vault.index, where=where, is_own=is_from_browser)
+        else try_code(
+            session,
+            Application,
+            code,
+            vault.index,
+            where=awaiting_condition,
+            own_condition=same_browser_condition,
+        )
     )
     if form_with_code is None:
         return None
@@ -282,7 +294,9 @@ def preview_form(
     session: Session, tree: Tree, vault: Vault, link: MailedLinkRequest
 ) -> JoiningPreview | None:
     """Return what a mailed link would confirm, or None. Commit, so that a wrong guess counts."""
-    form = try_link(session, Application, link.form_id, link.code, vault.index, where=AWAITS_CODE)
+    form = try_link(
+        session, Application, link.form_id, link.code, vault.index, where=AWAITING_CODE_CONDITION
+    )
     if form is None:
         return None
     details = details_of(vault, form)

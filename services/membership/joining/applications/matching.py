@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.programme.tree import ROOT, Tree
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
@@ -81,13 +81,21 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     only source, because anybody who knows a prospect's details can add a form to their record.
     """
     email_index = blind_index_of_email(vault, details)
-    is_same = Prospect.email_index == email_index
+    same_email_condition = Prospect.email_index == email_index
     if token := details["interest_token"]:
-        has_token = InterestToken.digest == bytes.fromhex(token)
-        sent = select(InterestToken.prospect_id).where(has_token)
-        has_others = exists().where(InterestToken.prospect_id == Prospect.id, ~has_token)
-        is_same |= Prospect.id.in_(sent) & ~has_others & ~Prospect.confirmed
-    query = select(Prospect).where(is_same, Prospect.personal.is_not(None)).order_by(Prospect.id)
+        same_token_condition = InterestToken.digest == bytes.fromhex(token)
+        sent = select(InterestToken.prospect_id).where(same_token_condition)
+        other_tokens_condition = exists().where(
+            InterestToken.prospect_id == Prospect.id, ~same_token_condition
+        )
+        same_email_condition |= (
+            Prospect.id.in_(sent) & ~other_tokens_condition & ~Prospect.confirmed
+        )
+    query = (
+        select(Prospect)
+        .where(same_email_condition, Prospect.personal.is_not(None))
+        .order_by(Prospect.id)
+    )
     first_name = fold_name(details["name"]).split()[:1]
     prospects = [
         prospect
@@ -121,7 +129,9 @@ def find_similar_names(
     """Return the ids of the members in `unit` whose name and one more detail fit the applicant."""
     details = details_of(vault, application)
     branch = tree.branch_of(application.unit) or application.unit
-    named = _members_of(tree, unit).where(_shares_name(tree, vault, details["name"], branch))
+    named = _members_of(tree, unit).where(
+        _shared_name_condition(tree, vault, details["name"], branch)
+    )
     likely = {}
     for member in session.scalars(named):
         is_in_branch = tree.within(member.unit, branch)
@@ -135,11 +145,11 @@ def _members_of(tree: Tree, unit: str) -> Select[Member]:
     return select(Member).where(
         Member.status.in_(("member", "left")),
         ~Member.has_code_name,
-        is_within(Member.unit, tree, unit),
+        subtree_condition(Member.unit, tree, unit),
     )
 
 
-def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:
+def _shared_name_condition(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:
     """SQL condition: a word in the member's name has the same first letters as a word in `name`.
 
     Members outside `branch` need two such words. This keeps the number of members to decrypt small.
@@ -147,7 +157,7 @@ def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElem
     blind_indexes = {vault.index("name_word", word[:LONG_PREFIX]) for word in words_of_name(name)}
     one = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes))
     two = one.group_by(NameWord.member_id).having(func.count() > 1)
-    return Member.id.in_(one) & (is_within(Member.unit, tree, branch) | Member.id.in_(two))
+    return Member.id.in_(one) & (subtree_condition(Member.unit, tree, branch) | Member.id.in_(two))
 
 
 def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> list[Reason]:

@@ -10,12 +10,12 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import ApplicantLetter, Recipient
 from infra.core.errors import NotFound
 from infra.database.paging import page
-from infra.database.queries import get_row, is_within
+from infra.database.queries import get_row, subtree_condition
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.joining.applications.forms import has_sender
+from services.membership.joining.applications.forms import same_sender_condition
 from services.membership.joining.applications.matching import find_likely_members, find_member
 from services.membership.joining.applications.models import Application, details_of
 from services.membership.joining.applications.schemas import (
@@ -43,7 +43,9 @@ class LetterKind(Enum):
 def _letter_kind(session: Session, application: Application) -> LetterKind:
     """Return the mail that an application needs now. Raises NotFound if it needs none."""
     if application.status == "unconfirmed":
-        if session.scalar(select(Application.is_open()).where(Application.id == application.id)):
+        if session.scalar(
+            select(Application.open_condition()).where(Application.id == application.id)
+        ):
             return LetterKind.CODE
     elif application.used_proof:
         return LetterKind.RESULT
@@ -82,12 +84,12 @@ def list_waiting(
     session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
 ) -> ApplicationsResponse:
     """List undecided applications to join, oldest first. Without `vault`, omit who applied."""
-    where = (
+    conditions = (
         Application.status == "waiting",
-        is_within(Application.unit, tree, query.unit),
+        subtree_condition(Application.unit, tree, query.unit),
     )
     waiting = page(
-        session, select(Application).where(*where), (Application.id,), query, ascending=True
+        session, select(Application).where(*conditions), (Application.id,), query, ascending=True
     )
     items = [
         ApplicationResponse(
@@ -99,7 +101,7 @@ def list_waiting(
         )
         for application in waiting.items
     ]
-    total = session.scalars(select(func.count()).where(*where)).one()
+    total = session.scalars(select(func.count()).where(*conditions)).one()
     return ApplicationsResponse(items=items, next=waiting.next, total=total)
 
 
@@ -134,7 +136,9 @@ def export_applications(
     tree = load_tree(session)
     callers_unit = None if is_own else caller_unit()
     entering_unit = person.identified_by if isinstance(person, Member) else None
-    forms = select(Application).where((Application.id == person.id) | has_sender(vault, person))
+    forms = select(Application).where(
+        (Application.id == person.id) | same_sender_condition(vault, person)
+    )
     rows: list[Mapping[str, object]] = []
     for form in session.scalars(forms.order_by(Application.id)):
         is_trusted = form.id == person.id or is_trusted_in(tree, entering_unit, form.unit)

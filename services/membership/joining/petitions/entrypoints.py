@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
 from infra.database import Created
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within
+from infra.database.queries import get_row, subtree_condition
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
@@ -49,7 +49,7 @@ class PetitionEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[PetitionResponse]:
         """List the petitions of a unit and its descendants, by closing date, latest first."""
-        own = select(Petition).where(is_within(Petition.unit, tree, query.unit))
+        own = select(Petition).where(subtree_condition(Petition.unit, tree, query.unit))
         petitions = page(session, own, (Petition.last_day, Petition.id), query)
         return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
 

@@ -110,7 +110,7 @@ class Signature(MailedCode):
     counted_in: Mapped[str | None] = mapped_column(String(64))
 
 
-IS_SIGNED = Signature.signed_on.is_not(None)
+SIGNED_CONDITION = Signature.signed_on.is_not(None)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import NotFound
 from infra.database.job_records import take_batch
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within
+from infra.database.queries import get_row, subtree_condition
 from infra.domain.mailed_codes import LIFETIME
 from infra.domain.organisation.units import Unit, load_tree
 from infra.localisation import clock
@@ -19,9 +19,9 @@ from infra.programme.tree import ROOT
 from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
-from services.membership.joining.applications.forms import has_sender
+from services.membership.joining.applications.forms import same_sender_condition
 from services.membership.joining.petitions.models import (
-    IS_SIGNED,
+    SIGNED_CONDITION,
     Petition,
     Signature,
     SignerData,
@@ -41,7 +41,7 @@ def list_signers(
     session: Session, vault: Vault, petition: Petition, query: Paging
 ) -> Page[ListedSignature]:
     """Return a page of a petition's signers, oldest first. The caller must log the access."""
-    signed = select(Signature).where(Signature.petition_id == petition.id, IS_SIGNED)
+    signed = select(Signature).where(Signature.petition_id == petition.id, SIGNED_CONDITION)
     rows = page(session, signed, (Signature.id,), query, ascending=True)
     items = [
         from_attributes(
@@ -57,7 +57,7 @@ def list_signers(
 
 def find_by_link(session: Session, token: str) -> Signature | None:
     return session.scalar(
-        select(Signature).where(Signature.link_digest == digest(token), IS_SIGNED)
+        select(Signature).where(Signature.link_digest == digest(token), SIGNED_CONDITION)
     )
 
 
@@ -91,10 +91,10 @@ def delete_expired_signatures(session: Session) -> bool:
     cutoff = clock.today() - RETENTION.signatures
     closed_units = select(Unit.code).where(~Unit.open, Unit.valid_from < cutoff)
     over = select(Petition.id).where((Petition.last_day < cutoff) | Petition.unit.in_(closed_units))
-    is_stale = ~IS_SIGNED & (Signature.sent_at < clock.now() - LIFETIME)
+    stale_condition = ~SIGNED_CONDITION & (Signature.sent_at < clock.now() - LIFETIME)
     # Check the signature's own age too, because a unit's closing can be backdated.
-    is_old = Signature.petition_id.in_(over) & (Signature.signed_on < cutoff)
-    expired = select(Signature.id).where(or_(is_stale, is_old))
+    old_condition = Signature.petition_id.in_(over) & (Signature.signed_on < cutoff)
+    expired = select(Signature.id).where(or_(stale_condition, old_condition))
     ids = take_batch(
         session, expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True), Signature.id
     )
@@ -108,10 +108,10 @@ def erase_signatures(session: Session, vault: Vault, person: Member | Prospect) 
     Signature counts are not reduced. Otherwise an officer could register a fake member with
     someone's name and e-mail address, erase it, and see from the count whether that person signed.
     """
-    is_reached = is_within(Petition.unit, load_tree(session), caller_unit() or ROOT)
-    is_theirs = has_sender(vault, person, Signature)
-    petitions = select(Petition.id).where(is_reached)
-    session.execute(delete(Signature).where(is_theirs, Signature.petition_id.in_(petitions)))
+    reached_condition = subtree_condition(Petition.unit, load_tree(session), caller_unit() or ROOT)
+    sender_condition = same_sender_condition(vault, person, Signature)
+    petitions = select(Petition.id).where(reached_condition)
+    session.execute(delete(Signature).where(sender_condition, Signature.petition_id.in_(petitions)))
 
 
 def export_signatures(
@@ -126,7 +126,9 @@ def export_signatures(
     callers_unit = None if is_own else caller_unit()
     entering_unit = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
-    query = query.where(has_sender(vault, person, Signature), IS_SIGNED).order_by(Signature.id)
+    query = query.where(same_sender_condition(vault, person, Signature), SIGNED_CONDITION).order_by(
+        Signature.id
+    )
     return [
         {
             "title": petition.title,
@@ -148,7 +150,9 @@ def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -
     # Delete expired signatures first, because they must remain in the counts.
     while delete_expired_signatures(session):
         pass
-    known = session.scalars(select(Signature.id).where(Signature.sent_at <= known_until, IS_SIGNED))
+    known = session.scalars(
+        select(Signature.id).where(Signature.sent_at <= known_until, SIGNED_CONDITION)
+    )
     removed = set(known) - kept
     for signature_id in removed:
         withdraw_signature(session, session.get_one(Signature, signature_id))

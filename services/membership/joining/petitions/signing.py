@@ -24,7 +24,7 @@ from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
 from services.membership.joining.personal_links import register_confirmed_prospect
 from services.membership.joining.petitions.models import (
-    IS_SIGNED,
+    SIGNED_CONDITION,
     Petition,
     Signature,
     SignaturesCounted,
@@ -58,7 +58,7 @@ MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 4
 """The daily limit on confirmation mails that one IP address can trigger to one mailbox."""
 
-AWAITS_CODE = Signature.is_mailed & ~IS_SIGNED
+AWAITING_CODE_CONDITION = Signature.is_mailed & ~SIGNED_CONDITION
 
 
 def sign_petition(
@@ -180,20 +180,33 @@ def _find_form_with_code(
     if linked_id:
         if browser_form and browser_form.id != linked_id:
             return None
-        return try_link(session, Signature, linked_id, code, vault.index, where=AWAITS_CODE)
+        return try_link(
+            session, Signature, linked_id, code, vault.index, where=AWAITING_CODE_CONDITION
+        )
     if browser_form is None:
         return None
-    where = AWAITS_CODE & (Signature.petition_id == browser_form.petition_id)
-    where &= Signature.email_index == browser_form.email_index
-    is_own = Signature.id == browser_form.id
-    return try_code(session, Signature, code, vault.index, where=where, is_own=is_own)
+    awaiting_condition = AWAITING_CODE_CONDITION & (
+        Signature.petition_id == browser_form.petition_id
+    )
+    awaiting_condition &= Signature.email_index == browser_form.email_index
+    own_form_condition = Signature.id == browser_form.id
+    return try_code(
+        session,
+        Signature,
+        code,
+        vault.index,
+        where=awaiting_condition,
+        own_condition=own_form_condition,
+    )
 
 
 def preview_form(
     session: Session, vault: Vault, link: MailedLinkRequest
 ) -> SignaturePreview | None:
     """Return what a mailed link would sign, or None. Commit, so that a wrong guess counts."""
-    form = try_link(session, Signature, link.form_id, link.code, vault.index, where=AWAITS_CODE)
+    form = try_link(
+        session, Signature, link.form_id, link.code, vault.index, where=AWAITING_CODE_CONDITION
+    )
     if form is None:
         return None
     details = vault.decrypt_as(SignerData, form.personal)
@@ -216,10 +229,10 @@ def confirm_form(
     # Take this lock first, because an erasure locks prospects and signatures in the other order.
     lock_identities(session)
     # A concurrent repeat of the request may have merged the form into an earlier signature.
-    is_form = (Signature.id == form_id) | (Signature.token_digest == digest(token))
-    of_form = select(Signature.petition_id).where(is_form)
+    same_form_condition = (Signature.id == form_id) | (Signature.token_digest == digest(token))
+    of_form = select(Signature.petition_id).where(same_form_condition)
     petition = session.scalar(select(Petition).where(Petition.id.in_(of_form)).with_for_update())
-    form = session.scalar(select(Signature).where(is_form))
+    form = session.scalar(select(Signature).where(same_form_condition))
     if petition is None or form is None or form.petition_id != petition.id:
         raise wrong_code()
     if form.signed_on:
@@ -227,8 +240,10 @@ def confirm_form(
     petition.check_open(tree)
     details = vault.decrypt_as(SignerData, form.personal)
     via = details.pop("via")
-    same_signer = Signature.signer_index == form.signer_index
-    signature = session.scalar(select(Signature).where(same_signer, IS_SIGNED)) or form
+    same_signer_condition = Signature.signer_index == form.signer_index
+    signature = (
+        session.scalar(select(Signature).where(same_signer_condition, SIGNED_CONDITION)) or form
+    )
     if signature is form:
         _turn_into_signature(session, petition, form)
     # After a link, the token of the tab that sent the form must not show that it was confirmed.
@@ -236,7 +251,7 @@ def confirm_form(
     signature.email_index = form.email_index
     signature.personal = vault.encrypt(details)
     session.flush()
-    session.execute(delete(Signature).where(same_signer, ~IS_SIGNED))
+    session.execute(delete(Signature).where(same_signer_condition, ~SIGNED_CONDITION))
     if details["may_contact"]:
         name = details["name"]
         email = details["email"]
@@ -255,7 +270,9 @@ def confirm_form(
 
 
 def _turn_into_signature(session: Session, petition: Petition, form: Signature) -> None:
-    signed = select(func.count()).where(Signature.mailbox_index == form.mailbox_index, IS_SIGNED)
+    signed = select(func.count()).where(
+        Signature.mailbox_index == form.mailbox_index, SIGNED_CONDITION
+    )
     if session.scalars(signed).one() >= MAX_SIGNERS_PER_MAILBOX:
         raise Conflict(
             "petition_mailbox_full",
@@ -281,7 +298,7 @@ def count_signature(session: Session, petition: Petition, row: Signature, change
 def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLetter]:
     """Return what is needed to mail these signers, except unconfirmed ones whose code expired."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
-    query = query.where(Signature.id.in_(ids), IS_SIGNED | Signature.is_open())
+    query = query.where(Signature.id.in_(ids), SIGNED_CONDITION | Signature.open_condition())
     letters = []
     for signature, petition in session.execute(query):
         details = vault.decrypt_as(SignerData, signature.personal)

@@ -19,7 +19,7 @@ from infra.localisation import clock
 from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.validation.schema import from_attributes, load, provided_fields
 from services.membership.joining.petitions.models import (
-    IS_SIGNED,
+    SIGNED_CONDITION,
     Petition,
     PetitionOutcomeWritten,
     Signature,
@@ -129,7 +129,7 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
         raise Conflict("petition_outcome_sent", "The signers have already been told the outcome.")
     check_not_reserved("outcome", outcome)
     petition.outcome = outcome
-    signatures = select(Signature.id).where(Signature.petition_id == petition.id, IS_SIGNED)
+    signatures = select(Signature.id).where(Signature.petition_id == petition.id, SIGNED_CONDITION)
     for ids in in_chunks(session.scalars(signatures).all(), MAX_IDS):
         outbox.append(
             session, PetitionOutcomeWritten(petition_id=petition.id, signature_ids=[*ids])
@@ -165,9 +165,11 @@ def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionRes
     return list_open(session, tree, Petition.unit.in_(tree.path(unit)))
 
 
-def list_open(session: Session, tree: Tree, where: ColumnElement[bool]) -> list[PetitionResponse]:
+def list_open(
+    session: Session, tree: Tree, condition: ColumnElement[bool]
+) -> list[PetitionResponse]:
     """Return the newest open petitions that meet a condition."""
-    query = select(Petition).where(where, Petition.last_day >= clock.today())
+    query = select(Petition).where(condition, Petition.last_day >= clock.today())
     closed_units = [unit.code for unit in tree if not unit.open]
     query = query.where(~Petition.is_closed_early, Petition.unit.not_in(closed_units))
     newest = query.order_by(Petition.opened_on.desc(), Petition.id.desc()).limit(MAX_OPEN_LISTED)

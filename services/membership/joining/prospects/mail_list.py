@@ -13,20 +13,22 @@ from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestToken, Prospect
-from services.membership.joining.prospects.queries import is_to_contact
+from services.membership.joining.prospects.queries import to_contact_condition
 from services.membership.joining.prospects.retention import delete_prospect
 from services.membership.joining.prospects.use_cases import blind_index_of_mailbox
 from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.vocabulary import has_word
+from services.membership.member_details.vocabulary import word_condition
 
-_IS_CONFIRMED = ~Prospect.has_unverified_email | exists().where(
+_CONFIRMED_CONDITION = ~Prospect.has_unverified_email | exists().where(
     InterestToken.prospect_id == Prospect.id, InterestToken.confirmed_at.is_not(None)
 )
 
 
-def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:
+def mail_list_condition(
+    session: Session, tree: Tree, request: AudienceRequest
+) -> ColumnElement[bool]:
     """SQL condition: the prospect should get the mailing. Only one prospect per mailbox does."""
     units = {code for unit in request.units for code in tree.subtree(unit)}
     order = (Prospect.has_unverified_email, Prospect.registered_on, Prospect.id)
@@ -35,9 +37,9 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
         Prospect.unit.in_(units),
         Prospect.status.in_(OPEN_STATUSES),
         Prospect.mailbox_index.is_not(None),
-        _IS_CONFIRMED,
-        is_to_contact(),
-        has_word(session, Prospect.interests, "interest", request.interest),
+        _CONFIRMED_CONDITION,
+        to_contact_condition(),
+        word_condition(session, Prospect.interests, "interest", request.interest),
         # Skip a prospect who was given a member's id, because the mail would go to that member.
         ~exists().where(Member.id == Prospect.id),
     )
@@ -61,13 +63,13 @@ def withdraw_consent(session: Session, prospect: Prospect) -> None:
     )
     query = select(Prospect.id).where(
         Prospect.mailbox_index == prospect.mailbox_index,
-        or_(Prospect.email_index == prospect.email_index, ~_IS_CONFIRMED),
+        or_(Prospect.email_index == prospect.email_index, ~_CONFIRMED_CONDITION),
     )
     for prospect_id in session.scalars(query.order_by(Prospect.id).with_for_update()).all():
         delete_prospect(session, prospect_id)
 
 
 def has_withdrawn(session: Session, vault: Vault, email: str | None) -> bool:
-    is_theirs = FormAttempt.blind_index == blind_index_of_mailbox(vault, email)
-    query = select(exists().where(is_theirs, FormAttempt.expires_at > clock.now()))
+    same_mailbox_condition = FormAttempt.blind_index == blind_index_of_mailbox(vault, email)
+    query = select(exists().where(same_mailbox_condition, FormAttempt.expires_at > clock.now()))
     return bool(session.scalar(query))

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, exists, false, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
-from infra.database.queries import equality_filters, get_row, is_within
+from infra.database.queries import equality_filters, get_row, subtree_condition
 from infra.domain.organisation.units import Unit
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
@@ -22,7 +22,7 @@ from services.membership.joining.prospects.models import (
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.vocabulary import has_word
+from services.membership.member_details.vocabulary import word_condition
 
 
 def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:
@@ -71,11 +71,11 @@ def list_prospects_to_contact(
     """
     statuses = OPEN_STATUSES if query.status is None else (query.status,)
     statement: Select[Prospect] = select(Prospect).where(
-        is_within(Prospect.unit, tree, query.unit),
+        subtree_condition(Prospect.unit, tree, query.unit),
         Prospect.status.in_(statuses),
         *equality_filters(Prospect, query, "source"),
-        has_word(session, Prospect.interests, "interest", query.interest),
-        is_to_contact(),
+        word_condition(session, Prospect.interests, "interest", query.interest),
+        to_contact_condition(),
     )
     order = (Prospect.registered_on, Prospect.id)
     return page(session, statement, order, query, ascending=True)
@@ -90,7 +90,7 @@ def find_members_by_contact(session: Session, tree: Tree, prospect: Prospect) ->
         Member.email_index: prospect.email_index,
         Member.phone_index: prospect.phone_index,
     }
-    same = or_(
+    same_details_condition = or_(
         false(),
         *(
             column == blind_index
@@ -99,11 +99,13 @@ def find_members_by_contact(session: Session, tree: Tree, prospect: Prospect) ->
         ),
     )
     return session.scalars(
-        select(Member.id).where(same, is_within(Member.unit, tree, prospect.unit))
+        select(Member.id).where(
+            same_details_condition, subtree_condition(Member.unit, tree, prospect.unit)
+        )
     ).all()
 
 
-def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+def shared_contact_details_condition(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
     """SQL condition: some member has the prospect's e-mail or phone.
 
     The member must also satisfy the given conditions. One shared detail is enough, so that an
@@ -116,18 +118,18 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
     )
 
 
-def is_to_contact() -> ColumnElement[bool]:
+def to_contact_condition() -> ColumnElement[bool]:
     """SQL condition: the prospect is not a known member, or came from the public form.
 
     Prospects from the public form are listed even if they are members. If they were hidden, a
     caller could submit a phone number and see whether it appears in the list. That would reveal
     membership without an access log entry.
     """
-    return or_(Prospect.from_public_form, ~_is_known_member())
+    return or_(Prospect.from_public_form, ~_known_member_condition())
 
 
 @cache  # Building an alias takes milliseconds, and every call list uses this.
-def _is_known_member() -> ColumnElement[bool]:
+def _known_member_condition() -> ColumnElement[bool]:
     """SQL condition: the prospect is a current or former member.
 
     Only membership in the prospect's unit or its sub-units counts. Hiding a prospect who is a
@@ -135,7 +137,7 @@ def _is_known_member() -> ColumnElement[bool]:
     """
     home = aliased(Unit)
     parent = aliased(Unit)
-    return shares_contact_details(
+    return shared_contact_details_condition(
         home.code == Member.unit,
         parent.code == home.parent,
         Prospect.unit.in_((home.code, parent.code, parent.parent, ROOT)),

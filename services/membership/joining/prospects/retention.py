@@ -14,7 +14,10 @@ from infra.localisation import clock
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.events import ProspectErased
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestToken, Prospect
-from services.membership.joining.prospects.queries import shares_contact_details, without_members
+from services.membership.joining.prospects.queries import (
+    shared_contact_details_condition,
+    without_members,
+)
 from services.membership.member_details.contact_flags import delete_flags
 from services.membership.member_details.identities import erase_prospect_names
 from services.membership.member_details.member import Member
@@ -79,7 +82,9 @@ def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccess
     The list of people to contact hides prospects who match a member. Without this deletion, they
     would reappear in the list once the member is erased.
     """
-    query = select(Prospect.id, Prospect.unit).where(shares_contact_details(Member.id == member_id))
+    query = select(Prospect.id, Prospect.unit).where(
+        shared_contact_details_condition(Member.id == member_id)
+    )
     prospects = [row.id for row in session.execute(query) if can_access(row.unit)]
     _erase(session, prospects, status=DELETED)
 

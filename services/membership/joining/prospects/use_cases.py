@@ -262,8 +262,12 @@ def lock_prospects(
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
     # Skip a prospect who was given a member's id, or joining would take that member's choices.
-    can_claim = Prospect.joined_on.is_not(None) | ~exists().where(Member.id == Prospect.id)
-    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN, can_claim).with_for_update())
+    claimable_condition = Prospect.joined_on.is_not(None) | ~exists().where(
+        Member.id == Prospect.id
+    )
+    rows = session.execute(
+        ordered.where(Prospect.status != WITHDRAWN, claimable_condition).with_for_update()
+    )
     # If the prospect became a member who was later erased, the member id is gone. Use the
     # prospect's id as a placeholder, so that no other member can claim the prospect.
     return {

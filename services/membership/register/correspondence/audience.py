@@ -20,13 +20,16 @@ from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import ELECTED_OFFICE
-from services.membership.joining.prospects.mail_list import is_on_mail_list
+from services.membership.joining.prospects.mail_list import mail_list_condition
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.contact_flags import has_bounced
+from services.membership.member_details.contact_flags import bounced_condition
 from services.membership.member_details.member import Member, Transfer
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.panel.models import SampledMember
-from services.membership.register.lists.named_lists import has_words, lists_of_current_members
+from services.membership.register.lists.named_lists import (
+    interest_and_competence_condition,
+    lists_of_current_members,
+)
 from services.membership.roles.models import HeldRole
 
 MAX_INDEXED_UNITS = 50
@@ -34,19 +37,19 @@ MAX_INDEXED_UNITS = 50
 
 
 def list_audience(
-    session: Session, tree: Tree, request: AudienceRequest, *only: ColumnElement[bool]
+    session: Session, tree: Tree, request: AudienceRequest, *conditions: ColumnElement[bool]
 ) -> AudiencePage:
     person = _model_of(request)
     query = select(
         person.id,
         person.email_index.is_not(None).label("has_address"),
-        has_bounced(person.id, person.email_index).label("bounced"),
-    ).where(*_conditions(session, tree, request), *only)
+        bounced_condition(person.id, person.email_index).label("bounced"),
+    ).where(*_conditions(session, tree, request), *conditions)
     rows = session.execute(query.order_by(person.id).limit(AUDIENCE_PAGE_SIZE)).all()
     # Look for merges last, so that one that commits during the query above is noticed too.
     if successors := _find_successors(session, request):
         return list_audience(
-            session, tree, replace(request, units=request.units + successors), *only
+            session, tree, replace(request, units=request.units + successors), *conditions
         )
     return AudiencePage(
         reachable=[
@@ -63,8 +66,8 @@ def _find_successors(session: Session, request: AudienceRequest) -> list[str]:
     # A board ends with its unit, and `in_units_since` already includes those who have moved.
     if request.member_list == "board" or request.in_units_since:
         return []
-    is_latest = (UnitVersion.unit == Unit.code) & (UnitVersion.version == Unit.version)
-    merges = select(UnitVersion.merged_into).where(is_latest, Unit.code.in_(request.units))
+    latest_condition = (UnitVersion.unit == Unit.code) & (UnitVersion.version == Unit.version)
+    merges = select(UnitVersion.merged_into).where(latest_condition, Unit.code.in_(request.units))
     return [
         successor
         for successor in session.scalars(merges)
@@ -77,7 +80,7 @@ def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> Au
     query = select(
         func.count(),
         func.count().filter(person.email_index.is_(None)),
-        func.count().filter(has_bounced(person.id, person.email_index)),
+        func.count().filter(bounced_condition(person.id, person.email_index)),
     ).where(*_conditions(session, tree, request))
     total, no_address, bounced = session.execute(query.select_from(person)).one()
     return AudienceCounts(
@@ -86,8 +89,8 @@ def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> Au
 
 
 def list_senders(session: Session, tree: Tree, member_id: UUID) -> Senders:
-    is_reader = Member.is_current() & Member.confirmed_at.is_not(None)
-    unit = session.scalar(select(Member.unit).where(Member.id == member_id, is_reader))
+    reader_condition = Member.current_condition() & Member.confirmed_at.is_not(None)
+    unit = session.scalar(select(Member.unit).where(Member.id == member_id, reader_condition))
     return Senders(units=list(tree.path(unit)) if unit else [])
 
 
@@ -100,7 +103,7 @@ def _conditions(
 ) -> list[ColumnElement[bool]]:
     person = _model_of(request)
     if person is Prospect:
-        conditions = [is_on_mail_list(session, tree, request)]
+        conditions = [mail_list_condition(session, tree, request)]
     else:
         conditions = _member_conditions(session, tree, request)
     if request.member_ids is not None:
@@ -113,19 +116,19 @@ def _conditions(
 def _member_conditions(
     session: Session, tree: Tree, request: AudienceRequest
 ) -> list[ColumnElement[bool]]:
-    lists = lists_of_current_members() | {"board": _is_on_board(request.units)}
-    is_in_units = _is_in_units(tree, request.units)
+    lists = lists_of_current_members() | {"board": _on_board_condition(request.units)}
+    unit_condition = _in_units_condition(tree, request.units)
     if request.in_units_since is not None and ROOT not in request.units:
-        is_in_units |= _was_in_units(session, request.units, request.in_units_since)
+        unit_condition |= _in_units_since_condition(session, request.units, request.in_units_since)
     conditions = [
-        Member.is_current(),
-        true() if request.is_by_role else is_in_units,
+        Member.current_condition(),
+        true() if request.is_by_role else unit_condition,
         lists[request.member_list],
-        has_words(session, request.interest, request.competence),
+        interest_and_competence_condition(session, request.interest, request.competence),
     ]
     if request.role is not None:
         below = {code for unit in request.units for code in tree.subtree(unit)} - {*request.units}
-        conditions.append(_holds(HeldRole.role == request.role, below))
+        conditions.append(_holder_condition(HeldRole.role == request.role, below))
     if request.only_confirmed:
         conditions.append(Member.confirmed_at.is_not(None))
     if request.confirmed_by is not None:
@@ -136,32 +139,36 @@ def _member_conditions(
     return conditions
 
 
-def _is_on_board(units: list[str]) -> ColumnElement[bool]:
-    is_title = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "party")
-    return _holds(HeldRole.role.in_(BOARD_ROLES) | is_title, units)
+def _on_board_condition(units: list[str]) -> ColumnElement[bool]:
+    party_office_condition = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "party")
+    return _holder_condition(HeldRole.role.in_(BOARD_ROLES) | party_office_condition, units)
 
 
-def _holds(is_role: ColumnElement[bool], units: Collection[str]) -> ColumnElement[bool]:
-    is_held = HeldRole.ended_on.is_(None) & (HeldRole.started_on <= clock.today())
-    holders = select(HeldRole.member_id).where(is_role, is_held, ~HeldRole.voided)
+def _holder_condition(
+    role_condition: ColumnElement[bool], units: Collection[str]
+) -> ColumnElement[bool]:
+    held_condition = HeldRole.ended_on.is_(None) & (HeldRole.started_on <= clock.today())
+    holders = select(HeldRole.member_id).where(role_condition, held_condition, ~HeldRole.voided)
     return Member.id.in_(holders.where(HeldRole.unit.in_(units)))
 
 
-def _is_in_units(tree: Tree, units: list[str]) -> ColumnElement[bool]:
+def _in_units_condition(tree: Tree, units: list[str]) -> ColumnElement[bool]:
     if ROOT in units:
         return true()
     codes = {code for unit in units for code in tree.subtree(unit)}
     return (Member.unit if len(codes) <= MAX_INDEXED_UNITS else Member.unit + "").in_(codes)
 
 
-def _was_in_units(session: Session, units: list[str], since: date) -> ColumnElement[bool]:
+def _in_units_since_condition(
+    session: Session, units: list[str], since: date
+) -> ColumnElement[bool]:
     """SQL condition: the member was in or below one of the units, on some day from `since` on.
 
     A member can leave a unit by a transfer, or because their own unit gets another parent. A merge
     of two units does both.
     """
     later = aliased(UnitVersion)
-    was_replaced = exists().where(
+    replaced_condition = exists().where(
         later.unit == UnitVersion.unit,
         later.version > UnitVersion.version,
         later.valid_from < since,
@@ -169,7 +176,7 @@ def _was_in_units(session: Session, units: list[str], since: date) -> ColumnElem
     codes = set(units)
     new = set(units)
     while new:
-        children = select(UnitVersion.unit).where(UnitVersion.parent.in_(new), ~was_replaced)
+        children = select(UnitVersion.unit).where(UnitVersion.parent.in_(new), ~replaced_condition)
         new = set(session.scalars(children)) - codes
         codes |= new
     moved = select(Transfer.member_id).where(Transfer.from_unit.in_(codes), Transfer.on >= since)

@@ -13,7 +13,7 @@ from services.membership.joining.applications.settings import get_fee
 from services.membership.member_details import fee_status
 from services.membership.member_details.member import Member
 from services.membership.register.correspondence.audience import list_audience
-from services.membership.roles.holders import HOLDS_ROLE
+from services.membership.roles.holders import ROLE_HOLDER_CONDITION
 
 RECENT_FEES = timedelta(days=45)
 LAST_NOTICE = timedelta(days=60)
@@ -21,10 +21,12 @@ LAST_NOTICE = timedelta(days=60)
 
 
 def list_debtors(session: Session, tree: Tree, request: AudienceRequest) -> DebtorPage:
-    is_overdue = fee_status.is_overdue()
-    page = list_audience(session, tree, request, is_overdue)
-    may_end = fee_status.has_lapsed() & ~HOLDS_ROLE
-    query = select(Member.id, Member.unit, fee_status.last_paid_day(), may_end).where(is_overdue)
+    overdue_condition = fee_status.overdue_condition()
+    page = list_audience(session, tree, request, overdue_condition)
+    endable_condition = fee_status.lapsed_condition() & ~ROLE_HOLDER_CONDITION
+    query = select(Member.id, Member.unit, fee_status.last_paid_day(), endable_condition).where(
+        overdue_condition
+    )
     rows = session.execute(query.where(Member.id.in_(page.ids))).all()
     recording = session.scalars(fee_status.units_with_fees(clock.today() - RECENT_FEES))
     recent = {code for unit in recording for code in tree.branch_units(unit)}

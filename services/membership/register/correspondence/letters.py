@@ -55,7 +55,7 @@ def read_addressees(
 
     The calling route must record the access in the access log.
     """
-    query = select(Member.id, Member.unit, Member.personal).where(Member.is_current())
+    query = select(Member.id, Member.unit, Member.personal).where(Member.current_condition())
     return {
         member.id: vault.decrypt(member.personal)
         for chunk in in_chunks(ids, MAX_IDS)

@@ -48,11 +48,11 @@ from services.membership.member_details.contact_flags import (
     CallChoice,
     OptOut,
     announce_opt_outs,
-    has_bounced,
+    bounced_condition,
     mail_opt_out_times,
     remove_bounces_of_address,
 )
-from services.membership.member_details.fee_status import is_asked_to_pay
+from services.membership.member_details.fee_status import asked_to_pay_condition
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -137,7 +137,7 @@ def get_recipients(
     households = _find_households(session, people.values())
     current_ids = [current_person.id for current_person in people.values()]
     opt_outs = mail_opt_out_times(session, current_ids, request.choice)
-    asked = select(Member.id).where(Member.id.in_(current_ids), is_asked_to_pay())
+    asked = select(Member.id).where(Member.id.in_(current_ids), asked_to_pay_condition())
     fees = dict.fromkeys(session.scalars(asked), get_fee(session))
     recipients = []
     unreachable = []
@@ -174,7 +174,7 @@ def _find_households(
     """
     blind_indexes = {person.email_index for person in people if person.email_index}
     query = select(Member.email_index, Member.unit, Member.id)
-    query = query.where(Member.email_index.in_(blind_indexes), Member.is_current())
+    query = query.where(Member.email_index.in_(blind_indexes), Member.current_condition())
     households = defaultdict(list)
     for blind_index, unit, member_id in session.execute(query):
         households[blind_index, unit].append(member_id)
@@ -193,8 +193,10 @@ def find_people(
         Member.unit,
         Member.personal,
         Member.email_index,
-        has_bounced(Member.id, Member.email_index),
-    ).where(Member.status.in_(("member", "left")) if despite_departure else Member.is_current())
+        bounced_condition(Member.id, Member.email_index),
+    ).where(
+        Member.status.in_(("member", "left")) if despite_departure else Member.current_condition()
+    )
     if despite_departure:
         members = members.where(Member.departure_reason.is_distinct_from("death"))
     rows = session.execute(members.where(Member.id.in_(ids)))
@@ -211,7 +213,7 @@ def find_people(
         Prospect.unit,
         Prospect.personal,
         Prospect.email_index,
-        has_bounced(Prospect.id, Prospect.email_index),
+        bounced_condition(Prospect.id, Prospect.email_index),
     ).where(Prospect.id.in_(others), Prospect.personal.is_not(None))
     return people | {row[0]: Person(*row, is_member=False) for row in session.execute(prospects)}
 
@@ -305,7 +307,7 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
         email = normalise_email(email)
     blind_index = vault.index("email", email.casefold())
     sharers = func.count().over(partition_by=Member.identified_by).label("sharers")
-    query = select(Member.id, sharers, has_bounced(Member.id, Member.email_index))
+    query = select(Member.id, sharers, bounced_condition(Member.id, Member.email_index))
     query = query.where(Member.email_index == blind_index, Member.status == "member")
     rows = session.execute(query.order_by(sharers).limit(MAX_IDS))
     owners = [

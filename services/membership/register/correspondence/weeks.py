@@ -18,7 +18,7 @@ from infra.contracts.weeks import (
     WeekRequest,
     year_turn_ends_on,
 )
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
@@ -29,14 +29,14 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.fee_status import (
     fees_recorded_on,
-    has_lapsed,
-    is_overdue,
+    lapsed_condition,
+    overdue_condition,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.started_units import has_members
+from services.membership.member_details.started_units import with_members_condition
 from services.membership.register.duplicates import PairsQuery, count_duplicates
 from services.membership.register.lists.fees import select_to_reinstate
-from services.membership.roles.holders import IS_HELD
+from services.membership.roles.holders import HELD_CONDITION
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.nominees import Nomination, select_nominations
 from services.membership.roles.vacancies import vacancies_of_units
@@ -44,7 +44,7 @@ from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.call_lists import ListName, list_statement
 from services.membership.welcome.onboarding import OwedTraining
 
-IS_PARTY_ROLE = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
+PARTY_ROLE_CONDITION = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
 """SQL condition: the role has not ended, and is no public office, whose term the voters decide."""
 
 
@@ -94,7 +94,9 @@ def _chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, dic
     """Count the chores by kind and unit. Above the branches, count those nobody below can do."""
     statements = _statements(tree, request)
     if request.skip_branch_work:
-        held = session.execute(select(HeldRole.unit, HeldRole.role).where(IS_HELD).distinct()).all()
+        held = session.execute(
+            select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION).distinct()
+        ).all()
         for kind, query in statements.items():
             scope = SCOPES_OF_ACTIONS[kind]
             staffed = {unit for unit, role in held if scope in SCOPES_OF_ROLES[role]}
@@ -120,7 +122,9 @@ def _with_year_turn(session: Session, tree: Tree, items: list[PeopleFacts]) -> P
     today = clock.today()
     if today > year_turn_ends_on(today):
         return PeopleOfUnits(items=items)
-    first_end = select(func.min(HeldRole.mandate_until)).where(HeldRole.unit == unit, IS_PARTY_ROLE)
+    first_end = select(func.min(HeldRole.mandate_until)).where(
+        HeldRole.unit == unit, PARTY_ROLE_CONDITION
+    )
     return PeopleOfUnits(
         items=items,
         records_fees=fees_recorded_on(session, tree, unit) is not None,
@@ -132,7 +136,7 @@ def _expired_terms(tree: Tree, unit: str) -> Select[str, int, Any]:
     """Select (unit, count, earliest last day) for the expired terms, except in public offices."""
     return (
         select(HeldRole.unit, func.count(), func.min(HeldRole.mandate_until))
-        .where(is_within(HeldRole.unit, tree, unit), IS_PARTY_ROLE)
+        .where(subtree_condition(HeldRole.unit, tree, unit), PARTY_ROLE_CONDITION)
         .where(HeldRole.mandate_until < clock.today())
         .group_by(HeldRole.unit)
     )
@@ -141,17 +145,19 @@ def _expired_terms(tree: Tree, unit: str) -> Select[str, int, Any]:
 def _units_with_members(
     session: Session, tree: Tree, unit: str, before: date | None = None
 ) -> set[str]:
-    query = select(Unit.code).where(is_within(Unit.code, tree, unit), has_members(before))
+    query = select(Unit.code).where(
+        subtree_condition(Unit.code, tree, unit), with_members_condition(before)
+    )
     return {above for code in session.scalars(query) for above in tree.path(code)}
 
 
 def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
-    leads_branches = Unit.kind.in_(("party", "district")) & HeldRole.role.in_(LEADERS)
+    branch_overseer_condition = Unit.kind.in_(("party", "district")) & HeldRole.role.in_(LEADERS)
     query = (
         select(HeldRole.unit, HeldRole.member_id, HeldRole.role)
         .join(Unit, Unit.code == HeldRole.unit)
-        .where(is_within(Unit.code, tree, unit), Unit.open)
-        .where(or_(Unit.kind == "branch", leads_branches))
+        .where(subtree_condition(Unit.code, tree, unit), Unit.open)
+        .where(or_(Unit.kind == "branch", branch_overseer_condition))
         .where(HeldRole.role.in_(OFFICER_ROLES), HeldRole.ended_on.is_(None), ~HeldRole.voided)
     )
     rows = session.execute(query)
@@ -168,35 +174,39 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
     unit = request.unit
     today = clock.today()
 
-    def is_on(name: ListName) -> ColumnElement[bool]:
+    def on_list_condition(name: ListName) -> ColumnElement[bool]:
         return Member.id.in_(select(list_statement(tree, unit, name).subquery().c.id))
 
-    is_unanswered = or_(
+    unanswered_condition = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
     # A prospect who is due for a repeat call is listed, but counts as waiting only from today.
-    heard_on = case((is_unanswered, Prospect.heard_on), else_=today)
-    is_owed = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
+    heard_on = case((unanswered_condition, Prospect.heard_on), else_=today)
+    owed_condition = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
     dated = {
-        "call_newcomers": _members(tree, unit, Member.joined_on).where(is_on("newcomers")),
+        "call_newcomers": _members(tree, unit, Member.joined_on).where(
+            on_list_condition("newcomers")
+        ),
         "call_prospects": _group(list_statement(tree, unit, "prospects"), Prospect.unit, heard_on),
         "offer_course": _members(tree, unit, OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)
-        .where(OwedTraining.kind == "member_education", is_owed)
+        .where(OwedTraining.kind == "member_education", owed_condition)
         .where(OwedTraining.kind.in_(PROGRAMME.obligations))
         # This redundant filter lets SQLite start with the few members who are owed training.
-        .where(Member.id.in_(select(OwedTraining.member_id).where(is_owed).correlate(None))),
+        .where(Member.id.in_(select(OwedTraining.member_id).where(owed_condition).correlate(None))),
     }
     if request.children:
         return dated
-    applications = select(Application).where(is_within(Application.unit, tree, unit))
+    applications = select(Application).where(subtree_condition(Application.unit, tree, unit))
     applications = applications.where(Application.status == "waiting")
     return dated | {
         "decide_applications": _group(applications, Application.unit, today),
         "reinstate_members": _group(select_to_reinstate(tree, unit), Member.unit, today),
-        "call_members": _members(tree, unit, today).where(is_on("offers") | is_on("fees")),
-        "remind_of_fee": _members(tree, unit, today).where(is_overdue()),
-        "end_lapses": _members(tree, unit, today).where(has_lapsed()),
+        "call_members": _members(tree, unit, today).where(
+            on_list_condition("offers") | on_list_condition("fees")
+        ),
+        "remind_of_fee": _members(tree, unit, today).where(overdue_condition()),
+        "end_lapses": _members(tree, unit, today).where(lapsed_condition()),
     }
 
 
@@ -209,8 +219,8 @@ def _willing(tree: Tree, unit: str) -> Select[str, int, Any]:
 
 
 def _members(tree: Tree, unit: str, day: Any) -> Select[str, int, Any]:
-    members = select().select_from(Member).where(is_within(Member.unit, tree, unit))
-    return _group(members.where(Member.is_current()), Member.unit, day)
+    members = select().select_from(Member).where(subtree_condition(Member.unit, tree, unit))
+    return _group(members.where(Member.current_condition()), Member.unit, day)
 
 
 def _group(query: Select[*tuple[Any, ...]], unit: Any, day: Any) -> Select[str, int, Any]:

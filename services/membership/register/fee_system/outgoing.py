@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation.texts import TEXTS
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
@@ -92,31 +92,33 @@ def fields_for(scopes: Collection[str]) -> tuple[str, ...]:
     return ALL_FIELDS if EXPORT_SCOPE in scopes and PERSONAL_SCOPE in scopes else TREASURERS_FIELDS
 
 
-def is_joiner() -> ColumnElement[bool]:
+def joiner_condition() -> ColumnElement[bool]:
     """SQL condition: the member has no member number, and was never in an imported fee file."""
     return Member.member_number_index.is_(None) & Member.filed_on.is_(None)
 
 
-def _is_listed(fields: Collection[str], since: date | None) -> ColumnElement[bool]:
-    is_recent = UnsentChange.changed_on >= since if since else true()
-    return UnsentChange.field.in_(fields) & (UnsentChange.status != "assumed") & is_recent
+def _listed_condition(fields: Collection[str], since: date | None) -> ColumnElement[bool]:
+    recent_condition = UnsentChange.changed_on >= since if since else true()
+    return UnsentChange.field.in_(fields) & (UnsentChange.status != "assumed") & recent_condition
 
 
-def _is_lacking(tree: Tree, query: FeeSystemQuery, fields: Collection[str]) -> ColumnElement[bool]:
+def _lacking_condition(
+    tree: Tree, query: FeeSystemQuery, fields: Collection[str]
+) -> ColumnElement[bool]:
     statuses = ("member", "left") if "left_on" in fields else ("member",)
-    changed = select(UnsentChange.member_id).where(_is_listed(fields, query.since))
-    has_change = Member.id.in_(changed) & Member.missing_since.is_(None)
+    changed = select(UnsentChange.member_id).where(_listed_condition(fields, query.since))
+    changed_condition = Member.id.in_(changed) & Member.missing_since.is_(None)
     return (
-        is_within(Member.unit, tree, query.unit)
+        subtree_condition(Member.unit, tree, query.unit)
         & Member.status.in_(statuses)
         & ~Member.has_code_name
-        & ((is_joiner() & (Member.status == "member")) | has_change)
+        & ((joiner_condition() & (Member.status == "member")) | changed_condition)
     )
 
 
 def count_unsent_changes(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> int:
-    is_lacking = _is_lacking(tree, FeeSystemQuery(unit=unit), fields_for(scopes))
-    return session.scalars(select(func.count()).select_from(Member).where(is_lacking)).one()
+    lacking_condition = _lacking_condition(tree, FeeSystemQuery(unit=unit), fields_for(scopes))
+    return session.scalars(select(func.count()).select_from(Member).where(lacking_condition)).one()
 
 
 def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> None:
@@ -134,18 +136,18 @@ def send_changes(
     `scopes` decides which fields are included. The caller must write the members' access logs.
     """
     fields = fields_for(scopes)
-    statement = select(Member).where(_is_lacking(tree, query, fields))
+    statement = select(Member).where(_lacking_condition(tree, query, fields))
     members = page(session, statement, (Member.id,), query, ascending=True)
     ids = [member.id for member in members.items]
-    joiners = set(session.scalars(select(Member.id).where(Member.id.in_(ids), is_joiner())))
-    is_sent = UnsentChange.member_id.in_(ids) & _is_listed(fields, query.since)
+    joiners = set(session.scalars(select(Member.id).where(Member.id.in_(ids), joiner_condition())))
+    sent_condition = UnsentChange.member_id.in_(ids) & _listed_condition(fields, query.since)
     changed = defaultdict(set)
     retired: dict[UUID, list[str]] = defaultdict(list)
-    for change in session.scalars(select(UnsentChange).where(is_sent)):
+    for change in session.scalars(select(UnsentChange).where(sent_condition)):
         changed[change.member_id].add(change.field)
         if change.field == RETIRED_NUMBERS:
             retired[change.member_id] += read_retired_numbers(session, vault, UUID(change.former))
-    session.execute(update(UnsentChange).where(is_sent).values(status="sent"))
+    session.execute(update(UnsentChange).where(sent_condition).values(status="sent"))
     opt_outs = show_opt_outs(session, ids)
     items = []
     for member in members.items:

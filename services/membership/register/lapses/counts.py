@@ -14,9 +14,9 @@ from infra.validation.fields import StrictInt, UnitCode
 from services.membership.events import MembershipEvent
 from services.membership.member_details.fee_status import (
     departure_day,
-    has_not_paid_for,
     lapsed_before,
     last_paid_day,
+    unpaid_for_condition,
 )
 from services.membership.member_details.member import Member
 
@@ -62,7 +62,7 @@ def count_by_month(
     """
     next_year = date(clock.today().year + 1, 1, 1)
     members = select(Member.unit, Member.moved_on, last_paid_day().label("last_paid"))
-    members = members.where(condition, has_not_paid_for(next_year))
+    members = members.where(condition, unpaid_for_condition(next_year))
     member = members.cte().prefix_with("MATERIALIZED").c
     day = departure_day(member.last_paid, member.moved_on)
     groups = (member.unit, extract("year", day).cast(Integer), extract("month", day).cast(Integer))

@@ -20,12 +20,12 @@ from infra.database import Base, Created, UtcDateTime
 from infra.database.change_log import ChangeEntry, on_behalf_of
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.job_records import (
-    is_not_skipped,
     job_has_failed_records,
+    not_skipped_condition,
     take_batch,
     take_first,
 )
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import KINDS, Tree, check_open_unit
@@ -36,9 +36,9 @@ from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.fee_status import (
     departure_day,
     fees_recorded_on,
-    has_lapsed,
-    has_payment,
+    lapsed_condition,
     last_paid_day,
+    payment_recorded_condition,
 )
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
@@ -47,8 +47,8 @@ from services.membership.register.corrections import void_departure
 from services.membership.register.lapses.counts import count_by_month
 from services.membership.register.lists.fees import count_fees
 from services.membership.register.memberships import DepartureRequest, end_membership
-from services.membership.register.notices import HAS_ADDRESS, is_old_lapse
-from services.membership.roles.holders import HOLDS_ROLE
+from services.membership.register.notices import WITH_ADDRESS_CONDITION, old_lapse_condition
+from services.membership.roles.holders import ROLE_HOLDER_CONDITION
 
 BATCH_MEMBERS = 25
 UNDO_PERIOD = timedelta(days=30)
@@ -72,7 +72,7 @@ class LapseEnding(Replayable):
     restored: Mapped[int]
 
 
-_IS_RUNNING = LapseEnding.status.in_(("ending", "undoing"))
+_RUNNING_CONDITION = LapseEnding.status.in_(("ending", "undoing"))
 
 
 class EndedLapse(Base):
@@ -141,8 +141,8 @@ class LapsesPreview:
     endings: list[EndingResponse]
 
 
-def _may_end(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return is_within(Member.unit, tree, unit) & has_lapsed() & ~HOLDS_ROLE
+def _endable_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
+    return subtree_condition(Member.unit, tree, unit) & lapsed_condition() & ~ROLE_HOLDER_CONDITION
 
 
 def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:
@@ -154,17 +154,19 @@ def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[i
 
 def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     """Describe what ending the lapsed memberships in the unit and below it would do."""
-    years = _count_to_end(session, _may_end(tree, unit))
-    never_paid = _count_to_end(session, _may_end(tree, unit) & ~has_payment())
+    years = _count_to_end(session, _endable_condition(tree, unit))
+    never_paid = _count_to_end(
+        session, _endable_condition(tree, unit) & ~payment_recorded_condition()
+    )
     fees = count_fees(session, tree, unit, ())
     recorded_on = fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
     left_on = departure_day(last_paid_day(), Member.moved_on)
-    is_mailed = HAS_ADDRESS & ~is_old_lapse(left_on)
+    mailed_condition = WITH_ADDRESS_CONDITION & ~old_lapse_condition(left_on)
     return LapsesPreview(
         lapse_months=PROGRAMME.fees.lapse_months,
         to_end=years.total(),
-        mailed=_count_to_end(session, _may_end(tree, unit) & is_mailed).total(),
+        mailed=_count_to_end(session, _endable_condition(tree, unit) & mailed_condition).total(),
         never_paid=never_paid.total(),
         years=[YearOfLapses(year=year, count=count) for year, count in sorted(years.items())],
         officers=fees.lapsed_officers,
@@ -182,12 +184,14 @@ def start_ending(session: Session, tree: Tree, request: EndingRequest) -> Create
     still running.
     """
     lock_identities(session)
-    may_end = _may_end(tree, request.unit)
-    to_end = _count_to_end(session, may_end).total()
+    endable_condition = _endable_condition(tree, request.unit)
+    to_end = _count_to_end(session, endable_condition).total()
 
     def check() -> None:
         check_open_unit(tree, request.unit, KINDS)
-        if session.scalar(select(LapseEnding.id).filter_by(unit=request.unit).where(_IS_RUNNING)):
+        if session.scalar(
+            select(LapseEnding.id).filter_by(unit=request.unit).where(_RUNNING_CONDITION)
+        ):
             raise Conflict("ending_running", "An earlier request is still running. Wait for it.")
         if to_end > request.count:
             raise Conflict(
@@ -201,7 +205,7 @@ def start_ending(session: Session, tree: Tree, request: EndingRequest) -> Create
     )
     if created.is_new:
         ending = created.value
-        members = select(Member.id).where(may_end)
+        members = select(Member.id).where(endable_condition)
         session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(members)))
         rows = members.add_columns(literal(ending.id, Uuid))
         session.execute(insert(EndedLapse).from_select(["member_id", "ending_id"], rows))
@@ -222,13 +226,16 @@ def find_running(session: Session) -> LapseEnding | None:
 
     An ending whose remaining members are all skipped stays unfinished, and lets later endings pass.
     """
-    query = select(LapseEnding).where(_IS_RUNNING).order_by(LapseEnding.started_at)
+    query = select(LapseEnding).where(_RUNNING_CONDITION).order_by(LapseEnding.started_at)
     if job_has_failed_records():
-        remaining = exists().where(
+        remaining_condition = exists().where(
             EndedLapse.ending_id == LapseEnding.id,
             (LapseEnding.status == "undoing") | EndedLapse.left_on.is_(None),
         )
-        query = query.where(~remaining | remaining.where(is_not_skipped(EndedLapse.member_id)))
+        query = query.where(
+            ~remaining_condition
+            | remaining_condition.where(not_skipped_condition(EndedLapse.member_id))
+        )
     return take_first(session, query, LapseEnding.id)
 
 
@@ -268,7 +275,9 @@ def _end(
     # The members are locked, so this check sees every payment that has arrived since the preview.
     query = select(Member.id, departure_day(last_paid_day(), Member.moved_on))
     days = dict(
-        session.execute(query.where(Member.id.in_(rows), _may_end(tree, ending.unit))).all()
+        session.execute(
+            query.where(Member.id.in_(rows), _endable_condition(tree, ending.unit))
+        ).all()
     )
     for member in members:
         row = rows[member.id]
@@ -317,8 +326,8 @@ def reinstate(session: Session, tree: Tree, member: Member) -> None:
 
 def delete_old_endings(session: Session) -> None:
     """Delete the endings that can no longer be undone, with their lists of members."""
-    is_old = ~_IS_RUNNING & (LapseEnding.started_at < clock.now() - UNDO_PERIOD)
-    if ids := session.scalars(select(LapseEnding.id).where(is_old).with_for_update()).all():
+    old_condition = ~_RUNNING_CONDITION & (LapseEnding.started_at < clock.now() - UNDO_PERIOD)
+    if ids := session.scalars(select(LapseEnding.id).where(old_condition).with_for_update()).all():
         session.execute(delete(EndedLapse).where(EndedLapse.ending_id.in_(ids)))
         session.execute(delete(LapseEnding).where(LapseEnding.id.in_(ids)))
 

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
 from infra.database.paging import Page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, Text, UnitCode
 from infra.validation.partial_dates import PartialDate
@@ -20,10 +20,10 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.fee_status import (
-    has_lapsed,
-    has_paid,
-    has_payment,
-    owes_fee,
+    fee_owed_condition,
+    lapsed_condition,
+    paid_condition,
+    payment_recorded_condition,
 )
 from services.membership.member_details.formats import PersonalNumber
 from services.membership.member_details.member import HOME_KINDS, Member
@@ -37,7 +37,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_unsent_changes
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
 from services.membership.register.updates import update_member
-from services.membership.roles.holders import HOLDS_ROLE
+from services.membership.roles.holders import ROLE_HOLDER_CONDITION
 
 FEES_SCOPE = "membership:fees"
 
@@ -148,57 +148,61 @@ def describe_fee(member: Member) -> FoundFee:
     return from_attributes(FoundFee, member, revision=revision_of(member))
 
 
-def _lists() -> dict[str, ColumnElement[bool]]:
-    is_current = Member.is_current()
-    is_liable = is_current & ~Member.is_fee_exempt
+def _list_conditions() -> dict[str, ColumnElement[bool]]:
+    current_condition = Member.current_condition()
+    liable_condition = current_condition & ~Member.is_fee_exempt
     return {
-        "unpaid": has_payment() & owes_fee(),
-        "lapsed": has_lapsed(),
-        "lapsed_officers": has_lapsed() & HOLDS_ROLE,
-        "never_paid": ~has_payment() & owes_fee(),
-        "unknown": is_liable & ~has_paid() & ~owes_fee(),
-        "paid": is_liable & has_paid(),
-        "exempt": is_current & Member.is_fee_exempt,
-        "to_reinstate": ~is_current & has_paid(),
-        "ended": ~is_current & ~has_paid(),
-        "missing": is_current & Member.missing_since.is_not(None),
+        "unpaid": payment_recorded_condition() & fee_owed_condition(),
+        "lapsed": lapsed_condition(),
+        "lapsed_officers": lapsed_condition() & ROLE_HOLDER_CONDITION,
+        "never_paid": ~payment_recorded_condition() & fee_owed_condition(),
+        "unknown": liable_condition & ~paid_condition() & ~fee_owed_condition(),
+        "paid": liable_condition & paid_condition(),
+        "exempt": current_condition & Member.is_fee_exempt,
+        "to_reinstate": ~current_condition & paid_condition(),
+        "ended": ~current_condition & ~paid_condition(),
+        "missing": current_condition & Member.missing_since.is_not(None),
     }
 
 
-def _is_listed(tree: Tree, unit: str) -> ColumnElement[bool]:
-    was_ended = (Member.status == "left") & (Member.departure_reason == "unpaid")
+def _listed_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
+    ended_condition = (Member.status == "left") & (Member.departure_reason == "unpaid")
     return (
-        is_within(Member.unit, tree, unit)
-        & (Member.is_current() | was_ended)
+        subtree_condition(Member.unit, tree, unit)
+        & (Member.current_condition() | ended_condition)
         & ~Member.has_code_name
     )
 
 
 def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> FeeCounts:
-    counts = (func.count().filter(condition).label(name) for name, condition in _lists().items())
-    query = select(*counts).select_from(Member).where(_is_listed(tree, unit))
+    counts = (
+        func.count().filter(condition).label(name) for name, condition in _list_conditions().items()
+    )
+    query = select(*counts).select_from(Member).where(_listed_condition(tree, unit))
     lacking = count_unsent_changes(session, tree, unit, scopes)
     return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)
 
 
 def select_to_reinstate(tree: Tree, unit: str) -> Select[UUID]:
-    return select(Member.id).where(_is_listed(tree, unit), _lists()["to_reinstate"])
+    return select(Member.id).where(
+        _listed_condition(tree, unit), _list_conditions()["to_reinstate"]
+    )
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
     """List members and their fees: by name for a local unit, otherwise newest member first."""
-    is_listed = _is_listed(tree, query.unit) & _lists().get(
-        query.fee_list or "", Member.is_current()
+    listed_condition = _listed_condition(tree, query.unit) & _list_conditions().get(
+        query.fee_list or "", Member.current_condition()
     )
     if query.member_id:
-        is_listed &= Member.id == query.member_id
+        listed_condition &= Member.id == query.member_id
     paging = MemberListQuery(
         unit=query.unit,
         limit=query.limit,
         cursor=query.cursor,
         order="name" if tree.check_known(query.unit).kind in HOME_KINDS else "joined",
     )
-    ids = page_of_ids(session, tree, vault, paging, is_listed)
+    ids = page_of_ids(session, tree, vault, paging, listed_condition)
     return Page(_describe(session, vault, ids.items), ids.next)
 
 

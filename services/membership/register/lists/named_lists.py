@@ -16,7 +16,7 @@ from infra.contracts.recipients import MemberList
 from infra.core.chunks import in_chunks
 from infra.core.errors import invalid
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.localisation.texts.sorting import name_key
@@ -26,20 +26,27 @@ from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_details.contact_flags import has_bounced, refuses_calls
+from services.membership.member_details.contact_flags import (
+    bounced_condition,
+    calls_refused_condition,
+)
 from services.membership.member_details.events import DEPARTURE_REASONS
-from services.membership.member_details.fee_status import owes_fee
+from services.membership.member_details.fee_status import fee_owed_condition
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.vocabulary import InterestQuery, VocabularyText, has_word
+from services.membership.member_details.vocabulary import (
+    InterestQuery,
+    VocabularyText,
+    word_condition,
+)
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import TaskConsent
-from services.membership.welcome.calls import has_talked
+from services.membership.welcome.calls import talked_condition
 from services.membership.welcome.onboarding import (
     NEW_MEMBER_MONTHS,
     OWED_MONTHS,
     Journey,
-    has_unknown_past,
+    unknown_past_condition,
 )
 
 LISTS = (*get_args(MemberList), "unconfirmed", "no_email", "left")
@@ -71,7 +78,7 @@ OTHER_COLUMNS = {
     "left_on": Member.left_on,
     "interests": Member.interests,
     "competences": Member.competences,
-    "refuses_calls": refuses_calls(Member.id),
+    "refuses_calls": calls_refused_condition(Member.id),
 }
 EXPORT_HEADER = tuple(
     TEXTS["member_list"][column] for column in (*PERSONAL_COLUMNS, "unit_name", *OTHER_COLUMNS)
@@ -156,9 +163,9 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         "all": true(),
         "new": ~Member.has_code_name
         & (Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS)),
-        "never_came": ~has_unknown_past()
+        "never_came": ~unknown_past_condition()
         & ~exists().where(Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)),
-        "unpaid": owes_fee(),
+        "unpaid": fee_owed_condition(),
         "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
         "has_task": Member.id.in_(
             select(HeldRole.member_id).where(HeldRole.ended_on.is_(None), ~HeldRole.voided)
@@ -168,39 +175,45 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
     }
 
 
-def is_on_list(name: str) -> ColumnElement[bool]:
+def on_list_condition(name: str) -> ColumnElement[bool]:
     if name == "left":
         return Member.status == "left"
     return (Member.status == "member") & lists_of_current_members()[name]
 
 
-def has_words(
+def interest_and_competence_condition(
     session: Session, interest: str | None, competence: str | None
 ) -> ColumnElement[bool]:
     """SQL condition: the member has the given interest and competence (None matches anybody).
 
     Raises Invalid if either is missing from the party's list of interests and competences.
     """
-    has_interest = has_word(session, Member.interests, "interest", interest)
-    return has_interest & has_word(session, Member.competences, "competence", competence)
+    interest_condition = word_condition(session, Member.interests, "interest", interest)
+    return interest_condition & word_condition(
+        session, Member.competences, "competence", competence
+    )
 
 
-def passes_filters(session: Session, tree: Tree, filters: MemberFilters) -> ColumnElement[bool]:
+def filters_condition(session: Session, tree: Tree, filters: MemberFilters) -> ColumnElement[bool]:
     """SQL condition: the member is in the unit or below it, and matches the filters."""
-    words = has_words(session, filters.interest, filters.competence)
-    return is_within(Member.unit, tree, filters.unit) & words
+    words_condition = interest_and_competence_condition(
+        session, filters.interest, filters.competence
+    )
+    return subtree_condition(Member.unit, tree, filters.unit) & words_condition
 
 
 def count_lists(session: Session, tree: Tree, filters: MemberFilters) -> MemberListCounts:
-    counts = (func.count().filter(is_on_list(name)) for name in LISTS)
-    query = select(*counts).select_from(Member).where(passes_filters(session, tree, filters))
+    counts = (func.count().filter(on_list_condition(name)) for name in LISTS)
+    query = select(*counts).select_from(Member).where(filters_condition(session, tree, filters))
     return MemberListCounts(**dict(zip(LISTS, session.execute(query).one(), strict=True)))
 
 
 def list_ids(session: Session, tree: Tree, vault: Vault, query: MemberListQuery) -> Page[UUID]:
     """Return the ids on one page of a list, in order."""
-    is_listed = passes_filters(session, tree, query) & is_on_list(query.member_list)
-    return page_of_ids(session, tree, vault, query, is_listed)
+    listed_condition = filters_condition(session, tree, query) & on_list_condition(
+        query.member_list
+    )
+    return page_of_ids(session, tree, vault, query, listed_condition)
 
 
 def page_of_ids(
@@ -208,11 +221,11 @@ def page_of_ids(
     tree: Tree,
     vault: Vault,
     query: MemberListQuery,
-    is_listed: ColumnElement[bool],
+    listed_condition: ColumnElement[bool],
 ) -> Page[UUID]:
     if query.order == "name":
-        return _page_by_name(session, tree, vault, query, is_listed)
-    statement = select(Member.joined_on, Member.id).where(is_listed)
+        return _page_by_name(session, tree, vault, query, listed_condition)
+    statement = select(Member.joined_on, Member.id).where(listed_condition)
     rows = page_of_rows(session, statement, (Member.joined_on, Member.id), query)
     return Page([row.id for row in rows.items], rows.next)
 
@@ -222,7 +235,7 @@ def _page_by_name(
     tree: Tree,
     vault: Vault,
     query: MemberListQuery,
-    is_listed: ColumnElement[bool],
+    listed_condition: ColumnElement[bool],
 ) -> Page[UUID]:
     """Return a page in order of name, which requires decrypting every name on the list.
 
@@ -230,7 +243,7 @@ def _page_by_name(
     """
     if tree.check_known(query.unit).kind not in HOME_KINDS:
         raise invalid("order", "Names are sorted only within a branch. Use `joined`.")
-    keys = _name_keys(session, vault, is_listed)
+    keys = _name_keys(session, vault, listed_condition)
     if query.cursor is not None:
         last = _key_of_cursor(session, tree, vault, query.unit, query.cursor)
         keys = [key for key in keys if key > last]
@@ -258,8 +271,8 @@ def _key_of_cursor(
     pass the id of another unit's member, and learn where that name falls in the alphabet.
     """
     if HEX_ID.match(cursor):
-        is_seen = is_within(Member.unit, tree, unit)
-        for key in _name_keys(session, vault, Member.id == UUID(cursor), is_seen):
+        seen_condition = subtree_condition(Member.unit, tree, unit)
+        for key in _name_keys(session, vault, Member.id == UUID(cursor), seen_condition):
             return key
     raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
 
@@ -268,8 +281,13 @@ def describe_members(
     session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
 ) -> list[ListedMember]:
     """Return list entries for `ids`, in order. The caller must authorise and log the access."""
-    flags = has_bounced(Member.id, Member.email_index), refuses_calls(Member.id)
-    query = select(Member, _next_step(), *flags).outerjoin(Journey, Journey.member_id == Member.id)
+    flag_conditions = (
+        bounced_condition(Member.id, Member.email_index),
+        calls_refused_condition(Member.id),
+    )
+    query = select(Member, _next_step(), *flag_conditions).outerjoin(
+        Journey, Journey.member_id == Member.id
+    )
     query = query.where(Member.id.in_(ids))
     described = {}
     for member, next_step, email_bounced, do_not_call in session.execute(query):
@@ -296,14 +314,14 @@ def describe_members(
 def _next_step() -> Case[str | None]:
     """Build SQL for a member's next step: paying the fee, or else an onboarding step."""
     owed = {
-        "welcome_call": ((Member.joined_precision == "day") & ~has_talked(), "welcome_call"),
+        "welcome_call": ((Member.joined_precision == "day") & ~talked_condition(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),
         "member_education": (Journey.education_completed_on.is_(None), "education"),
     }
     return case(
         (Member.status != "member", null()),
-        (is_on_list("unpaid"), "fee"),
-        (Member.has_code_name | has_unknown_past(), null()),
+        (on_list_condition("unpaid"), "fee"),
+        (Member.has_code_name | unknown_past_condition(), null()),
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
         *(step for obligation, step in owed.items() if obligation in PROGRAMME.obligations),
         (Journey.first_activity_on.is_(None), "first_activity"),
@@ -317,7 +335,7 @@ def export_rows(
 ) -> dict[UUID, list[Any]]:
     """Return a list's export rows by member id, sorted by name. Raises Invalid for too many."""
     query = select(Member.id, Member.personal, *OTHER_COLUMNS.values()).where(
-        passes_filters(session, tree, selection), is_on_list(selection.member_list)
+        filters_condition(session, tree, selection), on_list_condition(selection.member_list)
     )
     members = session.execute(query.limit(MAX_EXPORTED_MEMBERS + 1)).all()
     if len(members) > MAX_EXPORTED_MEMBERS:

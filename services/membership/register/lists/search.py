@@ -15,7 +15,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.prospects.models import Prospect
@@ -34,7 +34,7 @@ from services.membership.member_details.identities import (
     ProspectNameWord,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.queries import is_shown_to_caller
+from services.membership.member_details.queries import shown_to_caller_condition
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, ShownMemberResponse
 
@@ -96,20 +96,20 @@ def search_members(
     session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
 ) -> list[Member]:
     """Return matching members in the unit's subtree, current members first."""
-    conditions = [is_within(Member.unit, tree, unit), is_shown_to_caller()]
+    conditions = [subtree_condition(Member.unit, tree, unit), shown_to_caller_condition()]
     if request.personal_number:
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_index == number)
     if request.member_number:
-        conditions.append(_has_number(session, vault, request.member_number, conditions[0]))
+        conditions.append(_number_condition(session, vault, request.member_number, conditions[0]))
     members = _search(session, vault, Member, request, Member.status == "member", *conditions)
     if len(members) <= MAX_FOUND:
         members += _search(session, vault, Member, request, Member.status == "left", *conditions)
     return members[: MAX_FOUND + 1]
 
 
-def _has_number(
-    session: Session, vault: Vault, number: str, is_searched: ColumnElement[bool]
+def _number_condition(
+    session: Session, vault: Vault, number: str, searched_condition: ColumnElement[bool]
 ) -> ColumnElement[bool]:
     """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous."""
     exact = vault.index("member_number", number)
@@ -118,7 +118,7 @@ def _has_number(
         *(vault.index("member_number", padded_number) for padded_number in other_paddings(number)),
     ]
     query = select(Member.member_number_index).where(Member.member_number_index.in_(spellings))
-    in_use = set(session.scalars(query.where(is_searched, Member.status != "merged")))
+    in_use = set(session.scalars(query.where(searched_condition, Member.status != "merged")))
     return Member.member_number_index == (in_use.pop() if len(in_use) == 1 else exact)
 
 
@@ -126,7 +126,7 @@ def search_prospects(
     session: Session, tree: Tree, vault: Vault, unit: str, request: PersonSearchRequest
 ) -> list[Prospect]:
     """Return matching prospects in the unit's subtree, including those who declined."""
-    return _search(session, vault, Prospect, request, is_within(Prospect.unit, tree, unit))
+    return _search(session, vault, Prospect, request, subtree_condition(Prospect.unit, tree, unit))
 
 
 def _search(
@@ -142,7 +142,7 @@ def _search(
     if request.email:
         query = query.where(model.email_index == vault.index("email", request.email.casefold()))
     typed = typed_words(request.name or "")
-    candidates = session.execute(query.where(*may_have_name(vault, model, typed))).all()
+    candidates = session.execute(query.where(*possible_name_conditions(vault, model, typed))).all()
     # The index only holds word prefixes, so confirm each candidate against the decrypted name.
     ids = (
         row.id
@@ -154,7 +154,7 @@ def _search(
     return list(session.scalars(hits.order_by(model.id)))
 
 
-def may_have_name(
+def possible_name_conditions(
     vault: Vault, model: type[Member | Prospect], typed: Collection[str]
 ) -> list[ColumnElement[bool]]:
     """Return SQL conditions that preselect people whose name may match the typed words.

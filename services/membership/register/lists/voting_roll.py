@@ -105,24 +105,27 @@ def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
         (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))
     )
     unit_on_day = func.coalesce(moved_from, Member.unit).label("home")
-    was_backdated = Member.left_on.is_not(None) & (Member.unlisted_on > day)
+    backdated_condition = Member.left_on.is_not(None) & (Member.unlisted_on > day)
     return select(Member.id, unit_on_day, Member.paid_until, Member.is_fee_exempt).where(
-        Member.joined_on <= day, or_(Member.left_on.is_(None), Member.left_on > day, was_backdated)
+        Member.joined_on <= day,
+        or_(Member.left_on.is_(None), Member.left_on > day, backdated_condition),
     )
 
 
 def _earlier_memberships(day: date) -> Select[UUID, str, Any, bool]:
     """Select the memberships of people who have since rejoined. Their fees are no longer known."""
     past = PastMembership
-    is_members_transfer = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
-    unit_on_day = func.coalesce(_unit_left_after(day, is_members_transfer), past.left_unit)
-    was_backdated = (past.unlisted_on > day) & (Member.joined_on > day)
+    own_transfer_condition = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
+    unit_on_day = func.coalesce(_unit_left_after(day, own_transfer_condition), past.left_unit)
+    backdated_condition = (past.unlisted_on > day) & (Member.joined_on > day)
     return select(past.member_id, unit_on_day, null(), past.is_fee_exempt).where(
-        past.member_id == Member.id, past.joined_on <= day, (past.left_on > day) | was_backdated
+        past.member_id == Member.id,
+        past.joined_on <= day,
+        (past.left_on > day) | backdated_condition,
     )
 
 
-def _unit_left_after(day: date, is_own: ColumnElement[bool]) -> ColumnElement[str]:
+def _unit_left_after(day: date, own_transfer_condition: ColumnElement[bool]) -> ColumnElement[str]:
     """SQL expression: the unit left in the first transfer after `day` that matches `is_own`."""
-    moves = select(Transfer.from_unit).where(is_own, Transfer.on > day)
+    moves = select(Transfer.from_unit).where(own_transfer_condition, Transfer.on > day)
     return moves.order_by(Transfer.on, Transfer.id).limit(1).scalar_subquery()

@@ -15,7 +15,7 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.joining.applications.settings import get_fee
 from services.membership.member_details.contact_flags import is_flagged
-from services.membership.member_details.fee_status import is_asked_to_pay, owes_fee
+from services.membership.member_details.fee_status import asked_to_pay_condition, fee_owed_condition
 from services.membership.member_details.formats import (
     Country,
     Gender,
@@ -106,7 +106,9 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
     # Without a payment link, membership may be free, so being new is no reason to ask.
-    is_asked = is_asked_to_pay() if get_fee(session).payment_link else owes_fee()
+    asked_condition = (
+        asked_to_pay_condition() if get_fee(session).payment_link else fee_owed_condition()
+    )
     return from_attributes(
         MeResponse,
         describe_personal(vault, member),
@@ -115,7 +117,7 @@ def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) ->
         competences=member.competences,
         confirmed_at=member.confirmed_at,
         paid_until=member.paid_until,
-        is_asked_to_pay=bool(session.scalar(select(is_asked).where(Member.id == member.id))),
+        is_asked_to_pay=bool(session.scalar(select(asked_condition).where(Member.id == member.id))),
         unit=member.unit,
         unit_name=tree.check_known(member.unit).name,
         joined_on=member.joined,

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.leaders import Byline, Leader, Offer, Sheet, SheetEntry
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
+from infra.database.queries import subtree_condition
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import ELECTED_OFFICE
@@ -82,13 +82,13 @@ class NamedSheet:
     guests: int
 
 
-def _is_public_office() -> ColumnElement[bool]:
-    is_public = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "public")
-    return is_public & HeldRole.is_elected()
+def _public_office_condition() -> ColumnElement[bool]:
+    public_condition = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "public")
+    return public_condition & HeldRole.elected_condition()
 
 
 def _titles(session: Session, member_id: UUID) -> list[str]:
-    query = select(HeldRole.title).filter_by(member_id=member_id).where(_is_public_office())
+    query = select(HeldRole.title).filter_by(member_id=member_id).where(_public_office_condition())
     return sorted({title for title in session.scalars(query) if title})
 
 
@@ -138,9 +138,9 @@ def name_offers(
     by_member = {offer.member_id: offer for offer in offers}
     statement = select(Member).where(
         Member.id.in_(by_member),
-        Member.id.in_(select(HeldRole.member_id).where(_is_public_office())),
-        Member.is_current(),
-        is_within(Member.unit, tree, query.district),
+        Member.id.in_(select(HeldRole.member_id).where(_public_office_condition())),
+        Member.current_condition(),
+        subtree_condition(Member.unit, tree, query.district),
     )
     members = page(session, statement, (Member.id,), query, ascending=True)
     names = view.names([member.id for member in members.items], allow_all_units)

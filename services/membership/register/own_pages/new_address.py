@@ -52,8 +52,8 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
         check_may_change(session, member)
     elif not is_flagged(session, member):
         raise invalid("email", "This is your present address. Write the new one.")
-    is_recent = AddressRequest.sent_at > clock.now() - RETENTION.forms
-    recent = select(func.count()).where(AddressRequest.member_id == member.id, is_recent)
+    recent_condition = AddressRequest.sent_at > clock.now() - RETENTION.forms
+    recent = select(func.count()).where(AddressRequest.member_id == member.id, recent_condition)
     if session.scalars(recent).one() >= MAX_REQUESTS_PER_DAY:
         raise TooManyRequests("You have asked for too many codes. Try again tomorrow.")
     if not count_attempt(session, vault, "address", mailbox_of(email), MAX_DAILY_CODES_PER_MAILBOX):
@@ -69,8 +69,12 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
 
     The caller must commit even if the code is wrong, so that the failed attempt is counted.
     """
-    where = (AddressRequest.member_id == member.id) & AddressRequest.wanted.is_not(None)
-    request = try_code(session, AddressRequest, code, vault.index, where=where, is_own=true())
+    awaiting_condition = (AddressRequest.member_id == member.id) & AddressRequest.wanted.is_not(
+        None
+    )
+    request = try_code(
+        session, AddressRequest, code, vault.index, where=awaiting_condition, own_condition=true()
+    )
     if request is None:
         return False
     email = vault.decrypt_as(EmailData, request.wanted or b"")["email"]
@@ -87,7 +91,9 @@ def _is_present(vault: Vault, member: Member, email: str) -> bool:
 
 def get_address_code(session: Session, vault: Vault, request_id: UUID) -> AddressCode:
     """Return a requested e-mail address and the code to mail to it. Raises NotFound after use."""
-    query = select(AddressRequest).where(AddressRequest.id == request_id, AddressRequest.is_open())
+    query = select(AddressRequest).where(
+        AddressRequest.id == request_id, AddressRequest.open_condition()
+    )
     request = session.scalar(query)
     if request is None or request.wanted is None:
         raise NotFound("The request needs no code any more.")

@@ -142,13 +142,13 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
         Member.joined_on,
         Member.previous_left_on,
         Member.personal,
-    ).where(Member.is_current(), Member.id > last_id)
+    ).where(Member.current_condition(), Member.id > last_id)
     return session.execute(query.order_by(Member.id).limit(limit)).all()
 
 
 def holders_of_offices(session: Session) -> set[UUID]:
     """Return the ids of members who count as elected today."""
-    return set(session.scalars(select(HeldRole.member_id).where(HeldRole.is_elected())))
+    return set(session.scalars(select(HeldRole.member_id).where(HeldRole.elected_condition())))
 
 
 def begin_run(session: Session, today: date, now: datetime) -> int | None:

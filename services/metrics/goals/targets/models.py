@@ -293,9 +293,9 @@ def latest_targets(
     exempt = {goal.key: goal.years_without_target for goal in goals if goal.applies_in(year)}
     query = select(Target.goal, Target.unit, Target.local, Target.value, Target.year, Target.set_at)
     query = query.where(Target.unit.in_(units), Target.goal.in_(exempt)).order_by(Target.year)
-    year_filter = Target.year < year if only_earlier else Target.year <= year
+    year_condition = Target.year < year if only_earlier else Target.year <= year
     targets: StoredTargets = {}
-    for key, unit, local, value, set_for, set_at in session.execute(query.where(year_filter)):
+    for key, unit, local, value, set_for, set_at in session.execute(query.where(year_condition)):
         if set_for == year or not (year in exempt[key] or set_for in exempt[key]):
             number = None if value is None else as_number(value)
             targets[key, unit, local] = StoredTarget(number, set_for, set_at)

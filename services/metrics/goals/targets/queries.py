@@ -75,8 +75,10 @@ def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse
 
 def has_targets(session: Session, unit: str) -> bool:
     """Return whether the unit has been assigned a target for any goal and year."""
-    is_assigned = exists().where(Target.unit == unit, ~Target.local, Target.value.is_not(None))
-    return bool(session.scalar(select(is_assigned)))
+    assigned_condition = exists().where(
+        Target.unit == unit, ~Target.local, Target.value.is_not(None)
+    )
+    return bool(session.scalar(select(assigned_condition)))
 
 
 def is_set_up(reader: GoalReader) -> bool:

@@ -29,7 +29,8 @@ from tests.support import job_control
 class Work(threading.local):
     """What the current green thread has done since its piece of work began."""
 
-    statements = commits = 0
+    statements = 0
+    commits = 0
     has_written = False
 
 

@@ -26,7 +26,8 @@ FETCHES = """performance.getEntriesByType("resource")
 
 COMPLETION = """{
   const shown = new Promise((resolve) => { console.log = resolve; });
-  const [send, requests] = [fetch, []];
+  const send = fetch;
+  const requests = [];
   globalThis.fetch = (...parts) => {
     requests.push(send(...parts));
     return requests.at(-1);

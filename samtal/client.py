@@ -217,7 +217,8 @@ class Client:
     def _session(self) -> requests.Session:
         session: requests.Session | None = getattr(self._local, "session", None)
         if session is None:
-            session = self._local.session = requests.Session()
+            session = requests.Session()
+            self._local.session = session
             session.headers["User-Agent"] = CALLER
             # Ignore this machine's proxy and .netrc.
             session.trust_env = False

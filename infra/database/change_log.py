@@ -109,7 +109,8 @@ def on_behalf_of(session: Session, operation: str, order: ActorMixin | None) -> 
 
     `operation` names the route that took the order. If the author is unknown, Samtal is named.
     """
-    who, unit = (order.who, order.who_unit) if order else ("service:membership", None)
+    who = order.who if order else "service:membership"
+    unit = order.who_unit if order else None
     session.flush()
     with recording(Action(operation, who, unit, bool(order and order.actor_id), needs_entry=False)):
         yield
@@ -134,7 +135,8 @@ def _watch_writes(session: Session, _transaction: object, connection: Connection
     if _ACTION.get() is None or _WRITES in session.info:
         return
     # The cursors are kept, because SQLite counts a statement's rows only once they are fetched.
-    cursors = session.info[_WRITES] = []
+    cursors: list[object] = []
+    session.info[_WRITES] = cursors
 
     @event.listens_for(connection, "after_cursor_execute", named=True)
     def keep_cursor(cursor: object, context: Any, **_: object) -> None:

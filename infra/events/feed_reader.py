@@ -100,7 +100,8 @@ class FeedReader:
     def _save(self, cursor: Cursor, server: datetime | None) -> None:
         cursor.names = " ".join(sorted(self._subscription.routing_keys(cursor.source)))
         with self._database.transaction() as session:
-            session.info[BACKGROUND] = session.info[UNCHANGED] = True
+            session.info[BACKGROUND] = True
+            session.info[UNCHANGED] = True
             # After a failover, the new server may lack events that the cursor has just passed.
             if self._server(session) == server:
                 upsert_all(session, Cursor, [cursor], "epoch", "position", "behind", "names")

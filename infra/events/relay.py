@@ -100,7 +100,8 @@ class Relay:
     def round(self) -> int:
         """Move committed events to the feed and publish them. Returns the number moved."""
         deadline = time.monotonic() + SEQUENCE_LIMIT_SECONDS
-        moved = count = self._sequence()
+        count = self._sequence()
+        moved = count
         while count == self._batch_size:
             if time.monotonic() > deadline:
                 self.wake()

@@ -60,7 +60,11 @@ class StreamLogger:
         except OSError:
             telemetry.LOG_WRITE_FAILURES.inc()
 
-    debug = info = warning = error = critical = msg
+    debug = msg
+    info = msg
+    warning = msg
+    error = msg
+    critical = msg
 
 
 def _add_context(

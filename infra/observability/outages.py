@@ -81,7 +81,9 @@ class Dependency:
         """The reporters whose failure any other work's success clears, and from what time."""
         self._diagnosis: dict[str, str] = {}
         self._logged_remedies: set[str] = set()
-        self._started_at = self._failed_at = self._remind_at = 0.0
+        self._started_at = 0.0
+        self._failed_at = 0.0
+        self._remind_at = 0.0
         self._back_at: float | None = None
 
     @property
@@ -102,7 +104,8 @@ class Dependency:
         if self._is_explained():
             return
         with self._lock:
-            now = self._failed_at = time.monotonic()
+            now = time.monotonic()
+            self._failed_at = now
             remedy = self._remedy_for(error)
             self._diagnosis = {"remedy": remedy, "error": _describe(error)}
             self._back_at = None

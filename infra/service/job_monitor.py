@@ -121,7 +121,8 @@ class JobMonitor(Provider):
             # Another replica may have stored a later failure.
             row["failed_at"] = max(row["failed_at"], failed_at.get(row["job"], row["failed_at"]))
         with database.transaction() as session:
-            session.info[BACKGROUND] = session.info[UNCHANGED] = True
+            session.info[BACKGROUND] = True
+            session.info[UNCHANGED] = True
             upsert_all(session, JobFault, rows, "state", "error", "failed_at", "renewed_at")
             for stored_fault in stored:
                 if now - stored_fault.renewed_at >= ABANDONED:

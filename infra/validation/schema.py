@@ -113,7 +113,8 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     hints = get_type_hints(cls, include_extras=True)
     declared = {}
     for attribute in dataclass_fields(cls):
-        field = declared[attribute.name] = _field_of(hints[attribute.name], ignore_unknown)
+        field = _field_of(hints[attribute.name], ignore_unknown)
+        declared[attribute.name] = field
         default = attribute.default if _has_own_default(cls, attribute.name) else MISSING
         field.required = default is MISSING and attribute.default_factory is MISSING
         # The dataclass fills in its defaults. This only shows them in OpenAPI.

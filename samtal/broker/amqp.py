@@ -46,7 +46,8 @@ def connect(settings: Config) -> Iterator[Any]:
             if node.ssl_options:
                 node.ssl_options = pika.SSLOptions(tls_context())
             node.virtual_host = node.virtual_host or "/"
-            node.socket_timeout = node.stack_timeout = TIMEOUT_SECONDS
+            node.socket_timeout = TIMEOUT_SECONDS
+            node.stack_timeout = TIMEOUT_SECONDS
             node.blocked_connection_timeout = TIMEOUT_SECONDS
         connection = pika.BlockingConnection(nodes)
     except (OSError, AMQPError, ValueError) as error:

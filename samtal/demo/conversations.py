@@ -14,8 +14,9 @@ from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 CONVERSATIONS = 212_000
 ELECTION_YEAR_CONVERSATIONS = 1_600_000
 REPORT_SIZE = 14
+"""Mean conversations per report."""
 ELECTION_YEAR_REPORT_SIZE = 150
-"""Mean conversations per report. Large reports save time, but make a branch's topics uneven."""
+"""The mean in an election year. Large reports save time, but make a branch's topics uneven."""
 
 ARENAS = {
     "door": 42,

@@ -46,8 +46,9 @@ VILLAGES = {
 """The election districts outside the town centre that have one area each, with doors as above."""
 
 CAPITAL = "0180"
+"""A branch whose areas have no borders."""
 AREAS_IN_CAPITAL = ("Norra kvarteren", "Östra kvarteren")
-"""A branch whose areas have no borders, and the names of those areas."""
+"""The names of the capital's areas."""
 
 FLOORS = 5
 DOORS_PER_FLOOR = 4

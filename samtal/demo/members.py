@@ -20,8 +20,9 @@ ASSOCIATIONS = {
 """The demo branch's associations, with their shares of its members."""
 
 ACTIVE = 7
+"""The number of active members in an ordinary branch. They never leave."""
 ACTIVE_IN_DEMO = 22
-"""The number of active members in an ordinary branch and in the demo branch. They never leave."""
+"""The number of active members in the demo branch. They never leave."""
 
 SOURCES = {"digital": 36, "recruiter": 20, "conversation": 28, "activity": 10, "union": 6}
 SOURCES_WITHOUT_DOORS = {"digital": 85, "recruiter": 15}
@@ -39,8 +40,9 @@ WAITING = "welcome_call.waiting"
 not be subtracted."""
 
 INVOICE_DAYS = 45
+"""How long before New Year the fee for a calendar year is invoiced."""
 MEAN_PAYING_DAYS = 50
-"""How long before New Year the fee for a calendar year is invoiced, and how long paying takes."""
+"""How long a member takes to pay, on average."""
 UNPAID_SHARE = 0.06
 LAPSED_EVERY = 40
 """One in this many of the demo branch's earlier members has stopped paying over a year ago."""

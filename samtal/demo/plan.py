@@ -24,13 +24,15 @@ MEMBERS_PER_BRANCH = 54
 MIN_BRANCHES = 4
 MIN_BRANCH_SIZE = 30
 DEMO_BRANCH_SIZE = 220
+"""The size of the branch that demo visitors sign in to."""
 DEMO_BRANCH_SHARE = 0.12
-"""The size of the branch that demo visitors sign in to, and its largest share of all members."""
+"""The demo branch's largest share of all members."""
 HOLIDAYS = ((12, 24), (12, 25), (12, 31), (1, 1))
 """The days, as (month, day), on which the demo holds no course, canvass or evening meeting."""
 BUSY_DISTRICTS = 10
-RECENT_DAYS = 5
 """This many districts have done some work of each kind in the last days before the first run."""
+RECENT_DAYS = 5
+"""The number of days over which the busy districts' latest work is spread."""
 
 Path = tuple[str, ...]
 """The codes of a unit and of the units above it."""

@@ -43,8 +43,8 @@ OPEN: Statements = (
     ("Sextonåringar ska få rösta i kommunens folkomröstningar.", 66, 26),
 )
 FINISHED_BALLOTS = 110
+"""Just enough to form opinion groups. More would slow the demo down."""
 OPEN_BALLOTS = 12
-"""FINISHED_BALLOTS is just enough to form opinion groups. More would slow the demo down."""
 
 PASS_PERCENT = 6
 

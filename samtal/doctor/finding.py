@@ -19,8 +19,9 @@ WATCHER_JOBS = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL, VERIFICATION
 """The names under which `samtal watch` reports failures of its own background jobs."""
 
 UPDATES = "security updates"
+"""The name of the finding about old container images."""
 COPY = "off-site copy"
-"""The names of the findings about old container images, and about the copy of the backups."""
+"""The name of the finding about the copy of the backups."""
 
 CAUSES = {
     "publishing": {"disk", "broker disk", "broker memory", "broker queues"},

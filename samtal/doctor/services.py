@@ -96,7 +96,8 @@ def _lag_finding(service: str, sources: list[Json]) -> Finding:
         )
         return Finding(False, name, text, summary="lag unknown")
     seconds = max((source["behind_seconds"] for source in sources), default=0)
-    text = lag = f"{sum(source['behind_events'] for source in sources)} events ({seconds:.1f} s)"
+    lag = f"{sum(source['behind_events'] for source in sources)} events ({seconds:.1f} s)"
+    text = lag
     if late := [
         source["source"] for source in sources if source["behind_seconds"] > MAX_LAG_SECONDS
     ]:

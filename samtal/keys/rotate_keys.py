@@ -111,7 +111,8 @@ def _rotate_indexes(settings: Config, cipher: Cipher) -> bool:
 
 
 def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:
-    count = unreadable = 0
+    count = 0
+    unreadable = 0
     with database.read_only() as session:
         totals = count_encrypted_rows(session)
     with progress() as bars:

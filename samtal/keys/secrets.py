@@ -295,7 +295,8 @@ def contents(keys: KeyFile, logins: Logins) -> dict[str, dict[str, str]]:
         }
         for name in SERVICES
     }
-    files["membership"]["data_key"] = files["campaign"]["data_key"] = data_key
+    files["membership"]["data_key"] = data_key
+    files["campaign"]["data_key"] = data_key
     mail_key = Seed(keys.secret).derive("data key of mail")
     files["mail"]["data_key"] = urlsafe_b64encode(mail_key).decode()
     files["access"]["signing_key"] = signing_key

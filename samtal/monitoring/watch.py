@@ -83,7 +83,8 @@ class WatcherJob:
         self._work = work
         self._seconds = seconds
         self._thread: Thread | None = None
-        self._due_at = self._retry_seconds = 0.0
+        self._due_at = 0.0
+        self._retry_seconds = 0.0
         self.failures: list[Finding] = []
         """The error of the job's last attempt as a one-item list, or empty if it did not fail."""
 

@@ -13,8 +13,10 @@ from tests.support.answer_links import consultation_link_token
 from tests.support.secret_mail import invitation_sent_to
 
 UNIT = "1287"
+"""The branch Trelleborg. No other test sends consultations to its members."""
+
 ELSEWHERE = "1214"
-"""The branches Trelleborg and Svalöv. No other test sends consultations to their members."""
+"""The branch Svalöv. No other test sends consultations to its members."""
 
 HOUR = timedelta(hours=1)
 

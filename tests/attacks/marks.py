@@ -13,9 +13,10 @@ from typing import Any
 from uuid import uuid4
 
 LETTERS = 12
+
+# The range of birth dates. No other test data uses these years.
 FIRST_DAY = date(1931, 1, 1)
 DAYS = 3650
-"""The range of birth dates. No other test data uses these years."""
 
 
 class Person:

@@ -58,7 +58,8 @@ def test_planted_address_gives_no_way_to_answer(seeded: SeededData, system: Syst
         ok(member.call("POST", "membership", "/me/address/confirm", code))
         system.settle()
         ok(member.use_code())
-    assert [answer(member, asked, 0)[0] for member in (victim, honest)] == [403, 201]
+    assert answer(victim, asked, 0)[0] == 403
+    assert answer(honest, asked, 0)[0] == 201
 
     token = token_of_a_link(seeded, asked, victim.member_id)
     path = f"/consultations/{asked}"

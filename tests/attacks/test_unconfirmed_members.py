@@ -2,7 +2,7 @@
 
 import re
 from datetime import timedelta
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import uuid4
 
 import pytest
@@ -14,9 +14,9 @@ from tests.conftest import System
 from tests.contract.seeded_data import SeededData
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
+# Units that no other test uses.
 DISTRICT = "uppsala-lan"
 BRANCH = "0305"
-"""Units that no other test uses."""
 
 TODAY = str(clock.today())
 SECRET = "Endast Medlemmar"
@@ -28,6 +28,13 @@ PAGES = (
     "membership GET /me/contacts",
     "membership GET /me/tasks",
 )
+
+
+class Reach(NamedTuple):
+    """The pages that showed a member something closed, and the actions that were accepted."""
+
+    pages: list[str]
+    actions: list[str]
 
 
 def create(system: System, service: str, path: str, **body: Any) -> str:
@@ -72,18 +79,21 @@ def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, syste
     actions = plan_closed_things(seeded, system)
     closed = re.compile(f"{SECRET}|{actions['access POST /me/canvasses/join']['link_id']}")
 
-    def try_all() -> tuple[list[str], list[str]]:
+    def try_all() -> Reach:
         system.settle()
         token = ok(phone.post("/access/me/token"))["token"]
         seen = [page for page in PAGES if closed.search(str(ok(send(system, token, page))))]
-        return seen, [name for name, body in actions.items() if send(system, token, name, body).ok]
+        accepted = [name for name, body in actions.items() if send(system, token, name, body).ok]
+        return Reach(pages=seen, actions=accepted)
 
     def past_week() -> Any:
         return ok(
             send(system, ok(phone.post("/access/me/token"))["token"], "mail GET /me/past-week")
         )
 
-    assert try_all() == ([], [])
+    unconfirmed = try_all()
+    assert unconfirmed.pages == []
+    assert unconfirmed.actions == []
     assert not any(past_week().values())
     system.settle_mail()
     for email, count in ((member.email, 3), (address, 0)):
@@ -91,8 +101,10 @@ def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, syste
     create(system, "mail", "/mailings", subject="Hej", text="Ring oss.", member_ids=[member_id])
 
     ok(system.call("POST", "membership", f"{path}/confirm", {}))
+    confirmed = try_all()
+    assert confirmed.pages == list(PAGES)
     # The consultation opened before the confirmation.
-    assert try_all() == (list(PAGES), list(actions)[:-1])
+    assert confirmed.actions == list(actions)[:-1]
     assert past_week()["recruited"] > 0
 
 

@@ -41,7 +41,10 @@ def follow_clock() -> None:
 
 def hurry_mail() -> None:
     """Shorten mail's waits, so that they also run out during a short fault."""
-    deliveries.LEASE = deliveries.SENDING_TIMEOUT = deliveries.FIRST_RETRY = timedelta(seconds=2)
+    short_wait = timedelta(seconds=2)
+    deliveries.LEASE = short_wait
+    deliveries.SENDING_TIMEOUT = short_wait
+    deliveries.FIRST_RETRY = short_wait
 
 
 def no_markers() -> None:

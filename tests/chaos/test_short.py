@@ -118,7 +118,8 @@ def test_events_in_flight_during_kill_are_counted_after_restart(short: Short) ->
 
 def test_chaos_suite_detects_lost_events(short: Short) -> None:
     short.mutate("ack-first")
-    lost = attempts = 0
+    lost = 0
+    attempts = 0
     while lost == 0 and attempts < 5:
         # Retry, because the lost batch might contain only events that affect no counter.
         attempts += 1

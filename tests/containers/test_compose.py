@@ -94,8 +94,10 @@ def test_containers_are_hardened(stack: Stack) -> None:
         assert service["cap_drop"] == ["ALL"], name
         user_id = service["user"].partition(":")[0]
         assert user_id.isdigit(), name
-        # Only root can hand folders to other users. That container has no network.
-        assert int(user_id) > 0 or (name, service["network_mode"]) == ("secrets", "none"), name
+        if int(user_id) == 0:
+            # Only root can hand folders to other users. That container has no network.
+            assert name == "secrets"
+            assert service["network_mode"] == "none"
         assert service["logging"]["options"].keys() == {"max-size", "max-file"}, name
         assert "memory" in service["deploy"]["resources"]["limits"], name
         for variable, value in service.get("environment", {}).items():

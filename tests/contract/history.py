@@ -17,10 +17,11 @@ from scripts.published.samples import EPOCH, values
 
 EVENT_CLASSES = {event_class.type(): event_class for event_class in all_event_classes()}
 
+MEMBERS = [UUID(int=0xA00 + number) for number in range(15)]
 (
     MOVER, RETURNER, REINSTATED, ERASED, ERASED_TWIN, FIRST, SECOND, THIRD,
     UNMERGED, NAMESAKE, NAMESAKES_TWIN, WRONG_WAY, RIGHT_WAY, SPARED, RECRUIT,
-) = MEMBERS = [UUID(int=0xA00 + number) for number in range(15)]  # fmt: skip
+) = MEMBERS  # fmt: skip
 JOINING, LINKED, WITHDRAWN, FORGOTTEN = (UUID(int=0xB00 + number) for number in range(4))
 ACTIVITY = UUID(int=0xC00)
 COURSE_SESSION = UUID(int=0xC01)

@@ -61,7 +61,8 @@ class Installation:
         service.settings.is_demo = False
         if name == "membership":
             service.tree = VersionCache(load_tree)
-            service.vaults.open.return_value = service.vaults.open_in.return_value = VAULT
+            service.vaults.open.return_value = VAULT
+            service.vaults.open_in.return_value = VAULT
         return service
 
     def _count(self, parameters: Any, context: Any, **_: Any) -> None:

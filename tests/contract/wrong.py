@@ -249,7 +249,8 @@ def wrong_query(schema: Schema, good: str) -> Iterator[str]:
 
 
 def _changed(good: Any, path: Path, value: Any) -> Any:
-    changed = at = deepcopy(good)
+    changed = deepcopy(good)
+    at = changed
     for step in path[:-1]:
         at = at[step]
     if value is Missing:

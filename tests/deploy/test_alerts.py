@@ -69,7 +69,7 @@ def test_alerts_query_only_existing_metrics() -> None:
 @pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda path: path.stem)
 def test_dashboards_use_valid_promql_and_existing_metrics(dashboard: Path, tmp_path: Path) -> None:
     queries = expressions(dashboard)
-    assert [name for one in queries for name in unknown_names(one)] == []
+    assert [name for query in queries for name in unknown_names(query)] == []
     rules = [{"record": f"panel_{at}", "expr": one} for at, one in enumerate(queries)]
     file = tmp_path / "panels.yml"
     file.write_text(json.dumps({"groups": [{"name": "panels", "rules": rules}]}), encoding="utf-8")

@@ -96,7 +96,8 @@ class Site:
         mistake_id = str(uuid4())
         self._expected[mistake_id] = 0
         body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
-        count = self._expected[body["id"]] = len(self._expected) + 1
+        count = len(self._expected) + 1
+        self._expected[body["id"]] = count
         with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
             channel = connection.channel()
             queue = channel.queue_declare("", exclusive=True).method.queue

@@ -42,9 +42,9 @@ pytestmark = pytest.mark.extended
 
 TIME_ZONE = "Europe/Helsinki"
 NIGHT = time(0, 30)
-MORNING = time(9, 30)
 """At night, the party's date is one day ahead of the date in UTC."""
 
+MORNING = time(9, 30)
 ONE_DAY = timedelta(days=1)
 FIRST_DAY = date(FIRST_YEAR, 10, 1)
 VISITS = [

@@ -34,6 +34,7 @@ from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.relay import next_priority
 from services.mail.sending.sender import RateLimiter, Sender
+from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import ContentReader
 
 PRIORITIES = range(BULK + 1)
@@ -194,11 +195,11 @@ class MailHarness:
                 return False
         return True
 
-    def state_of(self, recipient: Recipient) -> tuple[str, str | None]:
+    def state_of(self, recipient: Recipient) -> Outcome:
         query = select(Delivery.state, Delivery.reason)
         with self.database.read_only() as session:
             row = session.execute(query.where(Delivery.person_id == recipient.person_id)).one()
-        return row.state, row.reason
+        return Outcome(row.state, row.reason)
 
     def published(self) -> list[str]:
         """Return the types of the events in the outbox."""

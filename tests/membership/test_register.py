@@ -75,9 +75,13 @@ from tests.support.example_counts import examples
 pytestmark = pytest.mark.slow
 
 STEPS = 50
+"""The number of steps in a run."""
+
 RUNS = 50
+"""The number of runs in a test."""
+
 PARTS = 4
-"""The number of steps per run, of runs per test, and of tests.
+"""The number of tests.
 
 `make test-all` runs all the tests. Splitting the runs keeps each test short.
 """

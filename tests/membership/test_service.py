@@ -42,9 +42,11 @@ def union(**changes: Any) -> Row:
 @pytest.fixture
 def nothing_happens(membership: Client) -> Iterator[None]:
     """Assert that the test stores no member and publishes no event."""
-    before = membership.feed_head(), count_listed_members(membership)
+    head_before = membership.feed_head()
+    members_before = count_listed_members(membership)
     yield
-    assert (membership.feed_head(), count_listed_members(membership)) == before
+    assert membership.feed_head() == head_before
+    assert count_listed_members(membership) == members_before
 
 
 def count_listed_members(membership: Client) -> int:

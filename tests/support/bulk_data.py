@@ -24,11 +24,11 @@ from tests.servers import PostgresServer
 MEAN_REPORT_SIZE = 3
 """A report has one to five conversations."""
 
+# Placeholders in a sample event, for the columns of the same names. See `publish`.
 ID = UUID(int=1)
 DAY = date(2, 2, 2)
 UNIT = "<unit>"
 AMOUNT = 987_654
-"""Placeholders in a sample event, for the columns of the same names. See `publish`."""
 
 NOON = "(day + time '12:00')"
 

@@ -151,7 +151,9 @@ def test_completing_course_fulfils_obligation(client: Client, members: dict[str,
     status, completion = client.call("POST", path, completion_body)
     assert status == 201
     assert completion["course_id"] == course["id"]
-    assert client.call("POST", path, completion_body) == (200, completion)
+    status, repeated = client.call("POST", path, completion_body)
+    assert status == 200
+    assert repeated == completion
     assert client.call("POST", path, {**completion_body, "completed_on": str(TOMORROW)})[0] == 422
     _, met = client.call("GET", f"/obligations?unit=1280&kind={INTRODUCTION}&status=met")
     assert str(members["cecilia"]) in [item["member_id"] for item in met["items"]]
@@ -177,7 +179,9 @@ def test_withdrawing_offer_reopens_obligation(client: Client, members: dict[str,
     assert status == 200
     assert answer["id"] == offer["id"]
     assert answer["withdrawn_at"]
-    assert client.call("POST", path, {}) == (200, answer)
+    status, repeated = client.call("POST", path, {})
+    assert status == 200
+    assert repeated == answer
     assert client.call("POST", path, {"why": "x"})[0] == 422
     assert client.call("POST", path, {}, unit="0180")[0] == 403
     assert client.call("POST", f"/offers/{uuid4()}/withdraw", {})[0] == 404
@@ -196,14 +200,14 @@ def test_party_summary_is_broken_down_by_district(client: Client) -> None:
 def test_opening_introduction_obligations_requires_access_to_unit(client: Client) -> None:
     body = {"unit": "stockholms-lan", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
     assert client.call("POST", "/obligations/open", body, unit="skane")[0] == 403
-    assert client.call("POST", "/obligations/open", {**body, "unit": "skane"}) == (
-        200,
-        {"opened": 0},
-    )
-    assert client.call("POST", "/obligations/open", body, unit="stockholms-lan") == (
-        200,
-        {"opened": 1},
-    )
-    assert client.call("POST", "/obligations/open", body) == (200, {"opened": 0})
+    status, answer = client.call("POST", "/obligations/open", {**body, "unit": "skane"})
+    assert status == 200
+    assert answer == {"opened": 0}
+    status, answer = client.call("POST", "/obligations/open", body, unit="stockholms-lan")
+    assert status == 200
+    assert answer == {"opened": 1}
+    status, answer = client.call("POST", "/obligations/open", body)
+    assert status == 200
+    assert answer == {"opened": 0}
     assert client.call("POST", "/obligations/open", {**body, "kind": EDUCATION})[0] == 422
     assert client.call("POST", "/obligations/open", {**body, "joined_before": "i fjol"})[0] == 422

@@ -56,8 +56,8 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     save(page, "25 mars 2040")
     [activity] = call(embedded, f"/activities?unit={unit}")["items"]
     path = f"/activities/{activity['id']}"
-    spring = ("2040-03-25T00:30:00Z", "2040-03-25T01:30:00Z")
-    assert (activity["starts_at"], activity["ends_at"]) == spring
+    assert activity["starts_at"] == "2040-03-25T00:30:00Z"
+    assert activity["ends_at"] == "2040-03-25T01:30:00Z"
     undo(page)
     expect(page.get_by_text("Inget är planerat")).to_be_visible()
 
@@ -76,12 +76,18 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     save(page, "ändrat")
     expect(page.get_by_text("01:30–03:30")).to_be_visible()
     expect(link).to_have_count(0)
-    names = ("starts_at", "ends_at", "place", "closed_reason")
-    autumn = ("2040-10-27T23:30:00Z", "2040-10-28T02:30:00Z")
-    assert [call(embedded, path)[name] for name in names] == [*autumn, None, "Styrelsen"]
+    moved = call(embedded, path)
+    assert moved["starts_at"] == "2040-10-27T23:30:00Z"
+    assert moved["ends_at"] == "2040-10-28T02:30:00Z"
+    assert moved["place"] is None
+    assert moved["closed_reason"] == "Styrelsen"
     undo(page)
-    assert [call(embedded, path)[name] for name in names] == [*spring, "Torget", None]
-    assert call(embedded, path)["description"] == "From another officer"
+    restored = call(embedded, path)
+    assert restored["starts_at"] == "2040-03-25T00:30:00Z"
+    assert restored["ends_at"] == "2040-03-25T01:30:00Z"
+    assert restored["place"] == "Torget"
+    assert restored["closed_reason"] is None
+    assert restored["description"] == "From another officer"
 
     choose_more(page, "Ställ in")
     field(page, "Vädret").check()
@@ -254,9 +260,10 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
     field(page, "Antal dagar").fill("2")
     save(page, "24 mars 2040")
     copy = call(embedded, f"/activities?unit={unit}")["items"][1]
-    names = ("starts_at", "ends_at", "all_day", "capacity")
-    expected = ["2040-03-23T23:00:00Z", "2040-03-25T22:00:00Z", True, 1]
-    assert [copy[name] for name in names] == expected
+    assert copy["starts_at"] == "2040-03-23T23:00:00Z"
+    assert copy["ends_at"] == "2040-03-25T22:00:00Z"
+    assert copy["all_day"] is True
+    assert copy["capacity"] == 1
 
 
 def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: System) -> None:

@@ -27,12 +27,12 @@ from tests.web.steps.joining import enter_code, prospects, send, send_details
 from tests.web.steps.mailbox import wait_for_mail
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
+# Branches that no other test uses.
 EDA = "1730"
 TORSBY = "1737"
 KIL = "1715"
 MUNKFORS = "1762"
 YDRE = "0512"
-"""Branches that no other test uses."""
 
 
 def goal(system: System, unit: str) -> Any:

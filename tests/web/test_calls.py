@@ -74,8 +74,9 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     sign_in(page, embedded, "welcome_officer", unit, name="Vilma Värd")
     # In the first week of January, the first can still be called in time.
     is_late = today().timetuple().tm_yday > 8
-    before = (0, {"due": 2, "waiting": 1}) if is_late else (None, {"due": 2, "waiting": 2})
-    assert figures(embedded, unit)["members_welcomed"] == before
+    welcomed = figures(embedded, unit)["members_welcomed"]
+    assert welcomed.value == (0 if is_late else None)
+    assert welcomed.split == {"due": 2, "waiting": 1 if is_late else 2}
 
     page.goto("/calls?list=newcomers")
     first = page.get_by_role("row").filter(has=page.get_by_role("rowheader")).first
@@ -104,8 +105,10 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     assert read("/journey")["welcome_call"]["completed_on"] == str(today())
     eventually(lambda: email in recipients(embedded, "Ny i Borlänge"), "the invitation arrives")
     board = figures(embedded, unit)
-    share, split = (0.5, {}) if is_late else (1, {"waiting": 1})
-    assert board["members_welcomed"] == (share, {"due": 2, "on_time": 1} | split)
+    share = 0.5 if is_late else 1
+    still_waiting = {} if is_late else {"waiting": 1}
+    assert board["members_welcomed"].value == share
+    assert board["members_welcomed"].split == {"due": 2, "on_time": 1} | still_waiting
     assert board["mentorships"] == 1
     page.goto("/goals")
     goal = page.locator("[data-goal=members_welcomed]")
@@ -169,7 +172,9 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     kinds = {"introduktion": "digital_introduction", "utbildning": "member_education"}
     offered = {step: plan_session(embedded, unit, kind) for step, kind in kinds.items()}
     # The mentor's role fulfils a commitment, which a job publishes later.
-    eventually(lambda: figures(embedded, unit)["commitments_fulfilled"][0], "the role is counted")
+    eventually(
+        lambda: figures(embedded, unit)["commitments_fulfilled"].value, "the role is counted"
+    )
     sign_in(page, embedded, unit=unit)
     before = figures(embedded, unit)
     page.goto("/calls?list=newcomers")

@@ -11,6 +11,7 @@ from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.doors import take_area
+from tests.web.steps.goal_board import conversations_on_board
 
 UNIT = "0763"
 """Tingsryd, a branch that no other test uses."""
@@ -24,11 +25,9 @@ def report_and_take_area(system: System, link_token: str) -> None:
     assert system.call("POST", "campaign", "/conversations", report, token).ok
 
 
-def count_conversations_and_free_areas(system: System) -> tuple[int, int]:
-    system.settle()
-    goal = system.call("GET", "metrics", f"/goals/conversations?unit={UNIT}").json()
+def count_free_areas(system: System) -> int:
     areas = system.call("GET", "campaign", f"/areas?unit={UNIT}&status=free").json()
-    return goal["value"], len(areas["items"])
+    return len(areas["items"])
 
 
 def test_withdrawal_voids_reports_and_frees_areas(
@@ -52,10 +51,12 @@ def test_withdrawal_voids_reports_and_frees_areas(
     check_accessibility(page)
     click(dialog, "Bekräfta")
     expect(page.get_by_text("Strukna rapporter: 1. Frigjorda områden: 1.")).to_be_visible()
-    assert count_conversations_and_free_areas(embedded) == (200, 1)
+    assert conversations_on_board(embedded, UNIT) == 200
+    assert count_free_areas(embedded) == 1
     click(phones.first, "Städa upp")
     dialog.get_by_label("Stryk rapporterna").check()
     dialog.get_by_label("Alla 3 telefoner").check()
     click(dialog, "Bekräfta")
     expect(page.get_by_text("Strukna rapporter: 2. Frigjorda områden: 2.")).to_be_visible()
-    assert count_conversations_and_free_areas(embedded) == (0, 3)
+    assert conversations_on_board(embedded, UNIT) == 0
+    assert count_free_areas(embedded) == 3

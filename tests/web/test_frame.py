@@ -86,7 +86,9 @@ def addresses(embedded: System) -> list[str]:
     petition = dict.fromkeys(("title", "text", "recipient"), MARKUP) | {"last_day": str(today())}
     petition = ok(embedded.call("POST", "membership", "/petitions", {"unit": BRANCH, **petition}))
     values["link"] = BRANCH
-    values["petitions"] = values["upprop"] = values["signature"] = petition["id"]
+    values["petitions"] = petition["id"]
+    values["upprop"] = petition["id"]
+    values["signature"] = petition["id"]
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}

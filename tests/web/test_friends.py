@@ -15,9 +15,9 @@ from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import enter_code, invite_prospects, prospects, send_details, share
 from tests.web.steps.mailbox import mailed_path
 
+# Vännäs and Vilhelmina, which no other browser test uses.
 BRANCH = "2460"
 OTHER_BRANCH = "2462"
-"""Vännäs and Vilhelmina, which no other browser test uses."""
 
 
 def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = False) -> None:

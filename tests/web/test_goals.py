@@ -81,7 +81,9 @@ def test_branch_sees_all_its_goals_without_scrolling(
         """Labels and own targets take the most room."""
         board = route.fetch().json()
         for goal in board["goals"]:
-            value, target = (0.5, 1) if goal["kind"] == "share" else (120, 250)
+            is_share = goal["kind"] == "share"
+            value = 0.5 if is_share else 120
+            target = 1 if is_share else 250
             goal |= {"value": value, "target": target, "local_target": target, "status": "behind"}
         route.fulfill(json=board | {"current": True})
 

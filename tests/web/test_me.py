@@ -23,9 +23,10 @@ from tests.web.steps.goal_board import figures
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
 DISTRICT = "dalarna"
+
+# Mora and Orsa, which no other test uses.
 BRANCH = "2062"
 OTHER_BRANCH = "2034"
-"""Mora and Orsa, which no other test uses."""
 
 ACTIVITY = "Möte om skolan"
 TASK = "Koka kaffe på mötena"
@@ -181,7 +182,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     press_action(page.get_by_role("dialog"), "Gå ur partiet")
     expect_notice(page, "Du har gått ur partiet.")
     check_accessibility(page)
-    assert figures(embedded, OTHER_BRANCH)["members_left"][0] == 1
+    assert figures(embedded, OTHER_BRANCH)["members_left"].value == 1
 
 
 def test_head_office_edits_the_introduction(page: Page, embedded: System) -> None:

@@ -12,9 +12,9 @@ from tests.support.workbooks import cells
 from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.menus import choose_more
 
+# Nordmaling and Norsjö, which no other test uses.
 BRANCH = "2401"
 SMALL_BRANCH = "2417"
-"""Nordmaling and Norsjö, which no other test uses."""
 
 LONG_AGO = "2020-05-06"
 

@@ -16,13 +16,13 @@ from tests.web.steps.joining import prospects, send
 
 __all__ = ["embedded"]
 
+# Branches of Norrbotten. No other test plans activities there.
 BODEN = "2582"
 LULEA = "2580"
 KALIX = "2514"
 PAJALA = "2521"
 HAPARANDA = "2583"
 KIRUNA = "2584"
-"""Branches of Norrbotten. No other test plans activities there."""
 
 
 def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: System) -> None:

@@ -43,12 +43,6 @@ def details(page: Page) -> Locator:
     return page.locator("main .facts")
 
 
-def board(system: System, unit: str) -> tuple[int, int, int]:
-    """Return the unit's members, and how many it has recruited and lost this year."""
-    goals = figures(system, unit)
-    return goals["members_total"][0], goals["members_recruited"][0], goals["members_left"][0]
-
-
 def open_member(page: Page, name: str, search: str) -> None:
     page.goto("/members")
     page.get_by_role("searchbox").fill(search)
@@ -87,7 +81,14 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     add_member(embedded, HOME, "Gösta Gammal", joined_on=long_ago)
     page.set_viewport_size(DESK)
     sign_in(page, embedded, "registrar", DISTRICT, home="1380")
-    assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(3, 1, 0), (1, 1, 0)]
+    home_board = figures(embedded, HOME)
+    assert home_board["members_total"].value == 3
+    assert home_board["members_recruited"].value == 1
+    assert home_board["members_left"].value == 0
+    new_home_board = figures(embedded, NEW_HOME)
+    assert new_home_board["members_total"].value == 1
+    assert new_home_board["members_recruited"].value == 1
+    assert new_home_board["members_left"].value == 0
     open_member(page, "Omar Provberg", "provberg")
     correct_numbers(page)
 
@@ -132,7 +133,14 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     expect(page.locator("h1")).to_have_text("Personen finns inte i registret")
 
     # Only Greta remains. The duplicate is no recruit, and the death is no loss.
-    assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(1, 1, 0), (0, 0, 1)]
+    home_board = figures(embedded, HOME)
+    assert home_board["members_total"].value == 1
+    assert home_board["members_recruited"].value == 1
+    assert home_board["members_left"].value == 0
+    new_home_board = figures(embedded, NEW_HOME)
+    assert new_home_board["members_total"].value == 0
+    assert new_home_board["members_recruited"].value == 0
+    assert new_home_board["members_left"].value == 1
     expect_on_board(page, embedded, f"unit={HOME}", members_recruited=1, members_total=1)
     expect_on_board(page, embedded, f"unit={NEW_HOME}", members_total=0, members_left=1)
 

@@ -64,8 +64,8 @@ def test_petition_is_signed_listed_answered_and_counted(
         expect(phone.locator("main")).to_contain_text("411 har skrivit under")
         expect(phone.locator("main")).to_contain_text("Bussen blir kvar.")
 
-    def figures() -> tuple[int, int]:
+    def is_counted() -> bool:
         counters = ok(embedded.call("GET", "metrics", f"/goals?unit={BRANCH}"))["counters"]
-        return counters["signatures"], counters["prospects"]
+        return bool(counters["signatures"] == 411 and counters["prospects"] == 1)
 
-    eventually(lambda: figures() == (411, 1), "the board's figures")
+    eventually(is_counted, "the board's figures")

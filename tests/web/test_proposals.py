@@ -13,10 +13,11 @@ from tests.web.menus import choose_list, choose_more
 from tests.web.steps.goal_board import figures
 from tests.web.steps.member_voice import fill_in
 
-BRANCH = "2026"
 DISTRICT = "dalarna"
+
+# Gagnef and Vansbro, which no other browser test uses.
+BRANCH = "2026"
 OTHER_BRANCH = "2021"
-"""Gagnef and Vansbro, which no other browser test uses."""
 
 PROPOSAL = "Fler bussar till byarna på helgen."
 HEARD = "Bussen går för sällan."

@@ -15,10 +15,10 @@ from tests.conftest import System
 from tests.web.conftest import check_accessibility, expect_on_board, sign_in
 from tests.web.controls import field, press, save
 
+# Grästorp, and Håbo with its district, which no other test uses.
 BRANCH = "1444"
 DISTRICT = "uppsala-lan"
 BRANCH_BELOW = "0305"
-"""Grästorp, and Håbo with its district, which no other test uses."""
 
 CONTACT = "styrelsen@grastorp.example"
 AGENDA = b"%PDF-1.4\n1 0 obj<</Title(Dagordning)>>endobj\n%%EOF\n"

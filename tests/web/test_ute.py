@@ -25,9 +25,9 @@ from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
 
 NewLink = Callable[..., dict[str, Any]]
 
+# Landskrona and Ängelholm, which no other test reports from.
 UNIT = "1282"
 CANVASS_UNIT = "1292"
-"""Landskrona and Ängelholm, which no other test reports from."""
 
 HAS_ASKED = """async () => {
   const { readState } = await import("/web/canvass/queue.js");

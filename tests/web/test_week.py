@@ -12,9 +12,9 @@ from tests.conftest import System
 from tests.web.conftest import sign_in
 from tests.web.steps.members import add_member
 
+# Grums and Forshaga, which no other test on a shared installation uses.
 BRANCH = "1764"
 NEIGHBOUR = "1763"
-"""Grums and Forshaga, which no other test on a shared installation uses."""
 
 
 def set_scene(system: System) -> None:

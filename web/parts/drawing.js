@@ -24,6 +24,7 @@ export function loadStyles(address) {
   const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href: address.href });
   document.head.append(link);
   return new Promise((resolve) => {
-    link.onload = link.onerror = resolve;
+    link.onload = resolve;
+    link.onerror = resolve;
   });
 }

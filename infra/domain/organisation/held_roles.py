@@ -73,7 +73,8 @@ class RolePeriod:
         """
         revision = event.data.revision
         if revision > self.revision:
-            self.started_on = self.ended_on = None
+            self.started_on = None
+            self.ended_on = None
             self.revision = revision
         if revision < self.revision or event.type == VOIDED_EVENT:
             return False

@@ -138,7 +138,8 @@ class VersionCache(Generic[T]):
         version = session.connection().scalars(query).one()
         cached = self._cached.get(session.get_bind())
         if cached is None or cached[0] != version:
-            cached = self._cached[session.get_bind()] = (version, self._load(session))
+            cached = (version, self._load(session))
+            self._cached[session.get_bind()] = cached
         return cached[1]
 
 

@@ -157,7 +157,8 @@ class Arguments:
         values = {**request, "session": session}
         units = self._units(request)
         if units or self.rows or "tree" in self.names:
-            tree = values["tree"] = service.unit_tree(session, lock=self.locks_tree)
+            tree = service.unit_tree(session, lock=self.locks_tree)
+            values["tree"] = tree
             for unit in units:
                 service.caller.require_access(tree, unit)
                 # An unknown `code` is left to the method, which usually responds with 404.

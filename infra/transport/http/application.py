@@ -31,7 +31,8 @@ class UnmatchedRoute:
 
     url = "unknown"
     route = None
-    untraced = quiet = False
+    untraced = False
+    quiet = False
 
     def __init__(self, error: Exception) -> None:
         self._error = error
@@ -45,7 +46,8 @@ class WebPage:
 
     url = "page"
     route = None
-    untraced = quiet = False
+    untraced = False
+    quiet = False
 
     def __init__(self, page: RawResponse) -> None:
         self._page = page

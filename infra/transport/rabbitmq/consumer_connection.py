@@ -136,7 +136,8 @@ class ConsumerConnection:
 
     def _open_channel(self) -> None:
         if self._connection.is_open:
-            self._channel = channel = self._connection.channel(on_open_callback=self._reply)
+            channel = self._connection.channel(on_open_callback=self._reply)
+            self._channel = channel
             channel.add_on_close_callback(self._on_channel_closed)
             channel.add_on_cancel_callback(lambda _: self.fail(OSError("the queue was deleted")))
             channel.add_callback(lambda _: self._reply(), [pika.spec.Basic.GetEmpty], False)

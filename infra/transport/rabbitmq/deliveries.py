@@ -41,7 +41,8 @@ class Deliveries:
         self._on_redelivered = on_redelivered
         self._messages: list[Message] = []
         self._arrived = Signal()
-        self._received_tag = self._taken_tag = 0
+        self._received_tag = 0
+        self._taken_tag = 0
 
     def fetch_one(self) -> tuple[list[Message], int]:
         """Return the next message, if any, and its redelivery count. Call it before `start`."""

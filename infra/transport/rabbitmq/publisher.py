@@ -120,7 +120,8 @@ class ConfirmChannel:
         connection.on_blocked = self._on_blocked
         connection.on_unblocked = self._on_unblocked
         self._is_blocked = False
-        self._published = self._confirmed = 0
+        self._published = 0
+        self._confirmed = 0
         self._unconfirmed: set[int] = set()
 
     def publish(self, entries: Sequence[Entry], timeout: float) -> None:

@@ -32,7 +32,8 @@ class PageCache(Generic[Page]):
 
     def get(self, key: Hashable, render: Callable[[], Page]) -> Page:
         """Return the page for `key`, and call `render` first if it is missing or has expired."""
-        entry = self._entries[key] = self._entries.pop(key, _Entry())
+        entry = self._entries.pop(key, _Entry())
+        self._entries[key] = entry
         if len(self._entries) > MAX_PAGES:
             # A request for an invented id leaves an empty entry, which must not push out a page.
             empty = (

@@ -172,7 +172,9 @@ def show_question(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID
 ) -> QuestionResponse:
     """Return the question, whether the member has answered, and any published results."""
-    answers = counts = statement_result = None
+    answers = None
+    counts = None
+    statement_result = None
     if consultation.results is not None or consultation.kind == "statements":
         results = show_results(session, tree, consultation)
         answers = results.answers

@@ -26,7 +26,8 @@ class Mailbox:
     def __init__(self, server: MailServer) -> None:
         self._server = server
         self._validity: list[Any] = []
-        self._last_uid = self._skipped = 0
+        self._last_uid = 0
+        self._skipped = 0
 
     def read(self, handle: Handle, batches: int) -> bool:
         """Pass up to `batches` batches of new messages to `handle`. Returns whether more may wait.

@@ -90,5 +90,6 @@ def confirm_message(session: Session, message: Message) -> None:
         message.audience = (message.audience or {}) | {"after": None}
         message.is_prepared = message.audience.get("member_ids") == []
         message.due_at = max(message.due_at, clock.now())
-        message.paused_at = message.stopped_at = None
+        message.paused_at = None
+        message.stopped_at = None
         message.ordered_by = context.current().caller

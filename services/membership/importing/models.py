@@ -30,8 +30,10 @@ MANY_MISSING_RATIO = 5
 """A file is flagged as incomplete if it omits over one in this many of the expected members."""
 
 WRONG_YEAR_RATIO = 10
+"""Warn of a wrong year if at least one row in this many has an implausible paid-until date."""
+
 MIN_WRONG_FEES = 3
-"""Warn of a wrong year if one row in 10, and at least 3, have an implausible paid-until date."""
+"""Fewer implausible paid-until dates than this give no warning, however short the file is."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
@@ -203,7 +205,10 @@ class Import(ActorMixin, Replayable):
         self.rows_done = 0
         self.rows_listed = 0
         self.counts = {}
-        self.missing = self.absent = self.wrong_fees = self.open_questions = 0
+        self.missing = 0
+        self.absent = 0
+        self.wrong_fees = 0
+        self.open_questions = 0
 
     def erase_file(self, *, may_stop: bool) -> None:
         """Mark the uploaded file for deletion, because a member who may be in it was erased.
@@ -217,7 +222,8 @@ class Import(ActorMixin, Replayable):
                 self.restart("failed")
             else:
                 self.expire_soon()
-        self.is_file_erased = self.has_leftovers = True
+        self.is_file_erased = True
+        self.has_leftovers = True
 
     def expire_soon(self) -> None:
         self.expires_at = min(self.expires_at, clock.now() + SHORT_RETENTION)

@@ -60,7 +60,8 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
     upload.update_details(vault, findings=totals, new_units=new_units)
     upload.count(Counter(row.status for row in rows))
     upload.count({"mailed": sum(row.is_mailed for row in rows)})
-    upload.rows_done = upload.rows_listed = upload.rows_done + len(rows)
+    upload.rows_done += len(rows)
+    upload.rows_listed = upload.rows_done
 
 
 def finish_preview(chunk: Chunk) -> None:

@@ -73,8 +73,10 @@ Match = tuple[str, Member]
 
 
 SHORT_PREFIX = 2
+"""The length, in letters, of the shorter name prefix that is indexed for searching."""
+
 LONG_PREFIX = 4
-"""The lengths, in letters, of the name prefixes that are indexed for searching.
+"""The length of the longer one. Only these two are indexed.
 
 Indexing every prefix would leak too much about each name.
 """

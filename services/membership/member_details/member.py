@@ -278,11 +278,14 @@ class Member(Joining, Base):
         check_open_unit(tree, unit, HOME_KINDS)
         self.status = "member"
         self.previous_left_on = self.left_on
-        self.unit = self.joined_unit = unit
+        self.unit = unit
+        self.joined_unit = unit
         self.joined = joined
         self.source = source
         self.confirmed_at = clock.now()
-        self.moved_on = self.left_on = self.departure_reason = None
+        self.moved_on = None
+        self.left_on = None
+        self.departure_reason = None
         self.is_fee_exempt = False
         self.missing_since = None
 

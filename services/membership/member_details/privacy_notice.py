@@ -152,5 +152,6 @@ def _fill_in(text: str, language: str) -> str:
 
 def _format_period(period: timedelta, language: str) -> str:
     years, rest = divmod(period.days, 365)
-    count, unit = (period.days, "day") if rest else (years, "year")
+    count = period.days if rest else years
+    unit = "day" if rest else "year"
     return f"{count} {CATALOGUES[language]['periods'][unit if count == 1 else f'{unit}s']}"

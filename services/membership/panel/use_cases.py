@@ -133,7 +133,8 @@ def erase_panel(session: Session, member_id: UUID) -> None:
 
 def _close(session: Session, wave: Wave) -> None:
     # The job may run days later, and the result must count for the year in which it was measured.
-    wave.closed_on = closed_on = min(clock.today(), wave.closes_on)
+    closed_on = min(clock.today(), wave.closes_on)
+    wave.closed_on = closed_on
     query = select(Tally).where(Tally.wave_id == wave.id).order_by(Tally.unit)
     tallies = session.scalars(query.with_for_update()).all()
     session.execute(delete(UsedToken).where(UsedToken.wave_id == wave.id))

@@ -135,7 +135,8 @@ def void_departure(
     with republishing_history(session, member):
         if member.status == "left":
             member.status = "member"
-            member.left_on = member.departure_reason = None
+            member.left_on = None
+            member.departure_reason = None
         else:
             _combine_memberships(session, member, require_access)
         if member.unpublished_until == left_on:

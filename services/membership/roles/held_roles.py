@@ -457,7 +457,8 @@ def resume_roles(
             refusals[held_role.id] = problem.detail
         else:
             with correcting_role(session, held_role):
-                held_role.ended_on = held_role.ended_by_departure = None
+                held_role.ended_on = None
+                held_role.ended_by_departure = None
             record_roles(session, "role_resumed", held_role)
     return refusals
 

@@ -216,7 +216,8 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
                 mentorship_id=mentorship.id,
                 ended_on=not_none(mentorship.ended_on),
             )
-            mentorship.ended_on = mentorship.ended_by_departure = None
+            mentorship.ended_on = None
+            mentorship.ended_by_departure = None
             outbox.append(session, voided, _started(mentorship))
     return refusals
 

@@ -358,7 +358,8 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
     for obligation in obligations:
         key = (obligation.member_id, obligation.kind)
         if key not in owed or obligation.order() > owed[key].order():
-            owed[key] = changed[key] = obligation
+            owed[key] = obligation
+            changed[key] = obligation
     rows = [obligation._asdict() for obligation in changed.values()]
     columns = [name for name in Obligation._fields if name not in ("member_id", "kind")]
     upsert_all(session, OwedTraining, rows, *columns)

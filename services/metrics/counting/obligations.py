@@ -16,7 +16,9 @@ from services.metrics.counting.schemas import ObligationData
 LEADER_EDUCATION = "leader_education"
 CANCELLED_EVENT = "training.obligation_cancelled.v1"
 
-DUE, ON_TIME, TOOK_PART = map(MeasureFamily, (".due", ".on_time", ".took_part"))
+DUE = MeasureFamily(".due")
+ON_TIME = MeasureFamily(".on_time")
+TOOK_PART = MeasureFamily(".took_part")
 
 
 class CountedObligation(LatestState):

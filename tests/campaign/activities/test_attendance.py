@@ -154,7 +154,9 @@ def test_regulars_are_ranked_by_series_then_by_frequency(session: Session) -> No
         attend(session, make_activity(session, **past_times()), *members)
     assert list_regulars(session, coming).members == [BO, ANNA, CILLA]
 
-    earlier_date.series_id = coming.series_id = uuid4()
+    series_id = uuid4()
+    earlier_date.series_id = series_id
+    coming.series_id = series_id
 
     assert list_regulars(session, coming).members == [CILLA, BO, ANNA]
 

@@ -44,7 +44,9 @@ def test_picture_is_uploaded_described_replaced_and_removed(campaign: Client) ->
     assert second["url"] != first["url"]
     assert visit(campaign, first["url"]).content != files[0]
 
-    assert campaign.call("DELETE", f"{path}/picture") == (200, {"picture": None})
+    status, removed = campaign.call("DELETE", f"{path}/picture")
+    assert status == 200
+    assert removed == {"picture": None}
     assert visit(campaign, second["url"]).status_code == 404
 
 
@@ -80,7 +82,8 @@ def test_non_public_activity_and_its_picture_look_like_unknown_ones(
 
 def test_series_shares_a_picture_until_a_year_after_its_last_date(session: Session) -> None:
     first, last, single = (make_activity(session) for _ in range(3))
-    first.series_id = last.series_id = first.id
+    first.series_id = first.id
+    last.series_id = first.id
     for activity in (first, single):
         store_picture(session, activity.picture_owner, "En buss", b"large", b"small")
         activity.held_on = clock.today() - timedelta(days=366)

@@ -33,13 +33,19 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client
     assert moved.json() == {**activity, **later, "version": 2}
     held_fields = {"status": "held", "members": 2, "guests": 4, "version": 3}
     assert held == {**moved.json(), **held_fields}
-    assert evaluated[0] == (200, {**held, **evaluation})
+    status, first_evaluated = evaluated[0]
+    assert status == 200
+    assert first_evaluated == {**held, **evaluation}
     assert evaluated[1] == evaluated[0]
     assert campaign.post(f"{path}/cancel", {"reason": "other"})[0] == 409
     assert campaign.get(path) == evaluated[0]
     assert campaign.post("/activities", payload) == evaluated[0]
-    assert campaign.post(f"{path}/evaluation", {"grade": 1}) == (200, {**held, "grade": 1})
-    assert campaign.post(f"{path}/evaluation", {"grade": None}) == (200, held)
+    status, regraded = campaign.post(f"{path}/evaluation", {"grade": 1})
+    assert status == 200
+    assert regraded == {**held, "grade": 1}
+    status, ungraded = campaign.post(f"{path}/evaluation", {"grade": None})
+    assert status == 200
+    assert ungraded == held
 
 
 def test_cancelled_activity_refuses_attendance_and_signups(campaign: Client) -> None:
@@ -65,7 +71,9 @@ def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Client) -> No
     _, listed = campaign.get(f"{path}/signups")
 
     assert first[0] == 201
-    assert again == (200, first[1])
+    status, replayed = again
+    assert status == 200
+    assert replayed == first[1]
     assert first[1]["status"] == "signed_up"
     assert waiting["status"] == "waiting"
     assert cancelled == [(200, {**first[1], "status": "cancelled"})] * 2
@@ -214,8 +222,12 @@ def test_adding_activity_kind_requires_party_wide_token(campaign: Client) -> Non
     token = campaign.token(unit="1280")
 
     assert campaign.post("/activity-kinds", kind, token=token)[0] == 403
-    assert campaign.post("/activity-kinds", kind) == (201, kind)
-    assert campaign.post("/activity-kinds", kind) == (200, kind)
+    status, added = campaign.post("/activity-kinds", kind)
+    assert status == 201
+    assert added == kind
+    status, replayed = campaign.post("/activity-kinds", kind)
+    assert status == 200
+    assert replayed == kind
     assert campaign.post("/activity-kinds", {**kind, "label": "Läsecirkel"})[0] == 409
     assert kind in campaign.get("/activity-kinds", token=token)[1]["items"]
     assert create_planned_activity(campaign, kind="book_circle")

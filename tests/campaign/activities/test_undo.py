@@ -1,7 +1,7 @@
 """Tests for undoing and correcting activities, and for listing them by stage."""
 
 from datetime import UTC, date, datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import uuid4
 
 import pytest
@@ -150,6 +150,16 @@ def test_stages_list_and_count_the_same_activities(session: Session) -> None:
     ]
 
 
+class Figures(NamedTuple):
+    """What the other services have counted for a unit and its one member."""
+
+    activities: int
+    commitments: int
+    participants: int
+    guests: int
+    has_come: bool
+
+
 def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> None:
     unit = unused_branch()
     now = clock.now()
@@ -159,27 +169,34 @@ def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> Non
         assert response.ok, response.text
         return response.json()
 
-    def figures() -> tuple[Any, ...]:
+    def figures() -> Figures:
         embedded.settle()
         board = call("metrics", f"/goals?unit={unit}")
         goals = {goal["key"]: goal["value"] for goal in board["goals"]}
-        counts = (board["counters"][name] for name in ("participants", "guests"))
         has_come = call("membership", f"/members/{member}/journey")["first_activity_on"] is not None
-        return goals["local_activities"], goals["commitments_fulfilled"], *counts, has_come
+        return Figures(
+            activities=goals["local_activities"],
+            commitments=goals["commitments_fulfilled"],
+            participants=board["counters"]["participants"],
+            guests=board["counters"]["guests"],
+            has_come=has_come,
+        )
 
     person = {"unit": unit, "joined_on": str(clock.today()), "source": "digital", "name": "Li Sund"}
     member = call("membership", "/members", person)["id"]
     times = {"starts_at": clock.rfc3339(now), "ends_at": clock.rfc3339(now + timedelta(hours=1))}
     activity = {"unit": unit, "kind": "social", "title": "Fika", "mode": "physical", **times}
     path = f"/activities/{call('campaign', '/activities', activity)['id']}/attendance"
-    assert figures() == (0, 0, 0, 0, False)
+    uncounted = Figures(activities=0, commitments=0, participants=0, guests=0, has_come=False)
+    counted = Figures(activities=1, commitments=1, participants=1, guests=12, has_come=True)
+    assert figures() == uncounted
 
     for _ in range(2):
         call("campaign", path, {"member_ids": [member], "guests": 120})
         call("campaign", path, {"guests": 12})
-        eventually(lambda: figures() == (1, 1, 1, 12, True), "the activity counts once")
+        eventually(lambda: figures() == counted, "the activity counts once")
         call("campaign", f"{path}/void", {})
-        eventually(lambda: figures() == (0, 0, 0, 0, False), "the activity no longer counts")
+        eventually(lambda: figures() == uncounted, "the activity no longer counts")
 
 
 @frozen

@@ -39,7 +39,11 @@ def test_usage_counts_held_activities_of_chosen_unit_and_days(session: Session) 
 
     listed = list_templates(session, unit_tree_of(session), TemplatesQuery(unit="1280"))
     rows = with_results(session, listed.items)
-    usage = {row.id: (row.activities, row.participants, row.guests) for row in rows}
-    assert usage[template.id] == (3, 24, 4)
-    assert usage[unused.id] == (0, 0, 0)
+    usage = {row.id: row for row in rows}
+    assert usage[template.id].activities == 3
+    assert usage[template.id].participants == 24
+    assert usage[template.id].guests == 4
+    assert usage[unused.id].activities == 0
+    assert usage[unused.id].participants == 0
+    assert usage[unused.id].guests == 0
     assert describe_template(session, template).participants == 24

@@ -1,8 +1,9 @@
 """Outlines of election districts, in the national grid's coordinates."""
 
 EAST = 500_000
+"""The easting of the central meridian of SWEREF 99 TM, which is 15 degrees east."""
 NORTH = 6_200_000
-"""A point on the central meridian of SWEREF 99 TM, which is 15 degrees east."""
+"""The northing of a point on that meridian."""
 
 
 def square(east: float = EAST, north: float = NORTH, side: float = 1000) -> list[list[float]]:

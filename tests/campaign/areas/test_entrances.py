@@ -13,7 +13,7 @@ from infra.domain.organisation import units
 from infra.validation.schema import load
 from services.campaign.areas.doors import get_area_summary, list_next_doors
 from services.campaign.areas.models import Area
-from services.campaign.areas.progress import rounds_of_area, unit_progress
+from services.campaign.areas.progress import rounds_of_area, schemas, unit_progress
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
 from services.campaign.areas.use_cases import begin_round, change_area
 from services.campaign.door_knocking.hand_outs import list_held_areas
@@ -132,12 +132,12 @@ def test_only_labels_can_change_while_area_is_assigned(
     assert next_doors(database, area_id) == ["1.1.1", "1.1.2"]
 
 
-def progress(database: Database, area_id: UUID) -> tuple[int, float | None]:
-    """Return the doors left and the first round's share, which the area's unit must agree on."""
+def progress(database: Database, area_id: UUID) -> schemas:
+    """Return the progress of the area's unit, whose rounds must agree with the area's."""
     with database.read_only() as session:
         of_unit = unit_progress(session, units.load_tree(session), "1280")
         assert of_unit.rounds == rounds_of_area(session, area_id)
-    return of_unit.doors_left, of_unit.rounds[0].share
+    return of_unit
 
 
 def test_doors_are_corrected_after_visits_without_changing_the_counts(
@@ -157,7 +157,9 @@ def test_doors_are_corrected_after_visits_without_changing_the_counts(
     change_entrances(database, area_id, *corrected)
     assert next_doors(database, area_id) == ["1.1.1", "1.2.1", "1.3.1", "2.1.2"]
     assert round_totals(database, area_id) == [(1, 2, 2, 1)]
-    assert progress(database, area_id) == (4, 0.3333)
+    of_unit = progress(database, area_id)
+    assert of_unit.doors_left == 4
+    assert of_unit.rounds[0].share == 0.3333
 
     change_entrances(database, area_id, *TWO)
     assert next_doors(database, area_id) == ["1.1.1", "1.2.1", "2.1.2", "2.1.3"]
@@ -168,7 +170,9 @@ def test_doors_are_corrected_after_visits_without_changing_the_counts(
         begin_round(session, get_row(session, Area, area_id, lock=True), 2)
     change_entrances(database, area_id, TWO[1])
     assert next_doors(database, area_id) == ["1.1.1", "1.1.2", "1.1.3"]
-    assert progress(database, area_id) == (3, 0.4)
+    of_unit = progress(database, area_id)
+    assert of_unit.doors_left == 3
+    assert of_unit.rounds[0].share == 0.4
 
 
 def test_visit_to_removed_door_is_refused_with_area_error(

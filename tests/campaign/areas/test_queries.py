@@ -1,7 +1,7 @@
 """Tests for listing areas: unit filters, pagination and current assignments."""
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 import pytest
@@ -16,12 +16,17 @@ from tests.campaign.factories.areas import HOUR, NOW, assign, freeze_clock, make
 pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.slow]
 
 
-def list_ids(database: Database, **changes: Any) -> tuple[list[UUID], str | None]:
+class IdPage(NamedTuple):
+    ids: list[UUID]
+    next: str | None
+
+
+def list_ids(database: Database, **changes: Any) -> IdPage:
     """Return the area ids on one page, and the next cursor."""
     query = replace(AreasQuery(unit="SE", status=None, limit=100, cursor=None), **changes)
     with database.read_only() as session:
         result = list_areas(session, units.load_tree(session), query)
-    return [area.id for area in result.items], result.next
+    return IdPage(ids=[area.id for area in result.items], next=result.next)
 
 
 def test_areas_are_filtered_by_unit_and_sorted_oldest_first(
@@ -32,10 +37,18 @@ def test_areas_are_filtered_by_unit_and_sorted_oldest_first(
         freeze_clock(monkeypatch, NOW + number * HOUR)
         ids.append(make_area(database, unit=unit))
 
-    assert list_ids(database) == (ids, None)
-    assert list_ids(database, unit="skane") == (ids, None)
-    assert list_ids(database, unit="1281") == (ids[1:2], None)
-    assert list_ids(database, unit="0181") == ([], None)
+    in_country = list_ids(database)
+    assert in_country.ids == ids
+    assert in_country.next is None
+    in_district = list_ids(database, unit="skane")
+    assert in_district.ids == ids
+    assert in_district.next is None
+    in_branch = list_ids(database, unit="1281")
+    assert in_branch.ids == ids[1:2]
+    assert in_branch.next is None
+    elsewhere = list_ids(database, unit="0181")
+    assert elsewhere.ids == []
+    assert elsewhere.next is None
 
 
 def test_area_list_is_paginated(database: Database) -> None:

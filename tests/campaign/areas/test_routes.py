@@ -69,7 +69,9 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -
     begun = [campaign.post(f"{path}/rounds", {"round": 2}) for _ in range(2)]
 
     assert first[0] == 201
-    assert again == (200, first[1])
+    status, replayed = again
+    assert status == 200
+    assert replayed == first[1]
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
     expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
     expected |= {"status": "free", "doors_left": 200, "conversations": 0, "district": None}
@@ -110,7 +112,9 @@ def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
     assert area["conversations"] == 3
     assert hand_out()[0] == 409
     assert count_areas() == [0, 0, 1, 32]
-    assert campaign.post(f"{path}/reopen", {}) == (200, {**area, "status": "free"})
+    status, reopened = campaign.post(f"{path}/reopen", {})
+    assert status == 200
+    assert reopened == {**area, "status": "free"}
     second = hand_out()[1]
     history = campaign.read(f"{path}/assignments")["items"]
     reasons = [(assignment["id"], assignment["release_reason"]) for assignment in history]
@@ -212,7 +216,9 @@ def test_patch_updates_area_name_and_door_count(campaign: Client) -> None:
 
     assert changed.json() == {**area, "name": "Herrgården", "door_count": 9, "doors_left": 9}
     assert campaign.send("PATCH", path, {}).json() == changed.json()
-    assert campaign.post("/areas", body) == (200, changed.json())
+    status, replayed = campaign.post("/areas", body)
+    assert status == 200
+    assert replayed == changed.json()
     assert campaign.send("PATCH", path, {"unit": "1281"}).status_code == 422
 
 

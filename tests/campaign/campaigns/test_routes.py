@@ -36,11 +36,6 @@ def conversation_body(**changes: Any) -> Row:
     return {"id": str(uuid4()), **body, **changes}
 
 
-def status_and_errors(answer: tuple[int, Row]) -> tuple[int, set[str]]:
-    """Return the status code and the names of the fields with errors."""
-    return answer[0], set(answer[1].get("errors", {}))
-
-
 def test_campaign_can_be_created_shown_listed_and_ended(campaign: Client) -> None:
     body = campaign_body()
     first, again = (campaign.post("/campaigns", body) for _ in range(2))
@@ -51,8 +46,12 @@ def test_campaign_can_be_created_shown_listed_and_ended(campaign: Client) -> Non
     ended = [campaign.post(f"{path}/end", day) for _ in range(2)]
 
     defaults: Row = {"text": None, "ended_on": None, "share_texts": [], "arguments": []}
-    assert first == (201, {**body, **defaults})
-    assert again == shown == (200, first[1])
+    status, created = first
+    assert status == 201
+    assert created == {**body, **defaults}
+    for status, found in (again, shown):
+        assert status == 200
+        assert found == created
     assert first[1] in listed[1]["items"]
     assert campaign.post("/campaigns", {**body, "name": "En annan"})[0] == 409
     assert ended == [(200, {**first[1], **day})] * 2
@@ -78,10 +77,9 @@ def test_campaign_can_be_created_shown_listed_and_ended(campaign: Client) -> Non
 def test_invalid_campaign_returns_422_with_field_error(
     campaign: Client, changes: Row, field: str
 ) -> None:
-    assert status_and_errors(campaign.post("/campaigns", campaign_body(**changes))) == (
-        422,
-        {field},
-    )
+    status, problem = campaign.post("/campaigns", campaign_body(**changes))
+    assert status == 422
+    assert set(problem["errors"]) == {field}
 
 
 def test_campaign_progress_reflects_reported_conversations(campaign: Client) -> None:
@@ -95,12 +93,13 @@ def test_campaign_progress_reflects_reported_conversations(campaign: Client) -> 
         conversation_body(campaign_id=body["id"], arena="workplace", workplace="Bruket"),
     ]
     assert campaign.post("/conversations/batch", {"items": reports})[1]["created"] == 3
-    goal = campaign.call("PUT", f"{path}/goals/1280", {"target": 14})
+    goal_status, goal = campaign.call("PUT", f"{path}/goals/1280", {"target": 14})
     void = campaign.post(f"/conversations/{reports[0]['id']}/void", {"reason": "mistake"})
     status, progress = campaign.get(f"{path}/progress?unit=1280", unit="1280")
     _, silent = campaign.get(f"{path}/silent?days=30", unit="SE")
 
-    assert goal == (200, {"campaign_id": body["id"], "unit": "1280", "target": 14})
+    assert goal_status == 200
+    assert goal == {"campaign_id": body["id"], "unit": "1280", "target": 14}
     assert status == 200
     assert void[0] == 200
     assert progress == {
@@ -140,10 +139,9 @@ def test_conversation_with_invalid_campaign_or_workplace_is_refused(campaign: Cl
         ({"campaign_id": key, "held_on": before}, "campaign_id"),
         ({"workplace": "Ingenstans"}, "workplace"),
     ):
-        assert status_and_errors(campaign.post("/conversations", conversation_body(**changes))) == (
-            422,
-            {field},
-        )
+        status, problem = campaign.post("/conversations", conversation_body(**changes))
+        assert status == 422
+        assert set(problem["errors"]) == {field}
     assert campaign.get(f"/campaigns/{key}/progress")[1]["conversations"] == 0
 
 
@@ -171,17 +169,20 @@ def test_workplace_name_must_be_valid_and_unique(campaign: Client) -> None:
     )
     _, reached = campaign.get(f"/workplaces/reached?unit=1280&year={TODAY.year}")
 
-    assert first == (201, body)
-    assert again == (200, body)
+    status, created = first
+    assert status == 201
+    assert created == body
+    status, replayed = again
+    assert status == 200
+    assert replayed == body
     assert other[0] == 409
     assert body in campaign.get("/workplaces?unit=1280-rosengard")[1]["items"]
     assert reached["workplaces"] >= 1
     assert reached["conversations"] >= 3
     for name in ("", "x" * 201, "ring 0701740605", None):
-        assert status_and_errors(campaign.post("/workplaces", {**body, "name": name})) == (
-            422,
-            {"name"},
-        )
+        status, problem = campaign.post("/workplaces", {**body, "name": name})
+        assert status == 422
+        assert set(problem["errors"]) == {"name"}
 
 
 def test_branch_token_is_limited_to_its_branch(campaign: Client) -> None:

@@ -167,10 +167,10 @@ def test_result_is_the_same_whatever_four_people_answered(has_groups: bool) -> N
 
     assert result("aaaa") == result("dddd") == result("adpa")
     hidden = result("aaaa").shares[-1]
-    assert (hidden.statement_id.int, hidden.agree, hidden.disagree, hidden.passed) == (
-        6,
-        *[None] * 3,
-    )
+    assert hidden.statement_id.int == 6
+    assert hidden.agree is None
+    assert hidden.disagree is None
+    assert hidden.passed is None
 
 
 def test_plain_shares_count_only_those_who_answered_a_statement() -> None:

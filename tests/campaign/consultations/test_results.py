@@ -13,7 +13,7 @@ from infra.localisation import clock
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import list_consultations, results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one
-from services.campaign.consultations.schemas import ConsultationsQuery
+from services.campaign.consultations.schemas import ConsultationsQuery, ResultsResponse
 from services.campaign.members.changes import erase_members
 from tests.campaign.factories.consultations import (
     CIPHER,
@@ -46,10 +46,8 @@ def answered_consultation(session: Session) -> Consultation:
     return result
 
 
-def result_counts(session: Session, asked: Consultation) -> tuple[Any, ...]:
-    """Return the total number of answers, followed by one count per option."""
-    result = show_results(session, units.load_tree(session), asked)
-    return result.answers, *result.counts
+def results_of(session: Session, asked: Consultation) -> ResultsResponse:
+    return show_results(session, units.load_tree(session), asked)
 
 
 def list_ids(session: Session, unit: str, status: str | None = None) -> list[Any]:
@@ -68,7 +66,9 @@ def close(session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
 def test_open_consultation_shows_only_answer_totals(
     session: Session, answered_consultation: Consultation
 ) -> None:
-    assert result_counts(session, answered_consultation) == (31, None, None)
+    results = results_of(session, answered_consultation)
+    assert results.answers == 31
+    assert results.counts == [None, None]
 
 
 def test_one_result_is_stored_for_all_units(
@@ -137,7 +137,9 @@ def test_answer_of_erased_member_still_counts(
     make_answer(session, asked.id, member_id=erased, option=1)
     erase_members(session, {erased})
     close(session, asked, monkeypatch)
-    assert result_counts(session, asked) == (5, 4, 1)
+    results = results_of(session, asked)
+    assert results.answers == 5
+    assert results.counts == [4, 1]
 
 
 def test_branch_sees_every_result_with_five_answers(
@@ -153,5 +155,5 @@ def test_branch_sees_every_result_with_five_answers(
     for question in questions:
         close(session, question, monkeypatch)
 
-    counts = [result_counts(session, question)[1:] for question in questions]
+    counts = [tuple(results_of(session, question).counts) for question in questions]
     assert counts == [*splits[:-1], (None, None)]

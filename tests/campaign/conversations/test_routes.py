@@ -152,7 +152,9 @@ def test_correction_replaces_original_report(campaign: Client) -> None:
     assert status == 201
     assert made["id"] == right["id"]
     assert made["corrects"] == wrong["id"]
-    assert again == (200, made)
+    status, replayed = again
+    assert status == 200
+    assert replayed == made
     assert other[0] == 409
     assert second[0] == 409
     rows = list_items(campaign, "from=2022-02-02&to=2022-02-02")

@@ -88,14 +88,19 @@ def test_workplaces_reached_are_counted_by_year_and_unit(
     void_conversation(session, log_todays_report(session, workplace="Skolan"), "mistake")
     log_todays_report(session)
 
-    def reached(unit: str, year: int) -> tuple[int, int]:
-        result = workplaces_reached(session, load_tree(session), unit, year)
-        return result.workplaces, result.conversations
-
-    assert reached("SE", 2026) == (2, 6)
-    assert reached("skane", 2026) == (1, 5)
-    assert reached("skane", 2025) == (1, 1)
-    assert reached("1281", 2026) == (0, 0)
+    tree = load_tree(session)
+    in_country = workplaces_reached(session, tree, "SE", 2026)
+    assert in_country.workplaces == 2
+    assert in_country.conversations == 6
+    in_district = workplaces_reached(session, tree, "skane", 2026)
+    assert in_district.workplaces == 1
+    assert in_district.conversations == 5
+    in_earlier_year = workplaces_reached(session, tree, "skane", 2025)
+    assert in_earlier_year.workplaces == 1
+    assert in_earlier_year.conversations == 1
+    in_other_branch = workplaces_reached(session, tree, "1281", 2026)
+    assert in_other_branch.workplaces == 0
+    assert in_other_branch.conversations == 0
 
 
 @pytest.fixture

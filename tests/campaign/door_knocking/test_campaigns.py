@@ -1,6 +1,7 @@
 """Tests that door visits and tallies count towards the area assignment's campaign."""
 
 from datetime import date
+from typing import NamedTuple
 from uuid import UUID
 
 import pytest
@@ -40,20 +41,27 @@ def campaign_id(database: Database) -> UUID:
         )
 
 
-def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
+class Progress(NamedTuple):
+    conversations: int
+    inactive_branches: list[str]
+
+
+def progress(database: Database, campaign_id: UUID) -> Progress:
     """Return the conversation total of branch 1280 and the inactive branches' codes."""
     with database.read_only() as session:
         tree = units.load_tree(session)
         campaign = session.get_one(Campaign, campaign_id)
         silent = list_inactive_branches(session, tree, campaign, "skane", 1)
         malmo = campaign_progress(session, tree, campaign, "1280")
-        return malmo.conversations, [silent_unit.unit for silent_unit in silent]
+        return Progress(malmo.conversations, [silent_unit.unit for silent_unit in silent])
 
 
 def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_id: UUID) -> None:
     visited = make_assigned_area(database, campaign_id=campaign_id)
     counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
-    assert progress(database, campaign_id) == (0, ["1280", "1281"])
+    before = progress(database, campaign_id)
+    assert before.conversations == 0
+    assert before.inactive_branches == ["1280", "1281"]
 
     log_batch(
         database,
@@ -62,7 +70,9 @@ def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_
     )
     submit_tally(database, counted, tally_request(conversation=3))
 
-    assert progress(database, campaign_id) == (4, ["1281"])
+    after = progress(database, campaign_id)
+    assert after.conversations == 4
+    assert after.inactive_branches == ["1281"]
 
 
 def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID) -> None:

@@ -93,8 +93,10 @@ def visit(
     return {**body, "visited_at": (at or clock.now()).isoformat()}
 
 
-def refusal(response: requests.Response) -> tuple[int, list[str]]:
-    return response.status_code, list(response.json().get("errors", {}))
+def assert_refused(response: requests.Response, status: int, field: str) -> None:
+    """Check that the response has this status, and an error for this field only."""
+    assert response.status_code == status
+    assert list(response.json().get("errors", {})) == [field]
 
 
 def statuses(response: requests.Response) -> list[str]:
@@ -121,9 +123,9 @@ def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) 
     ]
     batch = {"items": [visit(visited, 2), visit(visited, 3), visit(visited, 4, "no_answer")]}
     assert statuses(phone.post("/visits/batch", batch)) == ["created", "rejected", "created"]
-    assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
+    assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
     assert phone.visit_errors(visit(visited, 5)) == ["outcome"]
-    assert refusal(phone.tally(tallied, conversation=1)) == (422, ["conversation"])
+    assert_refused(phone.tally(tallied, conversation=1), 422, "conversation")
     assert phone.conversations() == 300
 
 
@@ -162,7 +164,7 @@ def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) 
     assert phone.post("/conversations", phone.report(300)).status_code == 201
     device = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": str(clock.today())}
     phone.as_officer("/conversations/void", {**device, "reason": "withdrawn"})
-    assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
+    assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
     assert phone.conversations() == 0
 
 
@@ -174,9 +176,9 @@ def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> N
     assert phone.tally(tallied).ok
     assert phone.visit_errors(visit(visited, 1, "no_answer")) == []
     assert phone.post("/conversations", phone.report(1)).ok
-    assert refusal(phone.tally(tallied, declined=1)) == (422, ["declined"])
+    assert_refused(phone.tally(tallied, declined=1), 422, "declined")
     assert phone.visit_errors(visit(visited, 2, "no_answer")) == ["outcome"]
-    assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
+    assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
 
 
 def test_expired_link_accepts_only_reports_dated_while_it_was_valid(phone: Phone) -> None:
@@ -201,7 +203,7 @@ def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None
         phone.as_officer(f"/areas/{area_id}/assignments", {"assignee": phone.subject, **since})
         phone.as_officer(f"/areas/{area_id}/release", {})
     day = str(clock.day_of(earlier))
-    assert refusal(phone.tally(tallied, on=day, declined=1)) == (422, ["on"])
+    assert_refused(phone.tally(tallied, on=day, declined=1), 422, "on")
     assert phone.visit_errors(visit(visited, 1, at=earlier)) == ["visited_at"]
     phone.open_link(earlier, earlier + timedelta(hours=1))
     assert phone.tally(tallied, on=day, declined=1).ok
@@ -212,7 +214,7 @@ def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None
 
 def test_phone_cannot_void_reports_older_than_its_link(phone: Phone) -> None:
     report = phone.as_officer("/conversations", {**phone.report(5, 2), "logged_by": phone.subject})
-    assert refusal(phone.post(f"/conversations/{report['id']}/void", {})) == (422, ["id"])
+    assert_refused(phone.post(f"/conversations/{report['id']}/void", {}), 422, "id")
 
 
 def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
@@ -225,9 +227,9 @@ def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
         ("assigned_at", clock.now().isoformat()),
         ("mode", "visits"),
     ):
-        assert refusal(phone.hand_out(**{field: value})) == (422, [field])
+        assert_refused(phone.hand_out(**{field: value}), 422, field)
     assert [phone.hand_out(id=second_id).status_code for _ in range(2)] == [201, 200]
-    assert refusal(phone.hand_out()) == (409, ["assignee"])
+    assert_refused(phone.hand_out(), 409, "assignee")
     assert phone.post(f"/areas/{first}/release", {}).ok
     assert phone.hand_out().status_code == 201
 
@@ -235,7 +237,7 @@ def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
 def test_phone_can_hold_area_for_at_most_one_day(phone: Phone) -> None:
     phone.add_area()
     phone.open_link(clock.now(), clock.now() + timedelta(days=89))
-    assert refusal(phone.hand_out()) == (422, ["until"])
+    assert_refused(phone.hand_out(), 422, "until")
     assert phone.hand_out(until=(clock.now() + timedelta(hours=24)).isoformat()).ok
 
 
@@ -244,12 +246,12 @@ def test_phone_gets_at_most_ten_areas_per_day(phone: Phone) -> None:
     for _ in range(10):
         assert phone.hand_out().ok
         assert phone.post(f"/areas/{area_id}/release", {}).ok
-    assert refusal(phone.hand_out()) == (409, ["assignee"])
+    assert_refused(phone.hand_out(), 409, "assignee")
 
 
 def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None:
     area_id = phone.take_area()
-    assert refusal(phone.post(f"/areas/{area_id}/release", {"reason": "done"})) == (422, ["reason"])
+    assert_refused(phone.post(f"/areas/{area_id}/release", {"reason": "done"}), 422, "reason")
     assert phone.tally(area_id, no_answer=1).ok
     assert phone.post(f"/areas/{area_id}/release", {"reason": "done"}).ok
 

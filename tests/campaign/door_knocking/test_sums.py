@@ -121,7 +121,7 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
     shared_database: Database, actions: list[tuple[str, int, str | None]]
 ) -> None:
     canvass = Canvass(shared_database)
-    _, goal_before = conversation_totals(shared_database, canvass.campaign_id)
+    before = conversation_totals(shared_database, canvass.campaign_id)
     for action, number, outcome in actions:
         if outcome is not None:
             canvass.visit(number, outcome)
@@ -132,14 +132,14 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
 
     expected = canvass.expected()
     spoken = sum(round_total[-1] for round_total in expected)
-    in_campaign, goal = conversation_totals(shared_database, canvass.campaign_id)
+    after = conversation_totals(shared_database, canvass.campaign_id)
     assert [
         round_total
         for round_total in round_totals(shared_database, canvass.area_id)
         if round_total[1]
     ] == expected
-    assert in_campaign == spoken
-    assert goal - goal_before == spoken
+    assert after.in_campaign == spoken
+    assert after.in_events - before.in_events == spoken
     visited = {door for number, door, _ in canvass.valid.values() if number == canvass.round}
     assert door_states(shared_database, canvass.area_id).keys() - visited <= {
         *next_doors(shared_database, canvass.area_id)

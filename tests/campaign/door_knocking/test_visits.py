@@ -182,9 +182,16 @@ def test_visit_time_must_fall_within_an_assignment(database: Database) -> None:
     assert sent(23.9, mine) is True
     assert sent(25, released) is True
     # A phone's clock may be off by up to ten minutes in either direction.
-    assert [sent(-0.1), sent(26.1), sent(24.1, mine), sent(24.9, released)] == [True] * 4
-    assert [sent(-0.2), sent(26.2), sent(24.2, mine), sent(1, released)] == [{"visited_at"}] * 4
-    assert [sent(1, theirs), sent(1, uuid4())] == [{"assignment_id"}] * 2
+    assert sent(-0.1) is True
+    assert sent(26.1) is True
+    assert sent(24.1, mine) is True
+    assert sent(24.9, released) is True
+    assert sent(-0.2) == {"visited_at"}
+    assert sent(26.2) == {"visited_at"}
+    assert sent(24.2, mine) == {"visited_at"}
+    assert sent(1, released) == {"visited_at"}
+    assert sent(1, theirs) == {"assignment_id"}
+    assert sent(1, uuid4()) == {"assignment_id"}
     assert sent(49) == {"visited_at"}
     assert sent(49, counted) == {"assignment_id"}
 

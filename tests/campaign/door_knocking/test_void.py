@@ -2,7 +2,7 @@
 
 from collections import Counter
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
 import pytest
@@ -64,13 +64,17 @@ def test_voiding_visit_reverts_totals_and_door_state(database: Database, campaig
 
     assert round_totals(database, area_id) == [(1, 1, 1, 0)]
     assert door_states(database, area_id) == {"a": (1, 1, "return_later")}
-    assert conversation_totals(database, campaign_id) == (0, 0)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 0
+    assert totals.in_events == 0
     assert log_batch(database, last) == [False]
     void_visit(database, first.id)
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert door_states(database, area_id) == {"a": (1, 0, None)}
     assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
-    assert conversation_totals(database, campaign_id) == (1, 1)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 1
+    assert totals.in_events == 1
     voided = [data for name, data in published_events(database) if name == "visits_voided"]
     assert [(event["conversation"], event["return_later"]) for event in voided] == [(1, 0), (0, 1)]
 
@@ -87,7 +91,9 @@ def test_visit_is_voided_together_with_its_conversation(
 
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert next_doors(database, area_id) == ["a"]
-    assert conversation_totals(database, campaign_id) == (0, 0)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 0
+    assert totals.in_events == 0
 
 
 def test_corrected_conversation_is_voided_together_with_its_visit(
@@ -104,10 +110,14 @@ def test_corrected_conversation_is_voided_together_with_its_visit(
         correct_conversation(session, units.load_tree(session), mistake.id, correction)
 
     assert round_totals(database, area_id) == [(1, 1, 1, 1)]
-    assert conversation_totals(database, campaign_id) == (1, 1)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 1
+    assert totals.in_events == 1
     void_visit(database, sent.id)
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
-    assert conversation_totals(database, campaign_id) == (0, 0)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 0
+    assert totals.in_events == 0
 
 
 def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
@@ -116,7 +126,9 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
     mistake = tally_request(conversation=700)
     for request in (valid, mistake):
         submit_tally(database, area_id, request)
-    assert conversation_totals(database, campaign_id) == (702, 702)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 702
+    assert totals.in_events == 702
 
     for _ in range(2):
         with database.transaction() as session:
@@ -124,8 +136,15 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
             void_tally(session, area, stored, None)
 
     assert round_totals(database, area_id) == [(1, 11, 7, 2)]
-    assert conversation_totals(database, campaign_id) == (2, 2)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 2
+    assert totals.in_events == 2
     assert submit_tally(database, area_id, mistake).is_new is False
+
+
+class Voided(NamedTuple):
+    in_areas: Counter[str]
+    conversations: int
 
 
 def test_bulk_voiding_is_limited_to_given_device_and_day(
@@ -149,9 +168,11 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
                 logged_by=logger,
             )
             log_conversation(session, units.load_tree(session), report)
-    assert conversation_totals(database, campaign_id) == (6, 6)
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 6
+    assert totals.in_events == 6
 
-    def void_all(reported_on: date) -> tuple[Counter[str], int]:
+    def void_all(reported_on: date) -> Voided:
         request = DeviceVoidRequest(
             unit="skane", logged_by="lost", reported_on=reported_on, reason="withdrawn"
         )
@@ -161,12 +182,22 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
             voided = sum(
                 (void_in_area(session, area_id, request) for area_id in area_ids), Counter()
             )
-            return voided, void_conversations(session, tree, request, 50)
+            return Voided(
+                in_areas=voided, conversations=void_conversations(session, tree, request, 50)
+            )
 
-    assert void_all(date(2026, 3, 1)) == (Counter(), 0)
-    assert void_all(date(2026, 3, 2)) == (Counter(visits=1, tallies=1), 1)
-    assert void_all(date(2026, 3, 2)) == (Counter(), 0)
-    assert conversation_totals(database, campaign_id) == (3, 3)
+    other_day = void_all(date(2026, 3, 1))
+    assert other_day.in_areas == Counter()
+    assert other_day.conversations == 0
+    first = void_all(date(2026, 3, 2))
+    assert first.in_areas == Counter(visits=1, tallies=1)
+    assert first.conversations == 1
+    again = void_all(date(2026, 3, 2))
+    assert again.in_areas == Counter()
+    assert again.conversations == 0
+    totals = conversation_totals(database, campaign_id)
+    assert totals.in_campaign == 3
+    assert totals.in_events == 3
     assert [round_totals(database, area_id) for area_id in (visited, counted, other)] == [
         [(1, 0, 0, 0)],
         [(1, 0, 0, 0)],

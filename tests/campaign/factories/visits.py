@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
 import pytest
@@ -222,8 +222,13 @@ def void_visit(database: Database, visit_id: UUID) -> None:
         void_visits(session, {area.id: area}, [stored], "mistake")
 
 
-def conversation_totals(database: Database, campaign_id: UUID) -> tuple[int, int]:
-    """Return the number of conversations as (campaign total, total from published events)."""
+class ConversationTotals(NamedTuple):
+    in_campaign: int
+    in_events: int
+
+
+def conversation_totals(database: Database, campaign_id: UUID) -> ConversationTotals:
+    """Count the conversations in the campaign's progress, and in the published events."""
     with database.read_only() as session:
         tree = units.load_tree(session)
         campaign = session.get_one(Campaign, campaign_id)
@@ -231,4 +236,7 @@ def conversation_totals(database: Database, campaign_id: UUID) -> tuple[int, int
     sums: Counter[str] = Counter()
     for name, data in published_events(database):
         sums[name] += data.get("count", 0)
-    return progress.conversations, sums["conversation_logged"] - sums["conversation_voided"]
+    return ConversationTotals(
+        in_campaign=progress.conversations,
+        in_events=sums["conversation_logged"] - sums["conversation_voided"],
+    )

@@ -28,7 +28,8 @@ def test_change_of_leader_is_announced_except_for_board_meeting(database: Databa
     member = uuid4()
     with database.transaction() as session:
         activity, meeting = (session.get_one(Activity, make_activity(session).id) for _ in range(2))
-        activity.leader_id = meeting.leader_id = duplicate
+        activity.leader_id = duplicate
+        meeting.leader_id = duplicate
         meeting.board_only = True
     with assert_announces(database, activity.id) as session:
         reassign_leader(session, duplicate, member)

@@ -65,7 +65,8 @@ def test_successor_gets_areas_with_the_campaigns_that_include_it(
     )
     ended.ended_at = ended.until
     active.ended_at = None
-    area.campaign_id = active.campaign_id = campaign.id
+    area.campaign_id = campaign.id
+    active.campaign_id = campaign.id
 
     hand_over(session, MERGE)
 

@@ -63,8 +63,9 @@ def test_only_a_refusal_makes_the_guilty_event_a_dead_letter(database: Database)
             for dead_letter in stored_dead_letters(database)
             if dead_letter.subscription == code
         ]
-        found = handled, [(dead_letter.body, dead_letter.attempts) for dead_letter in letters]
-        assert found == (([], []) if code in OUTAGES else ([1, 3], [(bodies[1], 2)])), code
+        found = [(dead_letter.body, dead_letter.attempts) for dead_letter in letters]
+        assert handled == ([] if code in OUTAGES else [1, 3]), code
+        assert found == ([] if code in OUTAGES else [(bodies[1], 2)]), code
 
 
 @pytest.mark.parametrize("doing", ["locking", "updating", "deleting", "inserting index"])

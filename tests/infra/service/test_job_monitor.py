@@ -32,7 +32,8 @@ class Replica:
                 replica.work()
                 return False
 
-        self._container = container = ServiceContainer(Sweeper, {})
+        container = ServiceContainer(Sweeper, {})
+        self._container = container
         container.extensions.all.setup()
         [self.job] = container.entrypoints
         [self.monitor] = container.dependencies

@@ -15,6 +15,7 @@ from services.mail.automatic.schemas import (
     PasskeyData,
     ReadingData,
 )
+from services.mail.sending.smtp import Outcome
 from tests.mail.harness import MailHarness
 from tests.servers.smtp import SmtpServer
 
@@ -44,9 +45,8 @@ def change_address(
     """Return the member with the new address, and with the former one."""
     member = mail_harness.person(reply_to="styrelsen@example.se")
     change_id = uuid4()
-    former = mail_harness.lookups.former[change_id] = replace(
-        member, person_id=change_id, email=f"{prefix}{uuid4().hex}@a.se"
-    )
+    former = replace(member, person_id=change_id, email=f"{prefix}{uuid4().hex}@a.se")
+    mail_harness.lookups.former[change_id] = former
     handle(
         mail_harness,
         AddressData(change_id=change_id, had_address=had_address, cause=cause),
@@ -79,7 +79,7 @@ def test_bounce_of_former_address_publishes_no_event(mail_harness: MailHarness, 
     _, former = change_address(mail_harness, "nobody")
     travel(seconds=11)
     mail_harness.send()
-    assert mail_harness.state_of(former) == ("bounced", "no_such_address")
+    assert mail_harness.state_of(former) == Outcome("bounced", "no_such_address")
     assert mail_harness.published() == []
 
 
@@ -91,7 +91,7 @@ def test_first_address_causes_no_notice(mail_harness: MailHarness, smtp: SmtpSer
 def test_deleted_former_address_suppresses_the_notice(mail_harness: MailHarness) -> None:
     member = mail_harness.person()
     handle(mail_harness, AddressData(change_id=member.person_id, had_address=True, cause="edit"))
-    assert mail_harness.state_of(member) == ("suppressed", "no_address")
+    assert mail_harness.state_of(member) == Outcome("suppressed", "no_address")
 
 
 def test_only_new_passkey_is_reported(mail_harness: MailHarness, smtp: SmtpServer) -> None:

@@ -17,6 +17,7 @@ from services.mail.messages.deliveries import SETTLED, Delivery, claim, measure_
 from services.mail.messages.models import Message
 from services.mail.messages.retention import delete_old_messages
 from services.mail.sending.entrypoints import SendingEntrypoints
+from services.mail.sending.smtp import Outcome
 from services.mail.texts.phrases import PHRASES
 from tests.access.client import Member, ok
 from tests.conftest import System
@@ -78,7 +79,7 @@ def test_secret_is_suppressed_after_address_change(
     person = mail_harness.person()
     queue_sign_in_mail(mail_harness, replace(person, address_id=uuid4()), **INVITATION)
     mail_harness.send()
-    assert mail_harness.state_of(person) == ("suppressed", "outdated")
+    assert mail_harness.state_of(person) == Outcome("suppressed", "outdated")
     assert smtp.received(person.email) == []
     assert secrets(mail_harness) == []
 
@@ -92,7 +93,7 @@ def test_expired_secret_is_deleted_and_never_sent(
     travel(minutes=10)
     mail_harness.send()
     assert SendingEntrypoints.delete_expired_secrets(mail_harness)
-    assert mail_harness.state_of(person) == ("failed", "expired")
+    assert mail_harness.state_of(person) == Outcome("failed", "expired")
     assert smtp.received(person.email) == []
     assert secrets(mail_harness) == []
 
@@ -101,7 +102,7 @@ def test_secret_under_lost_key_fails_its_delivery(mail_harness: MailHarness) -> 
     person = mail_harness.person()
     queue_sign_in_mail(mail_harness, person, Fernet.generate_key(), **INVITATION)
     mail_harness.send()
-    assert mail_harness.state_of(person) == ("failed", "error")
+    assert mail_harness.state_of(person) == Outcome("failed", "error")
     assert secrets(mail_harness) == []
 
 

@@ -20,6 +20,7 @@ from services.mail.mailings.schemas import FileRequest, MailingRequest
 from services.mail.mailings.use_cases import hand_over, new_mailing
 from services.mail.sending.composing import Composer, File, encode_files
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import Content, calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording
@@ -182,7 +183,7 @@ def test_mailing_that_is_being_sent_follows_merge(mail_harness: MailHarness) -> 
     with mail_harness.database.transaction() as session:
         hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=clock.today()))
     mail_harness.send()
-    assert mail_harness.state_of(moved) == ("sent", None)
+    assert mail_harness.state_of(moved) == Outcome("sent")
 
 
 def test_mailing_follows_merge_before_its_event_arrives(mail_harness: MailHarness) -> None:
@@ -190,7 +191,7 @@ def test_mailing_follows_merge_before_its_event_arrives(mail_harness: MailHarnes
     mail_harness.write()
     mail_harness.lookups.merged_into["1280"] = "1281"
     mail_harness.send()
-    assert mail_harness.state_of(moved) == ("sent", None)
+    assert mail_harness.state_of(moved) == Outcome("sent")
 
 
 def test_series_invitation_outlives_its_cancelled_first_date(

@@ -21,6 +21,7 @@ from services.mail.mailings.fee_reminders import (
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.smtp import Outcome
 from services.mail.texts.templates import TemplateRequest, replace_template
 from tests.mail.client import MailSystem
 from tests.mail.harness import MailHarness
@@ -75,7 +76,7 @@ def test_merge_stops_a_waiting_reminder_if_the_duplicate_got_one(mail_harness: M
     with mail_harness.database.transaction() as session:
         session.add(MergedPerson(member_id=duplicate.person_id, into_id=survivor.person_id))
     mail_harness.send()
-    assert mail_harness.state_of(survivor) == ("suppressed", "reminded")
+    assert mail_harness.state_of(survivor) == Outcome("suppressed", "reminded")
 
 
 def test_waiting_reminder_is_dropped_after_a_payment(
@@ -85,7 +86,7 @@ def test_waiting_reminder_is_dropped_after_a_payment(
     order_reminder(mail_harness)
     monkeypatch.setattr(mail_harness.lookups, "remaining", lambda *_: {})
     mail_harness.send()
-    assert mail_harness.state_of(member) == ("suppressed", "outdated")
+    assert mail_harness.state_of(member) == Outcome("suppressed", "outdated")
 
 
 def test_reminder_is_suggested_once_for_each_due_day(

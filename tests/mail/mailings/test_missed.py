@@ -14,6 +14,7 @@ from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import save_choices
 from services.mail.mailings.missed import list_missed, read_paper_copy, resend
 from services.mail.messages.models import Message
+from services.mail.sending.smtp import Outcome
 from tests.mail.factories import stored_delivery, stored_message
 from tests.mail.harness import MailHarness, activity
 from tests.servers.smtp import SmtpServer
@@ -74,7 +75,8 @@ def test_resend_reaches_only_the_missed_once(
     message, ids = sent_long_ago(mail_harness, stopped_at=clock.now() if is_stopped else None)
     counts = [resend(mail_harness.database, mail_harness.lookups, message) for _ in range(2)]
     mail_harness.send()
-    assert [*counts, resend(mail_harness.database, mail_harness.lookups, message)] == [3, 0, 0]
+    assert counts == [3, 0]
+    assert resend(mail_harness.database, mail_harness.lookups, message) == 0
     copies = {key: len(smtp.received(mail_harness.lookups.people[ids[key]].email)) for key in ids}
     expected = dict.fromkeys(("no_such_address", "no_address", "expired"), 1)
     assert copies == dict.fromkeys(ids, 0) | expected
@@ -88,7 +90,7 @@ def test_resend_does_not_revive_deliveries_from_before_a_restore(mail_harness: M
         session.execute(update(FeedHead).values(restored_at=clock.now()))
     resend(mail_harness.database, mail_harness.lookups, message)
     mail_harness.send()
-    assert mail_harness.state_of(maybe_sent) == ("unknown", "restored")
+    assert mail_harness.state_of(maybe_sent) == Outcome("unknown", "restored")
 
 
 def test_letters_need_address_fault_and_coming_activity(mail_harness: MailHarness) -> None:
@@ -113,8 +115,8 @@ def test_board_message_skips_member_who_left_the_role(mail_harness: MailHarness)
         for person in (leaver, stayer):
             stored_delivery(session, message, person.person_id, state="waiting")
     mail_harness.send()
-    assert mail_harness.state_of(leaver) == ("suppressed", "left_unit")
-    assert mail_harness.state_of(stayer) == ("sent", None)
+    assert mail_harness.state_of(leaver) == Outcome("suppressed", "left_unit")
+    assert mail_harness.state_of(stayer) == Outcome("sent")
 
 
 @pytest.mark.parametrize("change", ["is_over", "is_cancelled"])

@@ -17,6 +17,7 @@ from services.mail.mailings.schemas import InvitationRequest
 from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.smtp import Outcome
 from tests.mail.factories import published_data, stored_message, stored_token
 from tests.mail.harness import TREE, FakeLookups, MailHarness, activity
 from tests.servers.smtp import SmtpServer
@@ -81,7 +82,7 @@ def test_prospect_who_left_the_list_gets_nothing(
     invite(mail_harness)
     monkeypatch.setattr(mail_harness.lookups, "remaining", lambda *_: {})
     mail_harness.send()
-    assert mail_harness.state_of(prospect) == ("suppressed", "left_unit")
+    assert mail_harness.state_of(prospect) == Outcome("suppressed", "left_unit")
 
 
 def test_invitation_stops_when_the_activity_is_closed(mail_harness: MailHarness) -> None:
@@ -89,7 +90,7 @@ def test_invitation_stops_when_the_activity_is_closed(mail_harness: MailHarness)
     invite(mail_harness)
     mail_harness.lookups.details = activity(open=False)
     mail_harness.send()
-    assert mail_harness.state_of(prospect) == ("suppressed", "outdated")
+    assert mail_harness.state_of(prospect) == Outcome("suppressed", "outdated")
 
 
 @pytest.mark.parametrize(("kind", "is_open"), [("activity", False), ("course", True)])

@@ -19,6 +19,7 @@ from services.mail.members.privacy import SECTIONS
 from services.mail.messages.deliveries import SENDING
 from services.mail.messages.households import SharedCopy, claim_copy
 from services.mail.messages.retention import delete_old_messages
+from services.mail.sending.smtp import Outcome
 from tests.mail.factories import stored_delivery, stored_message
 from tests.mail.harness import MailHarness
 from tests.servers.smtp import SmtpServer
@@ -54,7 +55,7 @@ def test_household_shares_only_mailings(
     first, second = couple(mail_harness, prefix)
     send(mail_harness, travel, kind, rounds=3)
     assert len(smtp.received(first.email)) == copies
-    assert mail_harness.state_of(first) == mail_harness.state_of(second) == ("sent", None)
+    assert mail_harness.state_of(first) == mail_harness.state_of(second) == Outcome("sent")
 
 
 @pytest.mark.parametrize("is_one_click", [True, False])
@@ -86,7 +87,7 @@ def test_own_choice_does_not_stop_the_housemates_copy(
         save_choices(session, first.person_id, {"mailings": False})
     send(mail_harness, travel)
     assert len(smtp.received(first.email)) == 1
-    assert mail_harness.state_of(second) == ("sent", None)
+    assert mail_harness.state_of(second) == Outcome("sent")
 
 
 def test_copy_goes_to_housemate_when_first_has_moved(
@@ -96,7 +97,7 @@ def test_copy_goes_to_housemate_when_first_has_moved(
     mail_harness.lookups.people[first.person_id] = replace(first, unit="1281")
     send(mail_harness, travel)
     assert len(smtp.received(first.email)) == 1
-    assert mail_harness.state_of(second) == ("sent", None)
+    assert mail_harness.state_of(second) == Outcome("sent")
 
 
 def test_housemate_waits_while_the_copy_is_leaving(

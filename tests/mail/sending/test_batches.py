@@ -12,7 +12,7 @@ from infra.localisation import clock
 from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import new_message
 from services.mail.sending import sender
-from services.mail.sending.smtp import open_transport
+from services.mail.sending.smtp import Outcome, open_transport
 from tests.mail.harness import PRIORITIES, MailHarness
 from tests.support.job_runs import run_job
 
@@ -71,7 +71,7 @@ def test_only_current_welcomes_to_different_people_are_combined(
         queue(mail_harness, person)
     queue(mail_harness, mentor, "new_mentee")
     mail_harness.send()
-    assert mail_harness.state_of(late) == ("failed", "expired")
+    assert mail_harness.state_of(late) == Outcome("failed", "expired")
     (welcome,) = smtp.received(new.email)
     (notice,) = smtp.received(mentor.email)
     assert notice.subject != welcome.subject

@@ -1,4 +1,5 @@
 import time
+from typing import NamedTuple
 from uuid import UUID, uuid4
 
 import pytest
@@ -19,9 +20,14 @@ DAEMON = "From: MAILER-DAEMON@post.example"
 PERSON = "From: asa@post.example"
 
 
-def parse_bounce(raw: bytes) -> tuple[UUID | None, BounceNotice]:
+class ParsedBounce(NamedTuple):
+    delivery_id: UUID | None
+    notice: BounceNotice
+
+
+def parse_bounce(raw: bytes) -> ParsedBounce:
     notice = read_bounce_notice(raw)
-    return find_delivery_id(raw, notice, BOUNCE_ADDRESS), notice
+    return ParsedBounce(find_delivery_id(raw, notice, BOUNCE_ADDRESS), notice)
 
 
 @pytest.mark.parametrize(
@@ -36,7 +42,9 @@ def parse_bounce(raw: bytes) -> tuple[UUID | None, BounceNotice]:
     ],
 )
 def test_only_failures_have_a_status(name: str, notice: BounceNotice) -> None:
-    assert parse_bounce(notification(name, ID)) == (ID, notice)
+    bounce = parse_bounce(notification(name, ID))
+    assert bounce.delivery_id == ID
+    assert bounce.notice == notice
 
 
 @pytest.mark.parametrize(
@@ -77,15 +85,19 @@ def test_warnings_replies_and_receipts_are_no_failures(headers: str, text: str) 
 
 
 @pytest.mark.parametrize(
-    ("feedback", "result"),
+    ("feedback", "delivery_id", "notice"),
     [
-        ("abuse", (ID, BounceNotice("complaint"))),
-        ("auth-failure", (None, OTHER)),
-        ("not-spam", (None, OTHER)),
+        ("abuse", ID, BounceNotice("complaint")),
+        ("auth-failure", None, OTHER),
+        ("not-spam", None, OTHER),
     ],
 )
-def test_complaint_names_its_delivery_in_the_body(feedback: str, result: object) -> None:
-    assert parse_bounce(complaint(ID, feedback)) == result
+def test_complaint_names_its_delivery_in_the_body(
+    feedback: str, delivery_id: UUID | None, notice: BounceNotice
+) -> None:
+    bounce = parse_bounce(complaint(ID, feedback))
+    assert bounce.delivery_id == delivery_id
+    assert bounce.notice == notice
 
 
 def test_outlook_complaint_needs_no_feedback_part() -> None:
@@ -95,7 +107,8 @@ def test_outlook_complaint_needs_no_feedback_part() -> None:
 
 
 def test_return_address_may_change_case() -> None:
-    assert parse_bounce(f"To: STUDS+{ID.hex.upper()}@Parti.Example\r\n\r\n".encode())[0] == ID
+    bounce = parse_bounce(f"To: STUDS+{ID.hex.upper()}@Parti.Example\r\n\r\n".encode())
+    assert bounce.delivery_id == ID
 
 
 @pytest.mark.parametrize(
@@ -110,7 +123,7 @@ def test_return_address_may_change_case() -> None:
 def test_return_address_in_body_identifies_no_delivery(address: str) -> None:
     headers, _, body = POSTFIX.partition(b"\r\n\r\n")
     headers = headers.replace(f"studs+{ID.hex}@parti.example".encode(), address.encode())
-    assert parse_bounce(headers + b"\r\n\r\n" + body)[0] is None
+    assert parse_bounce(headers + b"\r\n\r\n" + body).delivery_id is None
 
 
 def test_attached_notification_is_ignored() -> None:
@@ -119,7 +132,9 @@ def test_attached_notification_is_ignored() -> None:
         f"To: studs+{own_id.hex}@parti.example\r\nContent-Type: multipart/mixed; boundary=b\r\n"
         "Auto-Submitted: auto-replied\r\n\r\n--b\r\nContent-Type: message/rfc822\r\n\r\n"
     )
-    assert parse_bounce(start.encode() + POSTFIX + b"\r\n--b--\r\n") == (own_id, OTHER)
+    bounce = parse_bounce(start.encode() + POSTFIX + b"\r\n--b--\r\n")
+    assert bounce.delivery_id == own_id
+    assert bounce.notice == OTHER
 
 
 @pytest.mark.slow
@@ -134,7 +149,7 @@ def test_hostile_structure_is_read_quickly() -> None:
         b"\n--a" * 60_000,
         b"\n" * MAX_MESSAGE_BYTES,
     ):
-        assert parse_bounce(raw)[0] is None
+        assert parse_bounce(raw).delivery_id is None
     assert time.process_time() - started < 5
 
 
@@ -143,9 +158,11 @@ def test_hostile_structure_is_read_quickly() -> None:
     [b"boundary*=x''%ff", b"boundary*=idna''%ff", b"boundary*0=a; boundary*=b", b"\xff"],
 )
 def test_malformed_boundary_is_ignored(parameter: bytes) -> None:
-    assert parse_bounce(b"Content-Type: multipart/report; " + parameter + b"\r\n\r\n--a")[0] is None
+    bounce = parse_bounce(b"Content-Type: multipart/report; " + parameter + b"\r\n\r\n--a")
+    assert bounce.delivery_id is None
 
 
 @given(st.integers(0, len(POSTFIX)), st.integers(0, 200), st.binary(max_size=20))
 def test_damaged_notification_raises_nothing(start: int, length: int, noise: bytes) -> None:
-    assert parse_bounce(POSTFIX[:start] + noise + POSTFIX[start + length :])[0] in (ID, None)
+    bounce = parse_bounce(POSTFIX[:start] + noise + POSTFIX[start + length :])
+    assert bounce.delivery_id in (ID, None)

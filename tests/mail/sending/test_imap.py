@@ -24,6 +24,7 @@ from services.mail.sending import imap
 from services.mail.sending.bounces import record_notifications
 from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.sending.imap import BATCH_SIZE, MAX_MESSAGE_BYTES, Mailbox
+from services.mail.sending.smtp import Outcome
 from tests.mail.factories import published_data, stored_delivery, stored_message
 from tests.mail.sending.samples import BOUNCE_ADDRESS, notification
 from tests.servers import Process, free_ports
@@ -94,10 +95,10 @@ def sent(database: Database, count: int) -> list[Delivery]:
         return [stored_delivery(session, message, uuid4()) for _ in range(count)]
 
 
-def state_of(database: Database, delivery: Delivery) -> tuple[str, str | None]:
+def state_of(database: Database, delivery: Delivery) -> Outcome:
     with database.read_only() as session:
         stored = session.get_one(Delivery, delivery.id)
-        return stored.state, stored.reason
+        return Outcome(stored.state, stored.reason)
 
 
 def test_failures_bounce_and_one_report_flags_nobody(database: Database, folder: Folder) -> None:
@@ -149,7 +150,7 @@ def test_huge_and_malformed_messages_block_nothing(database: Database, folder: F
     folder.add(huge, b"\xff\xfe) UID 1 {5}\r\n", notification("postfix", uuid4())[:700], normal)
     Mailbox(folder.server).read(handle, batches=1)
     assert max(sizes) == MAX_MESSAGE_BYTES
-    assert [state_of(database, delivery)[0] for delivery in deliveries] == ["bounced"] * 2
+    assert [state_of(database, delivery).state for delivery in deliveries] == ["bounced"] * 2
     assert folder.count() == 1
 
 
@@ -163,7 +164,7 @@ def test_notification_survives_a_failed_commit(database: Database, folder: Folde
     with pytest.raises(RuntimeError):
         reader.read(fail, batches=1)
     reader.read(partial(record_notifications, database, BOUNCE_ADDRESS), batches=1)
-    assert state_of(database, delivery)[0] == "bounced"
+    assert state_of(database, delivery).state == "bounced"
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,14 @@ from services.mail.choices.preferences import Choice, save_choices
 from services.mail.messages import deliveries
 from services.mail.sending import sender
 from services.mail.sending.sender import RateLimiter
-from services.mail.sending.smtp import Envelope, ServerDown, Smtp, _tls_context, open_transport
+from services.mail.sending.smtp import (
+    Envelope,
+    Outcome,
+    ServerDown,
+    Smtp,
+    _tls_context,
+    open_transport,
+)
 from services.mail.texts.templates import Template
 from tests.mail.harness import MailHarness, activity, with_smtp
 from tests.servers import free_ports
@@ -37,7 +44,7 @@ def test_temporary_refusal_is_retried_after_a_pause(
     other = mail_harness.person()
     mail_harness.write()
     mail_harness.send()
-    assert mail_harness.state_of(deferred) == ("waiting", "deferred")
+    assert mail_harness.state_of(deferred) == Outcome("waiting", "deferred")
     assert mail_harness.state_of(other) == SENT
     travel(seconds=11)
     mail_harness.send()
@@ -73,7 +80,7 @@ def test_unanswered_message_is_unknown_and_never_repeated(
     mail_harness.send()
     travel(hours=1)
     assert mail_harness.send()
-    assert mail_harness.state_of(hanging) == ("unknown", "interrupted")
+    assert mail_harness.state_of(hanging) == Outcome("unknown", "interrupted")
     assert len(smtp.received(hanging.email)) <= 1
     assert [len(smtp.received(person.email)) for person in others] == [1, 1, 1]
 
@@ -144,7 +151,7 @@ def test_reminder_is_dropped_after_day_long_outage(mail_harness: MailHarness, sm
     travel(hours=20, minutes=1)
     mail_harness.settings = working
     mail_harness.send()
-    assert mail_harness.state_of(person) == ("suppressed", "outdated")
+    assert mail_harness.state_of(person) == Outcome("suppressed", "outdated")
     assert not smtp.received(person.email)
 
 
@@ -156,7 +163,7 @@ def test_mail_waits_for_membership_and_then_expires(mail_harness: MailHarness, t
     assert mail_harness.state_of(person) == WAITING
     travel(days=8)
     mail_harness.send()
-    assert mail_harness.state_of(person) == ("failed", "expired")
+    assert mail_harness.state_of(person) == Outcome("failed", "expired")
 
 
 def test_changes_while_mail_waits_suppress_it(mail_harness: MailHarness, smtp) -> None:
@@ -169,7 +176,7 @@ def test_changes_while_mail_waits_suppress_it(mail_harness: MailHarness, smtp) -
         session.add(Choice(person_id=opted_out.person_id, **choice))
     mail_harness.send()
     suppressed = (dead, opted_out, moved)
-    reasons = [mail_harness.state_of(person)[1] for person in suppressed]
+    reasons = [mail_harness.state_of(person).reason for person in suppressed]
     assert reasons == ["not_member", "unsubscribed", "left_unit"]
     assert not any(smtp.received(person.email) for person in suppressed)
     assert mail_harness.state_of(reader) == SENT
@@ -184,7 +191,7 @@ def test_recorded_opt_out_applies_before_its_event_arrives(mail_harness: MailHar
             save_choices(session, returner.person_id, {"mailings": wanted})
     mail_harness.write()
     mail_harness.send()
-    assert mail_harness.state_of(refuser) == ("suppressed", "unsubscribed")
+    assert mail_harness.state_of(refuser) == Outcome("suppressed", "unsubscribed")
     assert mail_harness.state_of(returner) == SENT
 
 
@@ -194,7 +201,7 @@ def test_mail_that_waited_before_restore_is_not_sent(mail_harness: MailHarness, 
     with mail_harness.database.transaction() as session:
         mark_restored(session)
     mail_harness.send()
-    assert mail_harness.state_of(person) == ("unknown", "restored")
+    assert mail_harness.state_of(person) == Outcome("unknown", "restored")
     mail_harness.write()
     mail_harness.send()
     assert len(smtp.received(person.email)) == 1
@@ -240,7 +247,7 @@ def test_cancellation_that_was_undone_is_not_sent(mail_harness: MailHarness) -> 
     mail_harness.write("cancelled")
     mail_harness.lookups.details = activity()
     mail_harness.send()
-    assert mail_harness.state_of(person) == ("suppressed", "outdated")
+    assert mail_harness.state_of(person) == Outcome("suppressed", "outdated")
 
 
 def test_only_accepted_course_invitation_is_an_offer(mail_harness: MailHarness) -> None:
@@ -261,7 +268,7 @@ def test_local_mailbox_gets_mail_but_makes_no_offer(
     mail_harness.send()
     (file,) = (tmp_path / "mailbox/new").iterdir()
     assert f"To: {person.email}\n" in file.read_text()
-    assert mail_harness.state_of(person) == ("sent", "local_mailbox")
+    assert mail_harness.state_of(person) == Outcome("sent", "local_mailbox")
     assert mail_harness.published() == []
 
 
@@ -289,7 +296,7 @@ def test_non_ascii_address_needs_smtputf8(mail_harness: MailHarness, smtp, tmp_p
         mail_harness.write()
         mail_harness.send()
         assert [mail.recipient for mail in old.received()] == ["asa@xn--rksmrgs-5wao1o.se"]
-    assert mail_harness.state_of(second) == ("failed", "unsupported_address")
+    assert mail_harness.state_of(second) == Outcome("failed", "unsupported_address")
 
 
 def test_mail_waits_unless_tls_and_login_succeed(

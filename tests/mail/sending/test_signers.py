@@ -37,7 +37,8 @@ def test_signer_gets_the_link_with_or_without_a_code(
 
     message = compose(mail_harness, "signature_code", content, BUILT_IN[language]["signature_code"])
     assert message.text.count("https://party.example/p#s=ab") == 1
-    assert ("0123 4567 8901" in message.text, "30 min" in message.text) == (bool(code),) * 2
+    assert ("0123 4567 8901" in message.text) == bool(code)
+    assert ("30 min" in message.text) == bool(code)
     link = f"https://party.example/p#code=012345678901&form={signer}\n"
     assert (link in message.text) == bool(code)
     assert "{" not in message.subject

@@ -45,4 +45,4 @@ def test_prepared_mailing_waits_until_a_chair_confirms_it(mail_harness: MailHarn
     while prepare_messages(mail_harness.database, mail_harness.lookups):
         pass
     mail_harness.send()
-    assert {mail_harness.state_of(person)[0] for person in people} == {"sent"}
+    assert {mail_harness.state_of(person).state for person in people} == {"sent"}

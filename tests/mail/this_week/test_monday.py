@@ -20,6 +20,7 @@ from samtal.backup.finish_restore import mark_restored
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
 from services.mail.messages.models import Message, morning_of
+from services.mail.sending.smtp import Outcome
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES
 from services.mail.this_week.rules import Facts, Thing, things_to_do
@@ -166,8 +167,8 @@ def test_former_and_unsubscribed_officers_get_no_mail(
     with mail_harness.database.transaction() as session:
         save_choices(session, opted_out.person_id, {"week": False})
     assert mail_harness.send()
-    assert mail_harness.state_of(opted_out) == ("suppressed", "unsubscribed")
-    assert mail_harness.state_of(former) == ("suppressed", "outdated")
+    assert mail_harness.state_of(opted_out) == Outcome("suppressed", "unsubscribed")
+    assert mail_harness.state_of(former) == Outcome("suppressed", "outdated")
 
 
 def test_week_without_things_sends_nothing(mail_harness: MailHarness, sources: Sources) -> None:
@@ -175,7 +176,7 @@ def test_week_without_things_sends_nothing(mail_harness: MailHarness, sources: S
     sources.is_done = True
     write(mail_harness, sources)
     assert mail_harness.send()
-    assert mail_harness.state_of(chair) == ("suppressed", "outdated")
+    assert mail_harness.state_of(chair) == Outcome("suppressed", "outdated")
     assert sources.read_ids == []
 
 
@@ -186,12 +187,12 @@ def test_mail_waits_two_days_for_a_source(
     sources.down = "metrics"
     write(mail_harness, sources)
     assert not mail_harness.send()
-    assert mail_harness.state_of(chair)[0] == "waiting"
+    assert mail_harness.state_of(chair).state == "waiting"
     assert sources.read_ids == []
     sources.down = None
     travel(days=2, minutes=1)
     assert mail_harness.send()
-    assert mail_harness.state_of(chair) == ("suppressed", "outdated")
+    assert mail_harness.state_of(chair) == Outcome("suppressed", "outdated")
 
 
 def test_monday_mail_is_due_unless_restored_since_morning(session: Session, travel) -> None:

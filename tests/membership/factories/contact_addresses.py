@@ -4,6 +4,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import (
+    ContactAddressResponse,
     find_contact_address,
     set_contact_address,
 )
@@ -14,7 +15,6 @@ def store(database: Database, vault: Vault, unit: str, email: str | None) -> Non
         set_contact_address(session, load_tree(session), vault, unit, email)
 
 
-def find(database: Database, vault: Vault, unit: str) -> tuple[str | None, str | None]:
+def find(database: Database, vault: Vault, unit: str) -> ContactAddressResponse:
     with database.read_only() as session:
-        contact = find_contact_address(session, load_tree(session), vault, unit)
-    return contact.email, contact.unit
+        return find_contact_address(session, load_tree(session), vault, unit)

@@ -1,7 +1,6 @@
 """Imports rows without a file."""
 
 from dataclasses import dataclass, field
-from typing import Any
 from uuid import UUID
 
 from infra.database import Database
@@ -65,10 +64,9 @@ class Register:
         with self.database.transaction() as session:
             merge_members(session, self.vault, member_id, into_id, lambda unit: None)
 
-    def read(self, member_id: UUID, *names: str) -> tuple[Any, ...]:
+    def read(self, member_id: UUID) -> Member:
         with self.database.read_only() as session:
-            member = get_row(session, Member, member_id)
-            return tuple(getattr(member, name) for name in names)
+            return get_row(session, Member, member_id)
 
     @property
     def events(self) -> list[str]:

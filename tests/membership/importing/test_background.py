@@ -181,8 +181,12 @@ def test_stopped_import_lists_only_applied_rows(
         pass
 
     state = upload.state
-    ending = ("cancelled", None) if cause == "cancel" else ("failed", "rights_ended")
-    assert (state.status, state.problem and state.problem.kind) == ending
+    if cause == "cancel":
+        assert state.status == "cancelled"
+        assert state.problem is None
+    else:
+        assert state.status == "failed"
+        assert state.problem.kind == "rights_ended"
     assert upload.statuses == ["created"] * 4
     assert count_members(database) == 5
     assert upload.stored() == [0, 4]

@@ -216,8 +216,10 @@ def test_address_at_home_is_unchanged_in_a_second_file(
     upload(*lines).preview().apply()
 
     tove = vault.decrypt(members(database, vault)["Tove"].personal)
-    address = (tove["street"], tove["postal_code"], tove["city"], tove["country"])
-    assert address == ("Torget 1", "211 19", "Malmö", None)
+    assert tove["street"] == "Torget 1"
+    assert tove["postal_code"] == "211 19"
+    assert tove["city"] == "Malmö"
+    assert tove["country"] is None
     assert upload(*lines).preview().statuses == ["unchanged"]
 
 

@@ -324,7 +324,8 @@ def test_match_follows_a_merge_into_a_third_record(
     earlier = register(session, vault, birth_date=BORN)
     member = join_anew(session, vault)
     third = join_anew(session, vault, name="Bo Ek", email="bo@example.se")
-    merged, other = (member, earlier) if side == "new" else (earlier, member)
+    merged = member if side == "new" else earlier
+    other = earlier if side == "new" else member
     merge_members(session, vault, merged.id, third.id, anywhere)
     assert [{pair.first, pair.second} for pair in listed(session)] == [{third.id, other.id}]
 
@@ -386,7 +387,9 @@ def test_undoing_a_match_with_a_former_member_restores_the_counters(
     merge_rejoining(session, vault, member, earlier)
     void_merge(session, tree, vault, member.id, anywhere)
     assert counted(session) == before
-    assert (earlier.joined, earlier.left_on, earlier.reason) == (joined_on, *left.values())
+    assert earlier.joined == joined_on
+    assert earlier.left_on == left["left_on"]
+    assert earlier.reason == left["reason"]
 
 
 @pytest.mark.parametrize(("reason", "is_flagged"), [("exclusion", True), ("unpaid", False)])

@@ -52,11 +52,10 @@ def omar(session: Session, vault: Vault) -> Friend:
     return Friend(session, vault, "Omar")
 
 
-def join(session: Session, vault: Vault, **changes: Any) -> tuple[str, str | None]:
+def join(session: Session, vault: Vault, **changes: Any) -> Member:
     form = Form(session, vault, **changes)
     assert form.confirm() == "joined"
-    member = session.get_one(Member, form.row.id)
-    return member.source, member.invited_by
+    return session.get_one(Member, form.row.id)
 
 
 def erase(session: Session, friend: Friend) -> None:
@@ -65,12 +64,16 @@ def erase(session: Session, friend: Friend) -> None:
 
 
 def test_joining_by_link_credits_the_member(session: Session, vault: Vault, maja: Friend) -> None:
-    assert join(session, vault, via=maja.token) == ("recruiter", maja.id)
+    joined = join(session, vault, via=maja.token)
+    assert joined.source == "recruiter"
+    assert joined.invited_by == maja.id
 
 
 @pytest.mark.parametrize("via", [None, "å", "x", "A" * 48, "A" * 64])
 def test_unknown_token_is_ignored(session: Session, vault: Vault, via: str | None) -> None:
-    assert join(session, vault, via=via) == ("digital", None)
+    joined = join(session, vault, via=via)
+    assert joined.source == "digital"
+    assert joined.invited_by is None
 
 
 def test_prospect_keeps_the_first_recruiter(
@@ -79,7 +82,9 @@ def test_prospect_keeps_the_first_recruiter(
     show_interest(session, vault, via=maja.token)
     show_interest(session, vault, via=omar.token)
     leave(session, maja.member.id)
-    assert join(session, vault, via=omar.token) == ("recruiter", maja.id)
+    joined = join(session, vault, via=omar.token)
+    assert joined.source == "recruiter"
+    assert joined.invited_by == maja.id
 
 
 @pytest.mark.parametrize("changes", [{}, {"name": "Åsa Annan"}, {"unit": "1280"}])
@@ -88,7 +93,9 @@ def test_stranger_cannot_claim_a_known_prospect(
 ) -> None:
     show_interest(session, vault)
     show_interest(session, vault, via=omar.token, **changes)
-    assert join(session, vault) == ("digital", None)
+    joined = join(session, vault)
+    assert joined.source == "digital"
+    assert joined.invited_by is None
 
 
 def test_stranger_cannot_claim_a_member(session: Session, vault: Vault, omar: Friend) -> None:
@@ -175,7 +182,9 @@ def test_later_signature_in_another_unit_gives_the_recruiter(
     show_interest(session, vault)
     person = {"unit": "skane", "name": ASA["name"], "email": ASA["email"]}
     register_confirmed_prospect(session, lock_tree(session), vault, **person, via=maja.token)
-    assert join(session, vault) == ("digital", maja.id)
+    joined = join(session, vault)
+    assert joined.source == "digital"
+    assert joined.invited_by == maja.id
 
 
 def test_former_member_rejoins_later_with_the_new_recruiter(

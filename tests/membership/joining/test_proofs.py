@@ -156,8 +156,9 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
     assert len(members(session)) == 1
     assert published(session, "application_submitted") == 1
     letter = form.letter()
-    expected = (None, known_as == "stranger", known_as == "former_member")
-    assert (letter.code, letter.has_joined, letter.is_waiting) == expected
+    assert letter.code is None
+    assert letter.has_joined == (known_as == "stranger")
+    assert letter.is_waiting == (known_as == "former_member")
 
 
 def test_proof_for_another_address_joins_nobody(session: Session, vault: Vault, proof: str) -> None:

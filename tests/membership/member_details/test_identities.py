@@ -55,10 +55,12 @@ NUMBER = "198001021230"
 
 def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplicate:
     """Assert that registration raises Duplicate and changes nothing. Return the error."""
-    before = count_members(database), published_events(database)
+    members_before = count_members(database)
+    events_before = published_events(database)
     with pytest.raises(Duplicate) as found:
         register_member(database, vault, request)
-    assert (count_members(database), published_events(database)) == before
+    assert count_members(database) == members_before
+    assert published_events(database) == events_before
     return found.value
 
 

@@ -25,14 +25,22 @@ from tests.membership.factories.members import join_request
 
 
 def test_unit_inherits_the_nearest_address(database: Database, vault: Vault) -> None:
-    assert find(database, vault, "1280") == (None, None)
+    contact = find(database, vault, "1280")
+    assert contact.email is None
+    assert contact.unit is None
     for unit in ("SE", "skane", "1280"):
         store(database, vault, unit, f"{unit}@example.se")
-        assert find(database, vault, "1280") == (f"{unit}@example.se", unit)
-    assert find(database, vault, "0180") == ("SE@example.se", "SE")
+        contact = find(database, vault, "1280")
+        assert contact.email == f"{unit}@example.se"
+        assert contact.unit == unit
+    contact = find(database, vault, "0180")
+    assert contact.email == "SE@example.se"
+    assert contact.unit == "SE"
 
     store(database, vault, "1280", None)
-    assert find(database, vault, "1280") == ("skane@example.se", "skane")
+    contact = find(database, vault, "1280")
+    assert contact.email == "skane@example.se"
+    assert contact.unit == "skane"
     with database.read_only() as session:
         assert not any(
             b"example" in content for content in session.scalars(select(ContactAddress.content))
@@ -51,7 +59,7 @@ def test_closed_unit_loses_its_address(database: Database, vault: Vault) -> None
     store(database, vault, "2584", "kiruna@example.se")
     with database.transaction() as session:
         close_unit(session, get_unit(session, "2584"), clock.today())
-    assert find(database, vault, "2584")[1] != "2584"
+    assert find(database, vault, "2584").unit != "2584"
     with pytest.raises(Invalid):
         store(database, vault, "2584", "kiruna@example.se")
 
@@ -66,8 +74,8 @@ def test_erasure_removes_address_only_within_reach(database: Database, vault: Va
         erase_member(
             session, vault, locked(session, Member, member_id), lambda unit: unit != "0180"
         )
-    assert find(database, vault, "1281")[1] != "1281"
-    assert find(database, vault, "0180")[1] == "0180"
+    assert find(database, vault, "1281").unit != "1281"
+    assert find(database, vault, "0180").unit == "0180"
 
 
 @pytest.mark.parametrize("email", ["åsa@example.se", "=?utf-8?q?a?=@example.se"])

@@ -367,11 +367,9 @@ def test_ended_support_agreement_is_not_listed_as_open(
         small_database, vault, support_agreement_request(unit="0003", text=None)
     ).value
 
-    def open_ones() -> tuple[int, date]:
-        need = needs_by_unit(small_database, "norr")["0001"]
-        return need["open_agreements"], need["follow_up_on"]
-
-    assert open_ones() == (2, TODAY)
+    need = needs_by_unit(small_database, "norr")["0001"]
+    assert need["open_agreements"] == 2
+    assert need["follow_up_on"] == TODAY
     end(small_database, sooner.id, TODAY)
     end(small_database, sooner.id, TODAY)
     with pytest.raises(Conflict):
@@ -383,7 +381,9 @@ def test_ended_support_agreement_is_not_listed_as_open(
             end(small_database, later.id, day)
         assert set(refused.value.errors) == {"ended_on"}
 
-    assert open_ones() == (1, later.until)
+    need = needs_by_unit(small_database, "norr")["0001"]
+    assert need["open_agreements"] == 1
+    assert need["follow_up_on"] == later.until
     assert end_days(small_database, vault, "0001") == {sooner.id: TODAY, later.id: None}
     assert end_days(small_database, vault, "0003") == {other.id: None}
 
@@ -504,11 +504,15 @@ def test_member_who_is_pseudonymised_moves_to_the_branch(
     )
     with small_database.transaction() as session:
         new = pseudonymise(session, load_tree(session), vault, locked(session, Member, old.id))
-    assert member_counts(small_database, "norr")["0001"] == (2, 2)
+    need = needs_by_unit(small_database, "norr")["0001"]
+    assert need["members_a_year_ago"] == 2
+    assert need["members"] == 2
 
     leave(small_database, new.id, TODAY, "unpaid")
 
-    assert member_counts(small_database, "norr")["0001"] == (2, 1)
+    need = needs_by_unit(small_database, "norr")["0001"]
+    assert need["members_a_year_ago"] == 2
+    assert need["members"] == 1
     assert member_counts(small_database, "0001") == {"0001-by": (2, 1)}
 
 

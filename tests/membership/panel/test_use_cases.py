@@ -19,6 +19,7 @@ from infra.validation.query_strings import Paging
 from services.membership.member_details.vault import Vault
 from services.membership.panel.models import QUESTIONS, SampledMember, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
+from services.membership.panel.schemas import WaveResponse
 from services.membership.panel.tokens import hash_token, new_token
 from services.membership.panel.use_cases import (
     close_finished_wave,
@@ -45,11 +46,11 @@ pytestmark = pytest.mark.slow
 DAY = timedelta(days=1)
 
 
-def wave_counts(database: Database, found: Wave) -> tuple[int, int]:
-    """Return the wave's invitation and answer counts."""
+def wave_counts(database: Database, found: Wave) -> WaveResponse:
+    """Return the wave with its invitation and answer counts."""
     with database.read_only() as session:
         (shown,) = waves_with_counts(session, [found])
-    return shown.invited, shown.answered
+    return shown
 
 
 def table_rows(database: Database, model: type[Base]) -> list[Row]:
@@ -86,7 +87,9 @@ def test_answer_is_counted_but_publishes_no_event(database: Database, vault: Vau
 
     submit_answer(database, token)
 
-    assert wave_counts(database, panel_wave) == (12, 1)
+    counts = wave_counts(database, panel_wave)
+    assert counts.invited == 12
+    assert counts.answered == 1
     assert published_events(database) == []
 
 
@@ -193,7 +196,9 @@ def test_answers_are_published_then_deleted_when_wave_closes(
         str(sorted((whole | answer_fields()).items())): 10,
         str(sorted((whole | without).items())): 6,
     }
-    assert wave_counts(database, panel_wave) == (20, 16)
+    counts = wave_counts(database, panel_wave)
+    assert counts.invited == 20
+    assert counts.answered == 16
     assert [row["answers"] for row in table_rows(database, Tally)] == ["[]"]
     assert table_rows(database, UsedToken) == []
 
@@ -220,7 +225,8 @@ def test_answers_are_published_in_random_order(
 
 def longest_run(order: list[int]) -> int:
     """Return the length of the longest run of equal values."""
-    longest = run = 1
+    longest = 1
+    run = 1
     for one, other in pairwise(order):
         run = run + 1 if one == other else 1
         longest = max(longest, run)
@@ -293,7 +299,9 @@ def test_survey_invitation_can_be_exported_and_erased(database: Database, vault:
     assert held == [{"panel_wave": "Våren", "opens_on": TODAY.isoformat()}]
     assert after == []
     assert table_rows(database, SampledMember) == []
-    assert wave_counts(database, panel_wave) == (1, 0)
+    counts = wave_counts(database, panel_wave)
+    assert counts.invited == 1
+    assert counts.answered == 0
 
 
 def test_answer_is_unchanged_after_encoding_and_decoding(database: Database, vault: Vault) -> None:

@@ -171,7 +171,7 @@ def test_automatic_erasure_keeps_what_may_be_somebody_elses(do: Changes, set_day
     assert is_erased_by_job(do, former)
 
     assert list(stored(do)) == [nomination]
-    addresses = [contacts.find(do.database, do.vault, unit)[0] for unit in ("1280", "1281")]
+    addresses = [contacts.find(do.database, do.vault, unit).email for unit in ("1280", "1281")]
     assert addresses == ["familjen@example.se", None]
 
 

@@ -131,7 +131,8 @@ def test_earlier_upload_can_still_be_filtered_and_erased(database: Database, old
     member = create_member(database, old, name="Åsa Maria Ek", **LEFT)
     upload = Upload(database, old, line("", "Åsa Maria Ek", unit="")).preview()
     assert upload.statuses == ["rejected"]
-    upload.vault = new = rotate(database)
+    new = rotate(database)
+    upload.vault = new
     (finding,) = upload.findings.values()
     with upload.open() as (session, stored):
         query = schemas.ImportRowsQuery(finding=finding.id)

@@ -151,10 +151,13 @@ def rejoined(session: Session, vault: Vault) -> Member:
         session.add(past)
         member.previous_left_on = member.left_on
         member.status = "member"
-        member.unit = member.joined_unit = "1281"
+        member.unit = "1281"
+        member.joined_unit = "1281"
         member.joined_on = day
         member.source = "union"
-        member.left_on = member.departure_reason = member.moved_on = None
+        member.left_on = None
+        member.departure_reason = None
+        member.moved_on = None
         session.flush()
         if number == 1:
             transfer_in(session, member, "1280", date(2024, 8, 1))

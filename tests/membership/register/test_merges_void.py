@@ -240,15 +240,20 @@ def test_merging_into_former_member_ends_open_roles(database: Database, vault: V
     create_mentorship(database, mentorship_request(seed_mentor(database, vault), anna))
     leave(database, bo, clock.today())
 
-    def count_open(member_id: UUID) -> tuple[int, int]:
+    def count_open_roles(member_id: UUID) -> int:
         with database.transaction() as session:
-            held_roles = lock_open_roles(session, member_id)
-            return len(held_roles), len(lock_open_mentorships(session, member_id))
+            return len(lock_open_roles(session, member_id))
+
+    def count_open_mentorships(member_id: UUID) -> int:
+        with database.transaction() as session:
+            return len(lock_open_mentorships(session, member_id))
 
     merge(database, vault, anna, bo)
-    assert count_open(bo) == (0, 0)
+    assert count_open_roles(bo) == 0
+    assert count_open_mentorships(bo) == 0
     void(database, vault, anna)
-    assert count_open(anna) == (1, 1)
+    assert count_open_roles(anna) == 1
+    assert count_open_mentorships(anna) == 1
 
 
 def test_undone_return_keeps_only_the_earlier_transfers_of_its_day(

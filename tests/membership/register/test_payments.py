@@ -31,7 +31,8 @@ from tests.support.example_counts import examples
 
 pytestmark = pytest.mark.slow
 
-DAYS = OLD, PAID, NEXT = [date(clock.today().year + n, 12, 31) for n in (-1, 0, 1)]
+DAYS = [date(clock.today().year + n, 12, 31) for n in (-1, 0, 1)]
+OLD, PAID, NEXT = DAYS
 TREASURER = Caller("treasurer", frozenset({"membership:fees", "membership:names"}), "1280", 0)
 WAYS = ("put", "patch", "fee file", "member file")
 CHANGES = ("unpaid", "own_request", "rejoin", "reinstate", "merge")

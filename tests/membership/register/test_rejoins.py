@@ -76,7 +76,9 @@ def test_rejoin_event_includes_previous_leaving_date(
     assert back.joined_on == BACK
     assert back.source == "recruiter"
     assert back.previous_left_on == LEFT
-    assert (back.left_on, back.departure_reason, back.moved_on) == (None,) * 3
+    assert back.left_on is None
+    assert back.departure_reason is None
+    assert back.moved_on is None
     assert back.paid_until == date(2024, 12, 31)
     assert published_events(database) == [
         (

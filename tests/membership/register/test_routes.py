@@ -143,8 +143,10 @@ def test_new_vocabulary_word_is_usable_immediately(membership: Client) -> None:
 
     assert refused[0] == 422
     assert set(refused[1]["errors"]) == {"interests"}
-    assert first == (201, word)
-    assert again == (200, word)
+    assert first[0] == 201
+    assert first[1] == word
+    assert again[0] == 200
+    assert again[1] == word
     assert other[0] == 409
     assert membership.post("/members", joining)[0] == 201
 

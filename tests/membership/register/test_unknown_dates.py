@@ -107,12 +107,18 @@ def test_year_does_not_replace_day_within_it(database: Database, vault: Vault) -
     days = {"joined_on": DAY, "birth_date": date(1980, 1, 2), "paid_until": date(2025, 6, 30)}
     member_id = create_member(database, vault, **days).id
 
-    def patched(**changes: Any) -> tuple[object, ...]:
+    def patched(**changes: Any) -> Member:
         with database.transaction() as session:
             member = locked(session, Member, member_id)
             update_member(session, member, MemberPatch(**changes), vault)
-            return member.joined, vault.decrypt(member.personal)["birth_date"], member.paid_until
+            return member
 
     correct(database, member_id, "2024")
-    assert patched(birth_date="1980", paid_until="2025") == (DAY, "1980-01-02", date(2025, 6, 30))
-    assert patched(birth_date="1981", paid_until="2026") == (DAY, "1981", date(2026, 12, 31))
+    member = patched(birth_date="1980", paid_until="2025")
+    assert member.joined == DAY
+    assert vault.decrypt(member.personal)["birth_date"] == "1980-01-02"
+    assert member.paid_until == date(2025, 6, 30)
+    member = patched(birth_date="1981", paid_until="2026")
+    assert member.joined == DAY
+    assert vault.decrypt(member.personal)["birth_date"] == "1981"
+    assert member.paid_until == date(2026, 12, 31)

@@ -81,7 +81,8 @@ def test_roles_end_when_member_leaves_or_transfers(membership: Client) -> None:
         "activity_leader": "2024-07-01",
         "mentor": "2024-08-01",
     }
-    assert again == (200, {**mentorship, "ended_on": "2024-08-01"})
+    assert again[0] == 200
+    assert again[1] == {**mentorship, "ended_on": "2024-08-01"}
     assert listed == [again[1]]
 
 

@@ -271,4 +271,6 @@ def test_new_board_needs_a_fresh_passkey_and_the_unit(membership: Client) -> Non
     status, board = send("1280", 0)
     assert status == 200
     assert [held_role["role"] for held_role in board["items"]] == ["chair"]
-    assert send("1280", 0) == (status, board)
+    repeated_status, repeated_board = send("1280", 0)
+    assert repeated_status == 200
+    assert repeated_board == board

@@ -280,16 +280,15 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     )
     deliver(metrics, elected(ROLE_IDS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
     deliver(metrics, leader_obligation(BO, 1, None), leader_obligation(BO, 2, DAYS[5], "met"))
-    before = nonzero_counters(metrics, ("",), DAYS[8]), nonzero_counters(metrics, ("",), DAYS[9])
+    while_in_office = nonzero_counters(metrics, ("",), DAYS[8])
+    after_resigning = nonzero_counters(metrics, ("",), DAYS[9])
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
     assert rebuilds.status().state == "done"
     assert rebuilds.status().error is None
-    assert (
-        nonzero_counters(metrics, ("",), DAYS[8]),
-        nonzero_counters(metrics, ("",), DAYS[9]),
-    ) == before
+    assert nonzero_counters(metrics, ("",), DAYS[8]) == while_in_office
+    assert nonzero_counters(metrics, ("",), DAYS[9]) == after_resigning
     assert leader_split(metrics, "SE") == leader_split(metrics, "north") == {"due": 1, "on_time": 1}
 
 

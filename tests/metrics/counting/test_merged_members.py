@@ -43,7 +43,8 @@ def member_histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEve
     undone: list[SampleEvent] = []
     for _ in range(draw(st.integers(1, 3))):
         day += timedelta(days=draw(st.integers(0, 120)))
-        unit = at = draw(st.sampled_from(BRANCHES))
+        unit = draw(st.sampled_from(BRANCHES))
+        at = unit
         joined = {"unit": unit, "joined_on": str(day), "source": draw(st.sampled_from(SOURCES))}
         joined |= {} if previous is None else {"previous_left_on": str(previous)}
         events.append(("member_joined", joined))

@@ -48,7 +48,8 @@ def recount(
     increments: list[Increment], history: list[Event[UnitData]], unit: str, day: date
 ) -> tuple[int, int]:
     """Return the expected year-to-date conversations and the member count on `day`."""
-    conversations = members = 0
+    conversations = 0
+    members = 0
     for at, measure, on, amount in increments:
         if measure == SPLIT and date(day.year, 1, 1) <= on <= day:
             conversations += amount * (unit in model_path(history, at, on))
@@ -99,16 +100,19 @@ def test_status_and_expected_value_depend_on_as_of_date(filled_session: Session)
     member = Increment("1001", "members", date(2020, 1, 1), 1)
     add_increments(filled_session, load_history(filled_session), [member])
 
-    def seen(day: date) -> tuple[Any, ...]:
+    def check_goal(day: date, *, value: int, expected: int, status: str) -> None:
         board = GoalReader(filled_session, tree, Period(2025, day, past=True)).board("1001")
         goal = next(result for result in board.goals if result.key == "conversations")
         assert goal.split.get("door", 0) == goal.value
-        return board.as_of, goal.value, goal.expected, goal.status
+        assert board.as_of == day
+        assert goal.value == value
+        assert goal.expected == expected
+        assert goal.status == status
 
-    assert seen(date(2025, 1, 31)) == (date(2025, 1, 31), 0, 31, "behind")
-    assert seen(date(2025, 4, 10)) == (date(2025, 4, 10), 100, 100, "on_pace")
-    assert seen(date(2025, 5, 1)) == (date(2025, 5, 1), 120, 121, "behind")
-    assert seen(date(2025, 12, 31)) == (date(2025, 12, 31), 420, 365, "met")
+    check_goal(date(2025, 1, 31), value=0, expected=31, status="behind")
+    check_goal(date(2025, 4, 10), value=100, expected=100, status="on_pace")
+    check_goal(date(2025, 5, 1), value=120, expected=121, status="behind")
+    check_goal(date(2025, 12, 31), value=420, expected=365, status="met")
 
 
 def test_day_counter_query_uses_index(filled_session: Session) -> None:

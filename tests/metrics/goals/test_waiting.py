@@ -16,15 +16,21 @@ DEADLINE = date(2027, 5, 19)
 
 @pytest.mark.parametrize("kind", ["member_education", "digital_introduction"])
 @pytest.mark.parametrize(
-    ("today", "expected"),
+    ("today", "value", "status", "waiting"),
     [
-        (date(2027, 1, 2), (1, "met", 6)),
-        (DEADLINE, (1, "met", 6)),
-        (date(2027, 5, 20), (0.666667, "behind", 0)),
+        (date(2027, 1, 2), 1, "met", 6),
+        (DEADLINE, 1, "met", 6),
+        (date(2027, 5, 20), 0.666667, "behind", 0),
     ],
 )
 def test_course_offer_counts_as_missing_only_after_its_deadline(
-    metrics: Metrics, monkeypatch: pytest.MonkeyPatch, kind: str, today: date, expected: tuple
+    metrics: Metrics,
+    monkeypatch: pytest.MonkeyPatch,
+    kind: str,
+    today: date,
+    value: float,
+    status: str,
+    waiting: int,
 ) -> None:
     monkeypatch.setattr(clock, "now", lambda: clock.start_of(today))
     key = f"{kind}_offered"
@@ -34,5 +40,7 @@ def test_course_offer_counts_as_missing_only_after_its_deadline(
         increment(session, "1001", f"{kind}.on_time", DEADLINE, 12)
         (point,) = goal_series(session, load_tree(session), GOALS[key], "1001", may, today).points
     goal = board(metrics, "1001", 2027, today)[key]
-    assert (goal.value, goal.status, goal.split.get("waiting", 0)) == expected
+    assert goal.value == value
+    assert goal.status == status
+    assert goal.split.get("waiting", 0) == waiting
     assert point.value == goal.value

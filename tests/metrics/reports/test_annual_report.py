@@ -69,10 +69,15 @@ def test_unreported_figures_are_null_and_never_missed(metrics: Metrics) -> None:
         for key in ("conversations", "members_recruited"):
             set_target(session, GOALS[key], 2025, "north", 100, local=False, by="anna")
     report = report_of(metrics, "north")
-    results = {key: (goal.value, goal.status) for key, goal in goals_of(report).items()}
-    assert results["conversations"] == results["member_education_offered"] == (None, "not_reported")
-    assert results["members_recruited"] == (0, "missed")
-    assert results["digital_introduction_offered"] == (None, "no_target")
+    goals = goals_of(report)
+    assert goals["conversations"].value is None
+    assert goals["conversations"].status == "not_reported"
+    assert goals["member_education_offered"].value is None
+    assert goals["member_education_offered"].status == "not_reported"
+    assert goals["members_recruited"].value == 0
+    assert goals["members_recruited"].status == "missed"
+    assert goals["digital_introduction_offered"].value is None
+    assert goals["digital_introduction_offered"].status == "no_target"
     assert report.figures["guests"] is None
     assert [month.values["local_activities"] for month in report.months] == [
         None,

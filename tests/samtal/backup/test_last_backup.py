@@ -20,12 +20,18 @@ def test_doctor_asks_for_a_backup_after_36_hours(
     settings = config.load()
     long_ago = clock.now() - timedelta(hours=37)
     database = new_database(settings.database("membership"), "membership")
-    assert last_backup.finding(settings)[:3] == (True, "backup", "none yet")
+    finding = last_backup.finding(settings)
+    assert finding.ok is True
+    assert finding.name == "backup"
+    assert finding.text == "none yet"
     with database.transaction() as session:
         session.add(FeedRow(position=1, event_id=uuid4(), name="any", time=long_ago, body="{}"))
     database.close()
     missing = "none yet. For one every night, run: samtal watch FOLDER"
-    assert last_backup.finding(settings)[:3] == (False, "backup", missing)
+    finding = last_backup.finding(settings)
+    assert finding.ok is False
+    assert finding.name == "backup"
+    assert finding.text == missing
     last_backup.record(settings, long_ago)
     finding = last_backup.finding(settings)
     assert finding.ok is False

@@ -152,7 +152,8 @@ def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, 
 def test_removed_and_replaced_pictures_stay_away(
     samtal: Installation, tmp_path: Path, service: str
 ) -> None:
-    kept, removed, replaced = owners = [Owner("any", uuid4(), "") for _ in range(3)]
+    owners = [Owner("any", uuid4(), "") for _ in range(3)]
+    kept, removed, replaced = owners
     with transaction(samtal, service) as session:
         for owner in owners:
             store_picture(session, owner, "A bus", b"large", b"small")

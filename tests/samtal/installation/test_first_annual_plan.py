@@ -33,7 +33,8 @@ def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
     eventually(
         lambda: running.call("GET", "campaign", "/annual-plans?unit=1280").ok, "units are known"
     )
-    first, second, *_ = templates = PROGRAMME.templates
+    templates = PROGRAMME.templates
+    first, second, *_ = templates
     with monkeypatch.context() as patch:
         faulty = [first, replace(second, months=[[3, 1]])]
         patch.setattr(first_annual_plan, "PROGRAMME", replace(PROGRAMME, templates=faulty))

@@ -35,7 +35,8 @@ def test_request_is_traced_through_all_services(system: System) -> None:
         lambda: {line["service"] for line in followed(system, correlation)} == set(SERVICES),
         "all four tell of it",
     )
-    first, committed, *others = lines = followed(system, correlation)
+    lines = followed(system, correlation)
+    first, committed, *others = lines
     assert first["event"] == "request_answered"
     assert first["status"] == 201
     assert first["caller"] == "test"

@@ -104,7 +104,9 @@ def change_fields(root: Path, change: Callable[[dict[str, Any]], object]) -> Non
 def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
     change_fields(tree, lambda fields: fields.update(former_name=fields.pop("completed_on")))
     shutil.copy(tree / SCHEMA, tree / OBSOLETE)
-    assert generate(tree) == (0, f"written: {SCHEMA}\ndeleted: {OBSOLETE}\n")
+    status, output = generate(tree)
+    assert status == 0
+    assert output == f"written: {SCHEMA}\ndeleted: {OBSOLETE}\n"
     assert not (tree / OBSOLETE).exists()
 
 

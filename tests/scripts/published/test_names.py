@@ -17,7 +17,9 @@ def release(root: Path, version: str, *options: str) -> tuple[int, str]:
 
 
 def test_development_version_needs_no_record_and_gets_none(tmp_path: Path) -> None:
-    assert release(tmp_path, "1.0.0.dev0", "--check") == (0, "")
+    status, output = release(tmp_path, "1.0.0.dev0", "--check")
+    assert status == 0
+    assert output == ""
     status, output = release(tmp_path, "1.0.0.dev0")
     assert status == 1
     assert (tmp_path / "docs").exists() is False
@@ -26,7 +28,9 @@ def test_development_version_needs_no_record_and_gets_none(tmp_path: Path) -> No
 
 def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
     (tmp_path / "services").symlink_to(PROJECT / "services")
-    assert release(tmp_path, "1.0.0") == (0, "written: docs/releases/1.0.0.txt\n")
+    status, output = release(tmp_path, "1.0.0")
+    assert status == 0
+    assert output == "written: docs/releases/1.0.0.txt\n"
     record = tmp_path / "docs" / "releases" / "1.0.0.txt"
     text = record.read_text(encoding="utf-8")
     for line in (

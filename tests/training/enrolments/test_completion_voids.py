@@ -53,7 +53,9 @@ def test_voiding_completion_reopens_obligation(
         void(session, completion.id)
 
     assert obligation_statuses(session)[EDUCATION] == "open"
-    assert published(session)[-2:][0] == ("course_completion_voided", completed)
+    name, data = published(session)[-2]
+    assert name == "course_completion_voided"
+    assert data == completed
     assert published(session)[-1][0] == "obligation_reopened"
 
 

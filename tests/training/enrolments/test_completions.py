@@ -71,18 +71,17 @@ def test_completion_event_includes_organising_unit(
 ) -> None:
     created = record_completion(session, booked_session, MEMBER, ENDS)
     assert created.is_new
-    assert published(session)[-2] == (
-        "course_completed",
-        {
-            "completion_id": str(created.value.id),
-            "session_id": str(booked_session.id),
-            "course_id": str(basic_course.id),
-            "kind": EDUCATION,
-            "member_id": str(MEMBER),
-            "unit": "1280",
-            "completed_on": "2026-02-20",
-        },
-    )
+    name, data = published(session)[-2]
+    assert name == "course_completed"
+    assert data == {
+        "completion_id": str(created.value.id),
+        "session_id": str(booked_session.id),
+        "course_id": str(basic_course.id),
+        "kind": EDUCATION,
+        "member_id": str(MEMBER),
+        "unit": "1280",
+        "completed_on": "2026-02-20",
+    }
 
 
 @pytest.mark.parametrize("key", [None, KEY])

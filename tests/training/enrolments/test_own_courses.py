@@ -49,19 +49,35 @@ def shown(session: Session, tree: Tree, member_id: UUID) -> dict[UUID, OwnSessio
 
 
 def test_link_is_shown_only_with_a_seat(session: Session, tree: Tree, basic_course: Course) -> None:
-    def seen(member_id: UUID) -> tuple[str | None, str | None, int | None]:
-        own = shown(session, tree, member_id)[remote.id]
-        return own.state, own.link, own.free_seats
+    def seen(member_id: UUID) -> OwnSession:
+        return shown(session, tree, member_id)[remote.id]
 
     remote = plan(session, tree, basic_course, mode="remote", link=LINK, capacity=1)
-    assert seen(ANNA) == (None, None, 1)
+    for_anna = seen(ANNA)
+    assert for_anna.state is None
+    assert for_anna.link is None
+    assert for_anna.free_seats == 1
+
     for member_id in (ANNA, BO):
         enrol_self(session, tree, member_id, remote.id)
-    assert seen(ANNA) == ("enrolled", LINK, 0)
-    assert seen(BO) == ("waiting", None, 0)
+    for_anna = seen(ANNA)
+    assert for_anna.state == "enrolled"
+    assert for_anna.link == LINK
+    assert for_anna.free_seats == 0
+    for_bo = seen(BO)
+    assert for_bo.state == "waiting"
+    assert for_bo.link is None
+    assert for_bo.free_seats == 0
+
     withdraw_self(session, ANNA, remote.id)
-    assert seen(ANNA) == (None, None, 0)
-    assert seen(BO) == ("enrolled", LINK, 0)
+    for_anna = seen(ANNA)
+    assert for_anna.state is None
+    assert for_anna.link is None
+    assert for_anna.free_seats == 0
+    for_bo = seen(BO)
+    assert for_bo.state == "enrolled"
+    assert for_bo.link == LINK
+    assert for_bo.free_seats == 0
 
 
 def test_closed_session_is_only_for_members_below_its_unit(

@@ -54,13 +54,15 @@ def test_erasure_clears_free_text_from_training_offer(session: Session) -> None:
     offer(session)
     offer(session, OTHER)
     deliver(session, [left(LEFT)])
-    before = published(session), obligation_statuses(session)
+    published_before = published(session)
+    statuses_before = obligation_statuses(session)
 
     for _ in range(2):
         deliver(session, [erased()])
 
     assert vias(session) == {MEMBER: None, OTHER: "samtal med Åsa"}
-    assert (published(session), obligation_statuses(session)) == before
+    assert published(session) == published_before
+    assert obligation_statuses(session) == statuses_before
     assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "cancelled"}
 
 

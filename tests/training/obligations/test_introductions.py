@@ -77,7 +77,9 @@ def test_former_member_gets_no_introduction_obligation(session: Session, tree: T
     deliver(session, [left(date(2026, 8, 2))])
 
     fields = {"unit": "SE", "joined_before": date(2020, 1, 1)}
-    assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (0, 0)
+    batch = open_introductions(session, tree, request_of(OpeningRequest, fields))
+    assert batch.selected == 0
+    assert batch.changed == 0
 
 
 def test_introduction_obligation_reflects_transfer_and_departure(

@@ -66,26 +66,26 @@ def offer_request(
     )
 
 
-def last_event(session: Session, kind: str = INTRODUCTION) -> tuple[str, bool, int]:
-    """Return the name, `on_time` and version of the last event for a kind of training."""
-    name, data = published(session, kind)[-1]
-    return name, data["on_time"], data["version"]
-
-
 def test_offer_on_due_date_is_on_time(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     created = record_offer(session, everywhere, offer_request(DUE))
     assert created.is_new
     assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "open"}
-    assert last_event(session) == ("obligation_met", True, 2)
-    assert published(session, INTRODUCTION)[-1][1]["offered_on"] == "2026-02-28"
+    name, data = published(session, INTRODUCTION)[-1]
+    assert name == "obligation_met"
+    assert data["on_time"] is True
+    assert data["version"] == 2
+    assert data["offered_on"] == "2026-02-28"
 
 
 def test_offer_after_due_date_is_late(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, offer_request(LATE))
     assert obligation_statuses(session)[INTRODUCTION] == "met_late"
-    assert last_event(session) == ("obligation_met", False, 2)
+    name, data = published(session, INTRODUCTION)[-1]
+    assert name == "obligation_met"
+    assert data["on_time"] is False
+    assert data["version"] == 2
 
 
 @pytest.mark.parametrize(("offered_on", "status"), [(DUE, "met"), (LATE, "met_late")])
@@ -99,7 +99,10 @@ def test_backdated_offer_is_on_time_even_if_obligation_was_overdue(
     record_offer(session, everywhere, offer_request(offered_on))
     assert mark_overdue(session, date(2026, 3, 2), 500) == 0
     assert obligation_statuses(session)[INTRODUCTION] == status
-    assert last_event(session) == ("obligation_met", status == "met", 3 if marked_first else 2)
+    name, data = published(session, INTRODUCTION)[-1]
+    assert name == "obligation_met"
+    assert data["on_time"] is (status == "met")
+    assert data["version"] == (3 if marked_first else 2)
 
 
 def test_first_recorded_offer_decides_status(session: Session) -> None:

@@ -10,7 +10,7 @@ from infra.programme.tree import Tree
 from services.training.courses.models import Course
 from services.training.enrolments.completions import void_completion
 from services.training.obligations.queries import list_obligations, summarise
-from services.training.obligations.schemas import ObligationsQuery
+from services.training.obligations.schemas import ObligationsQuery, SummaryResponse
 from tests.training.factories import (
     EDUCATION,
     NOW,
@@ -36,9 +36,8 @@ def test_member_moves_from_owed_to_offered_to_took_part(
         query = ObligationsQuery(unit="1280", kind=EDUCATION, stage=stage)
         return {obligation.member_id for obligation in list_obligations(session, tree, query).items}
 
-    def counts() -> tuple[int, int]:
-        summary = summarise(session, tree, ObligationsQuery(unit="SE", kind=EDUCATION))
-        return summary.offered, summary.took_part
+    def summary() -> SummaryResponse:
+        return summarise(session, tree, ObligationsQuery(unit="SE", kind=EDUCATION))
 
     waiting, offered, done, gone = people(4)
     join(session, waiting, offered, done, gone)
@@ -49,11 +48,13 @@ def test_member_moves_from_owed_to_offered_to_took_part(
     completion = record_completion(session, held, done, DAY).value
     assert listed("owed") == {waiting}
     assert listed("offered") == {offered}
-    assert counts() == (1, 1)
+    assert summary().offered == 1
+    assert summary().took_part == 1
 
     void_completion(session, lambda _: True, completion.id)
     assert listed("offered") == {offered, done}
-    assert counts() == (2, 0)
+    assert summary().offered == 2
+    assert summary().took_part == 0
     name, data = published(session)[-1]
     assert name == "obligation_met"
     assert data.get("completed_on") is None

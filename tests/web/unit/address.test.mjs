@@ -43,5 +43,7 @@ test("addressWith changes one value of an escaped query", () => {
 
 test("linkValue reads an escaped fragment", () => {
   globalThis.location = new URL("https://example.org/svara#c=1%26k%3Dab-c).");
-  assert.deepEqual(["c", "k", "x"].map(linkValue), ["1", "ab-c", null]);
+  assert.equal(linkValue("c"), "1");
+  assert.equal(linkValue("k"), "ab-c");
+  assert.equal(linkValue("x"), null);
 });

@@ -88,7 +88,8 @@ test("an uncounted address does not share an area that is reported door by door"
   const listed = readAddresses("Ågatan 1\nÅgatan 2; ?\nÅgatan 3");
   const lines = (isByDoor) =>
     planAreas(listed, { doors: 60, addresses: 40 }, isByDoor).map((area) => area.map(({ line }) => line));
-  assert.deepEqual([lines(true), lines(false)], [[[1, 3], [2]], [[1, 2, 3]]]);
+  assert.deepEqual(lines(true), [[1, 3], [2]]);
+  assert.deepEqual(lines(false), [[1, 2, 3]]);
 });
 
 test("two villages with the same street keep all their addresses", async () => {
@@ -108,7 +109,9 @@ test("postcodes, villages and distant points tell homes apart", async () => {
   ];
   const { list, duplicates } = await readMap(features, []);
   const labels = ["Ågatan 1, 314 31", "Ågatan 1, 31441", "Ågatan 2", "Ågatan 2 (II)", "Ryd 3", "Ryd 4"];
-  assert.deepEqual([readAddresses(list).map(({ entrance }) => entrance.label), duplicates], [labels, 1]);
+  const foundLabels = readAddresses(list).map(({ entrance }) => entrance.label);
+  assert.deepEqual(foundLabels, labels);
+  assert.equal(duplicates, 1);
 });
 
 test("tables of addresses are read by their headers", async () => {

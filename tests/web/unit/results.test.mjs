@@ -30,7 +30,8 @@ test("the election authority's files of 2022 and 2026 need no mapping", async ()
     await openBorders(new File([fixture("borders-2026.geojson")], "file"), []),
     HYLTE,
   );
-  assert.deepEqual([code, name], [PROVBY.code, PROVBY.name]);
+  assert.equal(code, PROVBY.code);
+  assert.equal(name, PROVBY.name);
 });
 
 test("repeated rows and votes outside districts are counted", async () => {

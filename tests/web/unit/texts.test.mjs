@@ -16,7 +16,8 @@ test("translator chooses the plural form and groups digits", () => {
 });
 
 test("dayOf changes at Stockholm's midnight", () => {
-  assert.deepEqual(["2026-12-31T22:59Z", "2026-12-31T23:00Z"].map(dayOf), ["2026-12-31", "2027-01-01"]);
+  assert.equal(dayOf("2026-12-31T22:59Z"), "2026-12-31");
+  assert.equal(dayOf("2026-12-31T23:00Z"), "2027-01-01");
 });
 
 test("addDays crosses leap days and clock changes", () => {

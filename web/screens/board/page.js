@@ -57,7 +57,8 @@ export default function officers({ session, unit, query }) {
   const pausedMailings = pausedMailingsCard(unit.code);
   const publicPage = publicPageCards(unit);
   const commitments = commitmentsCard(unit.code);
-  const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((section) => query.get("first") === section);
+  const isContactFirst = query.get("first") === "contact";
+  const areChairsFirst = query.get("first") === "chairs";
   const columns = holderColumns(session, states);
   const ownColumns = [{ label: t("roles.role"), cell: seatTitle }, ...columns];
   const boardTable = seatTable(t("roles.own"), ownColumns);

@@ -171,16 +171,13 @@ function cards(activity, context) {
   const series = activity.series_id ? part(dates, (all) => seriesCard(activity, all)) : nothing;
   const hasSignups = isUpcoming || activity.signed_up_members + activity.signed_up_prospects > 0;
   const signups = hasSignups ? signupsCard(activity, people, canChange && isUpcoming) : nothing;
-  const [main, side] =
-    activity.status === "held"
-      ? [
-          [attendanceCard(activity, context), evaluationCard(activity, canChange)],
-          [detailsCard(activity, context), series],
-        ]
-      : [
-          [detailsCard(activity, context), signups, template],
-          [isUpcoming && activity.open ? shareCard(activity) : nothing, series],
-        ];
+  const isHeld = activity.status === "held";
+  const main = isHeld
+    ? [attendanceCard(activity, context), evaluationCard(activity, canChange)]
+    : [detailsCard(activity, context), signups, template];
+  const side = isHeld
+    ? [detailsCard(activity, context), series]
+    : [isUpcoming && activity.open ? shareCard(activity) : nothing, series];
   return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${canChange ? proposalsCard(activity) : nothing}${isRemoved(activity.title) ? nothing : context.picture?.()}</div></div>`;
 }
 

@@ -43,7 +43,8 @@ export default function calendar(context) {
     button(t("activities.calendar"), () => openSubscription(unit), { icon: "calendar-days" });
   return () => {
     // A phone's heading has no room for the switch.
-    const [inHeading, below] = wideScreen.matches ? [viewSwitch(isMonth), nothing] : [nothing, viewSwitch(isMonth)];
+    const inHeading = wideScreen.matches ? viewSwitch(isMonth) : nothing;
+    const below = wideScreen.matches ? nothing : viewSwitch(isMonth);
     const heading = { title: t("place.calendar"), actions: html`${inHeading}${plan}` };
     return page({ ...heading, more: [subscribe, saveButton?.()] }, html`${hosting()}${reminders()}${below}${view()}`);
   };

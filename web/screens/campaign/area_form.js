@@ -131,7 +131,9 @@ class Draft {
   readDoors(values) {
     if (this.isNumber) return { door_count: values.number("door_count") || null };
     const entrances = this.indexes().map((index) => {
-      const [label, floors, doors] = ["label", "floors", "doors"].map((name) => `entrances.${index}.${name}`);
+      const label = `entrances.${index}.label`;
+      const floors = `entrances.${index}.floors`;
+      const doors = `entrances.${index}.doors`;
       if (!values.text(floors) && !values.text(doors)) return { label: values.text(label) };
       const entrance = readEntrance(values.text(label), values.number(floors), values.text(doors));
       if (!entrance) throw new Invalid({ [doors]: t("doors.invalid_doors") });

@@ -133,7 +133,9 @@ export function goalDetail(board, goal) {
   }, DETAILS_INTERVAL_MS);
 
   const overTime = goal.kind === "panel" ? waves(subject) : trend(subject);
-  const [open, map, below] = [openCommitments, goalMap, unitsBelow].map((start) => start(subject));
+  const open = openCommitments(subject);
+  const map = goalMap(subject);
+  const below = unitsBelow(subject);
   return (latest) => {
     shown = latest;
     return html`

@@ -11,7 +11,7 @@ import { t } from "./texts/index.js";
 
 /** A unit with less than this share of today's expected value is far behind. */
 const FAR_BEHIND_SHARE = 0.75;
-/** The usual size of the map and of a pin's radius on the screen, in pixels. */
+// The usual size of the map and of a pin's radius on the screen, in pixels.
 const MAP_WIDTH = 230;
 const MAP_HEIGHT = 520;
 const PIN_RADIUS = 12;

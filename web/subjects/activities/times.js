@@ -44,7 +44,8 @@ export class Times {
 
   /** The times as the API takes them. */
   request() {
-    const [from, to] = this.isAllDay ? ["00:00", "00:00"] : [this.from, this.to];
+    const from = this.isAllDay ? "00:00" : this.from;
+    const to = this.isAllDay ? "00:00" : this.to;
     const midnights = this.isAllDay || this.#endsNextDay ? this.days : this.days - 1;
     return { starts_at: instantOf(this.day, from), ends_at: instantOf(addDays(this.day, midnights), to) };
   }

@@ -19,7 +19,7 @@ import { originLine } from "./statements.js";
 /** @typedef {ReturnType<typeof arrange>} Result */
 
 const SHOWN_FIRST = 5;
-/** A group's share is published only within these percentages, so that nobody can tell that a group was unanimous. */
+// A group's share is published only within these percentages, so that nobody can tell that a group was unanimous.
 const LOWEST = 5;
 const HIGHEST = 95;
 

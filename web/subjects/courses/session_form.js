@@ -124,9 +124,8 @@ export function planSession(unit, kind = "member_education", day = undefined) {
 export function changeSession(session) {
   const places = loadOnce(readPlaces);
   const { id: session_id, address = null, municipality = null, link = null, capacity = null, open = true } = session;
-  const [starts_at = "", ends_at = ""] = [session.starts_at, session.ends_at].map((at) =>
-    at ? new Date(at).toISOString() : "",
-  );
+  const starts_at = session.starts_at ? new Date(session.starts_at).toISOString() : "";
+  const ends_at = session.ends_at ? new Date(session.ends_at).toISOString() : "";
   const form = new Form({
     fields: (
       fields,

@@ -12,8 +12,8 @@ const cornersOf = (path) =>
     let x = 0;
     let y = 0;
     return [...ring.matchAll(/(-?\d+) ?(-?\d+)/g)].map(([, right, down]) => {
-      x = x + Number(right);
-      y = y + Number(down);
+      x += Number(right);
+      y += Number(down);
       return { x, y };
     });
   });

@@ -51,8 +51,10 @@ REMARK = re.compile(
 )
 
 ANY_DATE = "YYYY-MM-DD"
+"""What stands for any date in a question's key."""
+
 EMPTY = "-"
-"""What stands for any date, and for an empty cell, in a question's key."""
+"""What stands for an empty cell in a question's key."""
 
 MIN_ABBREVIATION = 3
 MAX_VALUE_CHARACTERS = 60

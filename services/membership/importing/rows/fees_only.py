@@ -31,7 +31,8 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
     # Sort current members last, so that they replace former members with the same number.
     for candidate in run.session.scalars(query.order_by(Member.current_condition())):
         if run.can_access(candidate.unit):
-            members[candidate.id] = members[candidate.member_number_index] = candidate
+            members[candidate.id] = candidate
+            members[candidate.member_number_index] = candidate
     for row, blind_index in zip(rows, blind_indexes, strict=True):
         values = row.values
         member = members.get(blind_index) or (values.id and members.get(values.id))

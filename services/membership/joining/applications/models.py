@@ -83,7 +83,9 @@ class Application(MailedCode):
         self.status = status
         self.expires_at = clock.now() + RETENTION_BY_STATUS[status]
         if status == "joined" and not self.used_proof:
-            self.personal = self.email_index = self.first_name_index = None
+            self.personal = None
+            self.email_index = None
+            self.first_name_index = None
 
 
 def details_of(vault: Vault, application: Application) -> Details:

@@ -81,10 +81,13 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
         # Delete the unconfirmed forms, because their senders read the old wording.
         session.execute(delete(Signature).filter_by(petition_id=petition.id))
     if "paper" in changes:
-        day = petition.paper_on = petition.paper_on or clock.today()
-        unit = petition.paper_unit = petition.paper_unit or petition.unit
+        petition.paper_on = petition.paper_on or clock.today()
+        petition.paper_unit = petition.paper_unit or petition.unit
         change = patch.paper - petition.paper
-        outbox.append(session, SignaturesCounted(unit=unit, counted_on=day, change=change))
+        counted = SignaturesCounted(
+            unit=petition.paper_unit, counted_on=petition.paper_on, change=change
+        )
+        outbox.append(session, counted)
     for name, value in changes.items():
         setattr(petition, name, value)
 
@@ -98,7 +101,10 @@ def close_petition(petition: Petition) -> None:
 def take_down_petition(session: Session, petition: Petition, part: str) -> None:
     if part == "all":
         close_petition(petition)
-        petition.title = petition.text = petition.recipient = petition.outcome = REMOVED
+        petition.title = REMOVED
+        petition.text = REMOVED
+        petition.recipient = REMOVED
+        petition.outcome = REMOVED
         petition.updates = []
         delete_picture(session, petition.picture_owner)
     elif part == "outcome" and petition.outcome:

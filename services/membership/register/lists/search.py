@@ -163,11 +163,12 @@ def possible_name_conditions(
     """
     words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
     prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
-    owner, blind_index = (
-        (NameWord.member_id, NameWord.blind_index)
-        if model is Member
-        else (ProspectNameWord.prospect_id, ProspectNameWord.blind_index)
-    )
+    if model is Member:
+        owner = NameWord.member_id
+        blind_index = NameWord.blind_index
+    else:
+        owner = ProspectNameWord.prospect_id
+        blind_index = ProspectNameWord.blind_index
     return [
         model.id.in_(select(owner).where(blind_index == vault.index("name_word", prefix)))
         for prefix in prefixes

@@ -94,8 +94,10 @@ class Resolved(NamedTuple):
 
 
 ASSIGNED = False
+"""The value of `Target.local` for a target that the unit was assigned."""
+
 LOCAL = True
-"""The values of `Target.local`."""
+"""The value of `Target.local` for a target that the unit chose for itself."""
 
 StoredTargets = dict[tuple[str, str, bool], StoredTarget]
 """Maps (goal key, unit, ASSIGNED or LOCAL) to the target that applies."""

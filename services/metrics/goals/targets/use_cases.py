@@ -88,8 +88,10 @@ def set_baseline(
     lock_targets(session)
     now = clock.now()
     stored = session.get(Baseline, (goal.key, unit))
-    previous, previous_source = (stored.value, stored.source) if stored else (None, None)
-    value, source = (request.value, request.source) if request else (None, None)
+    previous = stored.value if stored else None
+    previous_source = stored.source if stored else None
+    value = request.value if request else None
+    source = request.source if request else None
     if (value, source) == (previous, previous_source):
         return
     note_changed(session, unit)

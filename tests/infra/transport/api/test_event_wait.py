@@ -20,9 +20,11 @@ from infra.transport.http.batch import PART_ITEMS, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 
 KNOWN = 1
+"""A member who is known at once."""
 LATE = 2
+"""A member whose event arrives during the wait."""
 WRONG = 3
-"""Members: one who is known at once, one whose event arrives during the wait, and none at all."""
+"""A member who does not exist."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -131,6 +131,5 @@ def test_bank_file_is_sent_to_the_fee_system(text: str, is_bank: bool) -> None:
     task = Task(source="upload", fields=list(FIELD_TYPES), layout={}, step=step)
     (message,) = run_task(task, text.encode())
     problem = message.get("problem", {})
-    assert (problem.get("kind"), problem.get("can_retry")) == (
-        ("bank_file", False) if is_bank else (None, None)
-    )
+    assert problem.get("kind") == ("bank_file" if is_bank else None)
+    assert problem.get("can_retry") is (False if is_bank else None)

@@ -35,11 +35,16 @@ def test_names_may_differ_in_spelling_and_further_parts(name: str, is_same: bool
 def test_only_the_first_row_corrects_the_joining_unit(register: Register) -> None:
     (chair,) = register.store({**ROW, "name": "Christina Oberg", "unit": "0180"})
     assert chair.status == "changed"
-    stored = register.read(chair.member.id, "joined_unit", "unit", "moved_on", "recruited_by")
-    assert stored == ("0180", "0180", None, None)
+    stored = register.read(chair.member.id)
+    assert stored.joined_unit == "0180"
+    assert stored.unit == "0180"
+    assert stored.moved_on is None
+    assert stored.recruited_by is None
     earlier = {**ROW, "name": "Christina Oberg"}
     assert register.status(earlier) == "changed"
-    assert register.read(chair.member.id, "joined_unit", "unit") == ("0180", "1266")
+    stored = register.read(chair.member.id)
+    assert stored.joined_unit == "0180"
+    assert stored.unit == "1266"
 
 
 def test_relative_with_same_address_is_not_the_chair(register: Register) -> None:

@@ -77,7 +77,7 @@ def test_row_with_another_id_is_rejected_whole(register: Register) -> None:
     member = register.add(person())
 
     assert list(register.errors(person(unit="0180", id=str(uuid4())))) == ["id"]
-    assert register.read(member, "unit") == ("1266",)
+    assert register.read(member).unit == "1266"
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_member_number_alone_identifies_member_for_update(register: Register) ->
     member = register.add(person())
 
     assert register.status({"member_number": "7003", "paid_until": "2030-12-31"}) == "changed"
-    assert register.read(member, "paid_until") == (date(2030, 12, 31),)
+    assert register.read(member).paid_until == date(2030, 12, 31)
     unknown = register.errors({"member_number": "1", "paid_until": "2030-12-31"})
     assert list(unknown) == ["name"]
 
@@ -189,7 +189,11 @@ def test_each_kind_of_update_publishes_expected_events(
     assert register.status(person(**number, **row)) == ("ended" if has_ended else "changed")
 
     assert register.events == events
-    assert tuple(map(str, register.read(member, "status", "unit", "joined_on"))) == state
+    status, unit, joined_on = state
+    stored = register.read(member)
+    assert stored.status == status
+    assert stored.unit == unit
+    assert str(stored.joined_on) == joined_on
     assert register.status(person(**number, **row)) == "unchanged"
 
 
@@ -199,7 +203,7 @@ def test_member_stays_in_association_when_row_specifies_parent_branch(register: 
     member = register.add(person(unit="1266-by"))
 
     assert register.status(person(unit="1266", paid_until="2030-12-31")) == "changed"
-    assert register.read(member, "unit") == ("1266-by",)
+    assert register.read(member).unit == "1266-by"
 
 
 def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
@@ -215,7 +219,7 @@ def test_outdated_row_does_not_reactivate_former_member(register: Register, row:
     register.store(person(**DEPARTURE | {"reason": "own_request"}))
 
     assert "left on 2024-12-01" in register.errors(row)["left_on"][0]
-    assert register.read(member, "status") == ("left",)
+    assert register.read(member).status == "left"
 
 
 @pytest.mark.parametrize(

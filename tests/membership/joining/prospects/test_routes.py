@@ -53,8 +53,12 @@ def test_prospect_can_become_member_after_being_contacted(membership: Client) ->
     }
     path = f"/prospects/{prospect['id']}/asks"
     ask = {"id": str(uuid4()), "asked_on": "2024-04-01", "by": "v-1", "answer": "joined"}
-    assert membership.post(path, ask) == (201, {**ask, "prospect_id": prospect["id"]})
-    assert membership.post(path, ask) == (200, {**ask, "prospect_id": prospect["id"]})
+    first_status, stored_ask = membership.post(path, ask)
+    repeated_status, repeated_ask = membership.post(path, ask)
+    assert first_status == 201
+    assert stored_ask == {**ask, "prospect_id": prospect["id"]}
+    assert repeated_status == 200
+    assert repeated_ask == stored_ask
     assert membership.post(path, {**ask, "by": "v-2"})[0] == 409
 
     joining = {

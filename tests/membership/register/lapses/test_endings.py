@@ -68,9 +68,9 @@ class Register(Changes):
             left = session.scalars(select(Member).filter_by(status="left"))
             return {member.id: member.left_on for member in left}
 
-    def progress(self) -> tuple[str, int, int]:
+    def progress(self) -> endings.EndingResponse:
         [latest] = self.preview().endings
-        return latest.status, latest.ended, latest.restored
+        return latest
 
 
 @pytest.fixture(autouse=True)
@@ -174,7 +174,10 @@ def test_payment_before_or_during_the_ending_keeps_the_member(do: Register) -> N
     do.finish()
 
     assert do.departures() == {lapsed: LAST_PAID}
-    assert do.progress() == ("ended", 1, 0)
+    progress = do.progress()
+    assert progress.status == "ended"
+    assert progress.ended == 1
+    assert progress.restored == 0
 
 
 def test_ending_is_limited_to_what_was_previewed(do: Register) -> None:
@@ -208,7 +211,10 @@ def test_undo_restores_only_departures_that_are_unchanged(
     do.undo(request)
 
     assert set(do.departures()) == {corrected}
-    assert do.progress() == ("undone", 6, 3)
+    progress = do.progress()
+    assert progress.status == "undone"
+    assert progress.ended == 6
+    assert progress.restored == 3
 
 
 def test_undo_stops_an_ending_that_is_running(do: Register) -> None:
@@ -220,7 +226,10 @@ def test_undo_stops_an_ending_that_is_running(do: Register) -> None:
     do.undo(request)
 
     assert do.departures() == {}
-    assert do.progress() == ("undone", 2, 2)
+    progress = do.progress()
+    assert progress.status == "undone"
+    assert progress.ended == 2
+    assert progress.restored == 2
 
 
 @pytest.mark.parametrize(("days", "is_kept"), [(29, True), (31, False)])
@@ -295,10 +304,16 @@ def test_bad_member_keeps_ending_open_but_stops_nobody_else(
 
     assert run_job(do.advance) == [KeyError]
     assert set(do.departures()) == set(others)
-    assert do.progress() == ("ending", 3, 0)
+    progress = do.progress()
+    assert progress.status == "ending"
+    assert progress.ended == 3
+    assert progress.restored == 0
     monkeypatch.setattr(endings, "end_membership", end_membership)
     assert run_job(do.advance) == []
-    assert do.progress() == ("ended", 4, 0)
+    progress = do.progress()
+    assert progress.status == "ended"
+    assert progress.ended == 4
+    assert progress.restored == 0
 
 
 def test_each_member_is_recorded_under_whoever_gave_the_order(do: Register) -> None:

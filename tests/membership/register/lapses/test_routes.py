@@ -18,16 +18,19 @@ def test_goal_board_follows_an_ending_and_its_undoing(embedded: System) -> None:
     registrar = signed_in(embedded, "registrar", BRANCH, paid_until=str(today()))
     Member(embedded, BRANCH, joined_on=f"{year}-01-10", paid_until=f"{year}-12-31")
 
-    def members() -> tuple[Any, Any]:
-        goal = ok(embedded.call("GET", "metrics", f"/goals/members_total?unit={BRANCH}"))
-        return goal["value"], goal["lapsed"]
+    def members_goal() -> Any:
+        return ok(embedded.call("GET", "metrics", f"/goals/members_total?unit={BRANCH}"))
 
     preview = ok(registrar.call("GET", "membership", f"/lapses?unit={BRANCH}"))
     body = {"unit": BRANCH, "count": preview["to_end"]}
     ending = ok(registrar.call("POST", "membership", "/lapses/endings", body))
     embedded.settle()
-    assert members() == (1, 0), "the membership has ended"
+    goal = members_goal()
+    assert goal["value"] == 1, "the membership has ended"
+    assert goal["lapsed"] == 0
 
     ok(registrar.call("POST", "membership", f"/lapses/endings/{ending['id']}/undo", {}))
     embedded.settle()
-    assert members() == (2, 1), "the member is back, and counts as lapsed"
+    goal = members_goal()
+    assert goal["value"] == 2, "the member is back"
+    assert goal["lapsed"] == 1, "the member counts as lapsed"

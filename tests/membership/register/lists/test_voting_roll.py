@@ -41,9 +41,8 @@ def test_roll_has_the_members_of_its_day(
     def member(name: str, **changes: Any) -> UUID:
         return seed_member(database, vault, name=name, **changes)
 
-    def names(offset: int, reach: str = "SE") -> tuple[list[str], int]:
-        result = roll(database, vault, offset, reach)
-        return [voter.name for voter in result.voters], result.unnamed
+    def names(voting_roll: VotingRoll) -> list[str]:
+        return [voter.name for voter in voting_roll.voters]
 
     member("Joined", joined_on=day(-5))
     transfer(database, member("In", unit="1281"), "1280", day(-5))
@@ -63,10 +62,18 @@ def test_roll_has_the_members_of_its_day(
         again = RejoinRequest(unit="1280", joined_on=day(-2), source="digital")
         rejoin_member(session, load_tree(session), locked(session, Member, rejoined), again)
 
-    assert names(-6) == (["Left", "Out", "Rejoined", "Stays"], 1)
-    assert names(-6, reach="1280") == (["Left", "Rejoined", "Stays"], 2)
-    assert names(-5) == (["In", "Joined", "Stays"], 0)
-    assert names(4) == (["In", "Joined", "Rejoined", "Stays"], 0)
+    voting_roll = roll(database, vault, -6)
+    assert names(voting_roll) == ["Left", "Out", "Rejoined", "Stays"]
+    assert voting_roll.unnamed == 1
+    voting_roll = roll(database, vault, -6, reach="1280")
+    assert names(voting_roll) == ["Left", "Rejoined", "Stays"]
+    assert voting_roll.unnamed == 2
+    voting_roll = roll(database, vault, -5)
+    assert names(voting_roll) == ["In", "Joined", "Stays"]
+    assert voting_roll.unnamed == 0
+    voting_roll = roll(database, vault, 4)
+    assert names(voting_roll) == ["In", "Joined", "Rejoined", "Stays"]
+    assert voting_roll.unnamed == 0
 
 
 def test_backdated_departure_changes_no_past_roll(any_database: Database, vault: Vault) -> None:

@@ -116,7 +116,9 @@ def test_willingness_reaches_the_officers_list(membership: Client) -> None:
 def test_leaver_can_do_nothing_more(membership: Client) -> None:
     own = Own(membership)
     task = add_task(membership)
-    assert own.call("POST", "/leave", {}) == (200, {"left_on": str(clock.today())})
+    status, departure = own.call("POST", "/leave", {})
+    assert status == 200
+    assert departure == {"left_on": str(clock.today())}
 
     member = membership.get(f"/members/{own.member['id']}", token=membership.token(unit=BRANCH))
     assert member["status"] == "left"

@@ -1,6 +1,7 @@
 """Targets carry over, follow merged units, and are asked for again when the year turns."""
 
 from datetime import date, timedelta
+from typing import NamedTuple
 
 import pytest
 from sqlalchemy import func, select
@@ -52,9 +53,14 @@ def count(metrics: Metrics, measure: str, day: date, **amounts: int) -> None:
             increment(session, name.removeprefix("u"), measure, day, amount)
 
 
-def target(metrics: Metrics, key: str, year: int, unit: str) -> tuple[float | None, int | None]:
+class ShownTarget(NamedTuple):
+    value: float | None
+    carried_from: int | None
+
+
+def target(metrics: Metrics, key: str, year: int, unit: str) -> ShownTarget:
     goal = board(metrics, unit, year, date(year, 8, 1))[key]
-    return goal.target, goal.carried_from
+    return ShownTarget(goal.target, goal.carried_from)
 
 
 def reader_on(session: Session, today: date) -> GoalReader:
@@ -104,7 +110,7 @@ def test_withdrawing_a_carried_target_restores_the_default_for_good(metrics: Met
             reader = reader_on(session, NEW_YEAR)
             left = withdraw_target(reader, GOALS[RECRUITED], "SE", local=False, by="a")
         assert left.target == 10_000
-    targets = [target(metrics, RECRUITED, year, "SE")[0] for year in (2026, 2027, 2028)]
+    targets = [target(metrics, RECRUITED, year, "SE").value for year in (2026, 2027, 2028)]
     assert targets == [200, 10_000, 10_000]
 
 
@@ -125,7 +131,7 @@ def test_saving_a_breakdown_confirms_or_ends_each_carried_part(
 def test_closed_unit_gets_no_target_in_later_years(metrics: Metrics) -> None:
     give(metrics, RECRUITED, 2026, "1002", 5)
     deliver(metrics, registered("1002", 2, open=False, valid_from=str(SUMMER)))
-    assert [target(metrics, RECRUITED, year, "1002")[0] for year in (2027, 2028)] == [5, None]
+    assert [target(metrics, RECRUITED, year, "1002").value for year in (2027, 2028)] == [5, None]
 
 
 def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
@@ -136,8 +142,12 @@ def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
         assert goal.value == 10
         assert goal.target == 10
         assert goal.status == "behind"
-        assert target(metrics, MORE_MEMBERS.key, 2028, "1001") == (10, None)
-        assert target(metrics, MORE_MEMBERS.key, 2027, "north") == (10, None)
+        of_branch = target(metrics, MORE_MEMBERS.key, 2028, "1001")
+        assert of_branch.value == 10
+        assert of_branch.carried_from is None
+        of_district = target(metrics, MORE_MEMBERS.key, 2027, "north")
+        assert of_district.value == 10
+        assert of_district.carried_from is None
 
 
 def test_growth_target_from_before_a_merge_is_not_met_by_the_merge(metrics: Metrics) -> None:
@@ -167,7 +177,9 @@ def test_branch_that_changes_district_is_not_growth(metrics: Metrics) -> None:
     count(metrics, "members", date(2020, 1, 1), u1001=7, u1002=5, usouth=3)
     deliver(metrics, registered("1001", 2, parent="south", valid_from=str(SUMMER)))
     with added_goals(MORE_MEMBERS):
-        targets = [target(metrics, MORE_MEMBERS.key, 2027, u)[0] for u in ("north", "south", "SE")]
+        targets = [
+            target(metrics, MORE_MEMBERS.key, 2027, u).value for u in ("north", "south", "SE")
+        ]
     assert targets == [5, 10, 15]
 
 
@@ -175,7 +187,7 @@ def test_yearly_sum_is_compared_for_both_merged_units(metrics: Metrics) -> None:
     count(metrics, "activities.social", date(2026, 3, 1), u1001=10, u1002=8)
     count(metrics, "activities.social", date(2027, 3, 1), u1001=11, u1002=3)
     merge(metrics, "1002", "1001", 0)
-    targets = [target(metrics, "local_activities", year, "1001")[0] for year in (2027, 2028)]
+    targets = [target(metrics, "local_activities", year, "1001").value for year in (2027, 2028)]
     assert targets == [10 + 8 - 3, 11 + 3]
 
 
@@ -188,7 +200,7 @@ def test_successor_takes_over_assigned_targets_until_it_gets_new_ones(
     merge(metrics, "1002", "1001", 0)
 
     def both(key: str, year: int) -> list[float | None]:
-        return [target(metrics, key, year, unit)[0] for unit in ("1001", "1002")]
+        return [target(metrics, key, year, unit).value for unit in ("1001", "1002")]
 
     assert both("members_total", 2027) == both(RECRUITED, 2028) == [13, None]
     assert both(RECRUITED, 2027) == [6, 7]

@@ -81,7 +81,8 @@ export async function openAddresses(file, remembered) {
  * @returns {Table}
  */
 function withoutRowNumbers(table) {
-  const [street, number] = ["street", "number"].map((name) => table.columns.findIndex(({ field }) => field === name));
+  const street = table.columns.findIndex(({ field }) => field === "street");
+  const number = table.columns.findIndex(({ field }) => field === "number");
   const countsRows = table.rows.every((row, index) => Number(row[number]) === index + 1);
   if (!countsRows || !table.rows.every((row) => /\d/.test(row[street] ?? ""))) return table;
   return {

@@ -135,8 +135,8 @@ export function divide(listed, size) {
         target = left / Math.ceil(left / capacity);
       }
       areas[areas.length - 1].push(address);
-      left = left - weigh([address]);
-      target = target - weigh([address]);
+      left -= weigh([address]);
+      target -= weigh([address]);
     }
   }
   return areas;

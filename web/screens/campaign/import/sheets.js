@@ -17,7 +17,10 @@ const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 // A country's results have millions of cells, which is too many for DOMParser.
 /** Matches an XML element, and captures its attributes and its content. @param {string} tag */
 const element = (tag) => new RegExp(`<(?:\\w+:)?${tag}(\\s[^>]*?)?(?:/>|>(.*?)</(?:\\w+:)?${tag}>)`, "gs");
-const [STRING, ROW, CELL, VALUE] = ["si", "row", "c", "[tv]"].map(element);
+const STRING = element("si");
+const ROW = element("row");
+const CELL = element("c");
+const VALUE = element("[tv]");
 /** Nearly every cell is a number, or the number of a shared string. */
 const NUMBER = /^<v>(\d+)<\/v>$/;
 

@@ -104,7 +104,8 @@ function undo({ id, ended }) {
 function progress(ending) {
   const { status, count, ended, restored, started_at } = ending;
   const isBack = status === "undoing" || status === "undone";
-  const [done, whole] = isBack ? [restored, ended] : [ended, count];
+  const done = isBack ? restored : ended;
+  const whole = isBack ? ended : count;
   const words = { part: formatNumber(done), whole: formatNumber(whole), day: formatDay(started_at) };
   const rest = !isRunning(ending) && done < whole && t(isBack ? "lapses.not_restored" : "lapses.kept");
   return html`<div class="buttons"><span role="status">${t(`lapses.status.${status}`, words)} ${rest || nothing}</span>

@@ -19,7 +19,8 @@ export function askForMove(member, home) {
   const movers = loadOnce(() => get("/membership/members/{member_id}/movers", request));
   // Mail is not encrypted, so the message has a link and no name.
   const words = { unit: home.name, link: `${location.origin}/members/${member.id}` };
-  const [subject, body] = [t("person.move_mail_subject", words), t("person.move_mail", words)].map(encodeURIComponent);
+  const subject = encodeURIComponent(t("person.move_mail_subject", words));
+  const body = encodeURIComponent(t("person.move_mail", words));
   /** @param {Membership["Mover"]} mover */
   const row = ({ name, email, role, unit }) => html`<p><b>${name}</b>
     <small class="detail">${roleTitle(role)}, ${unitName(unit)}</small>

@@ -228,7 +228,7 @@ class ApplicantRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ApplicantLetter:
+class ApplicantMail:
     """The data for a mail to somebody who has applied to join, such as the confirmation code.
 
     `is_shared` is true if the member register has the same e-mail address under another name.
@@ -249,7 +249,7 @@ class SignersRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignerLetter:
+class SignerMail:
     """The data for a mail to somebody who has signed a petition.
 
     `code` confirms the signature, and is None once used. `path` is the link for withdrawing it.
@@ -263,10 +263,10 @@ class SignerLetter:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignerLetters:
+class SignerMails:
     """The data for mail to a petition's signers, except those who did not confirm in time."""
 
-    letters: list[SignerLetter]
+    mails: list[SignerMail]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -347,7 +347,7 @@ MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
 
 
 @dataclass(frozen=True, kw_only=True)
-class NoticeLetter:
+class NoticeMail:
     """The data for a mail about a changed membership. `contacts` has one line for each unit."""
 
     recipient: Recipient
@@ -358,8 +358,8 @@ class NoticeLetter:
 
 
 @dataclass(frozen=True, kw_only=True)
-class NoticeLetters:
-    letters: list[NoticeLetter]
+class NoticeMails:
+    mails: list[NoticeMail]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -381,11 +381,11 @@ class Authority:
 
 
 GET_AUTHORITY = Call("membership", "get_authority", AuthorityRequest, Authority)
-GET_NOTICE_LETTERS = Call("membership", "get_notice_letters", NoticesRequest, NoticeLetters)
+GET_NOTICE_MAILS = Call("membership", "get_notice_mails", NoticesRequest, NoticeMails)
 GET_AUTHORS = Call("campaign", "get_authors", AuthorsRequest, Authors)
 GET_PAPER_COPY = Call("mail", "get_paper_copy", PaperRequest, PaperResponse)
-GET_APPLICANT_LETTER = Call("membership", "get_applicant_letter", ApplicantRequest, ApplicantLetter)
-GET_SIGNER_LETTERS = Call("membership", "get_signer_letters", SignersRequest, SignerLetters)
+GET_APPLICANT_MAIL = Call("membership", "get_applicant_mail", ApplicantRequest, ApplicantMail)
+GET_SIGNER_MAILS = Call("membership", "get_signer_mails", SignersRequest, SignerMails)
 LIST_AUDIENCE = Call("membership", "list_audience", AudienceRequest, AudiencePage)
 LIST_DEBTORS = Call("membership", "list_debtors", AudienceRequest, DebtorPage)
 COUNT_AUDIENCE = Call(

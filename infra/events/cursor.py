@@ -93,7 +93,7 @@ def pages_after(
         if page.entries:
             with subscription.database.read_only() as session:
                 # A dead letter turns into a marker when it is retried or discarded. Reading the
-                # letters first ensures that the event is found in one of the two places.
+                # dead letters first ensures that the event is found in one of the two places.
                 failed = dead_letters.stored_among(session, name, page.entries)
                 unmarked = inbox.unprocessed(session, name, source, page.entries)
                 unhandled = [entry for entry in unmarked if entry.position not in failed]

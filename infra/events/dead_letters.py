@@ -133,7 +133,7 @@ def store(
     An undecodable message is not retried.
     """
     now = clock.now()
-    letter = DeadLetter(
+    dead_letter = DeadLetter(
         id=_id_of(subscription, body, event_type),
         subscription=subscription,
         type=event_type,
@@ -144,28 +144,30 @@ def store(
         failed_at=now,
         retry_at=None if isinstance(error, DecodeError) else now + RETRY_DELAYS[0],
     )
-    return letter if insert_ignore(session, DeadLetter, [letter]) else None
+    return dead_letter if insert_ignore(session, DeadLetter, [dead_letter]) else None
 
 
 def store_suspect(session: Session, subscription: str, body: bytes, event_type: str) -> UUID:
     """Store an event that may crash the process as a dead letter without retries. Return its id."""
     store(session, subscription, body, RuntimeError(), event_type)
-    letter_id = _id_of(subscription, body, event_type)
+    dead_letter_id = _id_of(subscription, body, event_type)
     error = "The process ended several times while it was handling this event and others."
-    session.execute(update(DeadLetter).filter_by(id=letter_id).values(error=error, retry_at=None))
-    return letter_id
+    session.execute(
+        update(DeadLetter).filter_by(id=dead_letter_id).values(error=error, retry_at=None)
+    )
+    return dead_letter_id
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
     """Return the feed positions of the events in `entries` that are stored as dead letters."""
     query = select(DeadLetter.id).where(DeadLetter.subscription == subscription)
     # Usually there are no dead letters, so we can skip hashing the bodies.
-    if not (letter_ids := set(session.scalars(query))):
+    if not (dead_letter_ids := set(session.scalars(query))):
         return set()
     return {
         entry.position
         for entry in entries
-        if _id_of(subscription, entry.body, entry.name) in letter_ids
+        if _id_of(subscription, entry.body, entry.name) in dead_letter_ids
     }
 
 
@@ -180,22 +182,22 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
     return list(session.scalars(query))
 
 
-def lock(session: Session, letter_id: UUID, *, only_if_due: bool) -> DeadLetter | None:
+def lock(session: Session, dead_letter_id: UUID, *, only_if_due: bool) -> DeadLetter | None:
     """Lock and return a dead letter, or None if it is gone or, with `only_if_due`, not due."""
-    query = select(DeadLetter).where(DeadLetter.id == letter_id)
+    query = select(DeadLetter).where(DeadLetter.id == dead_letter_id)
     if only_if_due:
         query = query.where(DeadLetter.retry_at <= clock.now())
     return session.scalars(query.with_for_update()).one_or_none()
 
 
-def record_failure(letter: DeadLetter, error: Exception) -> None:
+def record_failure(dead_letter: DeadLetter, error: Exception) -> None:
     """Record a failed retry and schedule the next one, if any retries remain."""
     now = clock.now()
-    can_retry = letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError)
-    letter.retry_at = now + RETRY_DELAYS[letter.attempts] if can_retry else None
-    letter.attempts += 1
-    letter.failed_at = now
-    letter.error = _error_text(error)
+    can_retry = dead_letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError)
+    dead_letter.retry_at = now + RETRY_DELAYS[dead_letter.attempts] if can_retry else None
+    dead_letter.attempts += 1
+    dead_letter.failed_at = now
+    dead_letter.error = _error_text(error)
 
 
 def schedule_retry(session: Session, subscription: str, selection: Selection) -> list[UUID]:
@@ -243,16 +245,16 @@ def discard(
     return DiscardOutcome(len(ids), len(kept), [event.correlation_id for event in events])
 
 
-def get(session: Session, subscription: str, letter_id: UUID) -> DeadLetter:
+def get(session: Session, subscription: str, dead_letter_id: UUID) -> DeadLetter:
     """Return a dead letter with its body. Raises NotFound for an unknown id."""
-    conditions = _conditions(subscription, Selection(ids=[letter_id]))
-    letter = session.scalars(select(DeadLetter).where(*conditions)).one_or_none()
-    if letter is None:
+    conditions = _conditions(subscription, Selection(ids=[dead_letter_id]))
+    dead_letter = session.scalars(select(DeadLetter).where(*conditions)).one_or_none()
+    if dead_letter is None:
         raise NotFound("There is no such dead letter.")
-    return letter
+    return dead_letter
 
 
-def list_letters(
+def list_dead_letters(
     session: Session,
     subscription: str,
     paging: Paging,

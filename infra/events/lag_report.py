@@ -67,10 +67,10 @@ class LagReport:
     def report(self) -> Lag:
         sources = [self._measure(source) for source in self.subscription.sources]
         with self.subscription.database.read_only() as session:
-            letter_count, exhausted = dead_letters.count(session, self.subscription.name)
+            dead_letter_count, exhausted = dead_letters.count(session, self.subscription.name)
             lost = losses.unacknowledged(session)
-        current = letter_count == 0 and all(source.behind_events == 0 for source in sources)
-        return Lag(current, letter_count, exhausted, sources, lost)
+        current = dead_letter_count == 0 and all(source.behind_events == 0 for source in sources)
+        return Lag(current, dead_letter_count, exhausted, sources, lost)
 
     def seconds_behind(self, source: str) -> float:
         """Return the age in seconds of the oldest unhandled event, or 0 if there is none."""

@@ -101,8 +101,10 @@ class Subscription:
         for entry in entries:
             event_type = type_of(source, entry.name)
             with self.database.transaction() as session:
-                letter_id = dead_letters.store_suspect(session, self.name, entry.body, event_type)
-            self._retry_one(letter_id, only_if_due=False)
+                dead_letter_id = dead_letters.store_suspect(
+                    session, self.name, entry.body, event_type
+                )
+            self._retry_one(dead_letter_id, only_if_due=False)
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:
         """Decode a message into an Event, or into an UndecodableMessage if it is invalid.
@@ -130,23 +132,23 @@ class Subscription:
         events = []
         for message in messages:
             if isinstance(message, UndecodableMessage):
-                self._store_letter(message.body, message.error, message.error.event_type)
+                self._store_dead_letter(message.body, message.error, message.error.event_type)
             else:
                 events.append(message)
         return self._handle_or_split(events) if events else []
 
-    def retry(self, letters: Sequence[UUID] | None = None) -> int:
+    def retry(self, dead_letter_ids: Sequence[UUID] | None = None) -> int:
         """Retry dead letters, and return their number, including those that failed again.
 
-        `letters` lists their ids, and defaults to the 100 most overdue. A dead letter that is not
-        due is counted but not retried, so call `dead_letters.schedule_retry` first.
+        `dead_letter_ids` defaults to the 100 most overdue. A dead letter that is not due is counted
+        but not retried, so call `dead_letters.schedule_retry` first.
         """
-        if letters is None:
+        if dead_letter_ids is None:
             with self.database.read_only() as session:
-                letters = dead_letters.due(session, self.name)
-        for letter_id in letters:
-            self._retry_one(letter_id)
-        return len(letters)
+                dead_letter_ids = dead_letters.due(session, self.name)
+        for dead_letter_id in dead_letter_ids:
+            self._retry_one(dead_letter_id)
+        return len(dead_letter_ids)
 
     def _load(self, event_type: str, data: Mapping[str, Any]) -> object:
         handler = self.handlers.get(event_type)
@@ -171,7 +173,7 @@ class Subscription:
             if is_outage(error):
                 raise
             if len(events) == 1:
-                self._store_letter(events[0].body, error, events[0].type)
+                self._store_dead_letter(events[0].body, error, events[0].type)
                 return []
             half = len(events) // 2
             return self._handle_or_split(events[:half]) + self._handle_or_split(events[half:])
@@ -216,51 +218,53 @@ class Subscription:
                     "events_handled", type=event_type, count=count, **batch, correlation_ids=ids
                 )
 
-    def _store_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
+    def _store_dead_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
         valid_type = dead_letters.valid_type(event_type)
         with self.database.transaction() as session:
-            letter = dead_letters.store(session, self.name, body, error, valid_type)
-        if letter is None:
+            dead_letter = dead_letters.store(session, self.name, body, error, valid_type)
+        if dead_letter is None:
             return
         telemetry.DEAD_LETTERED.labels(self.name).inc()
         log.warning(
             "event_dead_lettered",
-            **letter.log_fields(),
+            **dead_letter.log_fields(),
             error=summary(error),
             exc_info=None if isinstance(error, DecodeError) else error,
         )
 
-    def _retry_one(self, letter_id: UUID, *, only_if_due: bool = True) -> None:
+    def _retry_one(self, dead_letter_id: UUID, *, only_if_due: bool = True) -> None:
         started = time.perf_counter()
         try:
             with self.database.transaction() as session:
-                letter = dead_letters.lock(session, letter_id, only_if_due=only_if_due)
-                if letter is None:
+                dead_letter = dead_letters.lock(session, dead_letter_id, only_if_due=only_if_due)
+                if dead_letter is None:
                     return
-                message = self.read(letter.body, letter.type or "")
+                message = self.read(dead_letter.body, dead_letter.type or "")
                 if isinstance(message, UndecodableMessage):
                     raise message.error
                 new = self._handle_new(session, [message])
-                session.delete(letter)
+                session.delete(dead_letter)
         except Exception as error:
             if is_outage(error):
                 raise
-            self._record_failed_retry(letter_id, error, only_if_due=only_if_due)
+            self._record_failed_retry(dead_letter_id, error, only_if_due=only_if_due)
         else:
             self._record_handled(new, 1, time.perf_counter() - started)
-            log.info("event_recovered", **letter.log_fields())
+            log.info("event_recovered", **dead_letter.log_fields())
 
-    def _record_failed_retry(self, letter_id: UUID, error: Exception, *, only_if_due: bool) -> None:
+    def _record_failed_retry(
+        self, dead_letter_id: UUID, error: Exception, *, only_if_due: bool
+    ) -> None:
         # This needs a transaction of its own, because the retry may have failed at its commit.
         with self.database.transaction() as session:
-            letter = dead_letters.lock(session, letter_id, only_if_due=only_if_due)
-            if letter is None:
+            dead_letter = dead_letters.lock(session, dead_letter_id, only_if_due=only_if_due)
+            if dead_letter is None:
                 return
-            dead_letters.record_failure(letter, error)
+            dead_letters.record_failure(dead_letter, error)
         log.warning(
             "event_retry_failed",
-            **letter.log_fields(),
+            **dead_letter.log_fields(),
             error=summary(error),
-            attempts=letter.attempts,
-            exhausted=letter.exhausted,
+            attempts=dead_letter.attempts,
+            exhausted=dead_letter.exhausted,
         )

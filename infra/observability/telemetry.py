@@ -29,7 +29,7 @@ OUTBOX = Gauge("samtal_outbox_events", "Events committed but not yet published",
 OUTBOX_AGE = Gauge("samtal_outbox_age_seconds", "Age of the oldest of them", ["service"])
 LAG = Gauge("samtal_feed_lag_events", "Events not yet handled", ["subscription", "source"])
 LAG_AGE = Gauge("samtal_feed_lag_seconds", "Age of the oldest of them", ["subscription", "source"])
-LETTERS = Gauge(
+DEAD_LETTERS = Gauge(
     "samtal_dead_letters", "Failed events, with or without retries left", ["subscription", "state"]
 )
 LOST = Gauge(

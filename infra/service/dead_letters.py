@@ -45,7 +45,7 @@ EventType = Annotated[str, fields.String(metadata=_TYPE_SHAPE), _check_event_typ
 
 
 @dataclass(frozen=True, kw_only=True)
-class LettersQuery(Paging):
+class DeadLettersQuery(Paging):
     type: EventType | None = None
     exhausted: QueryBool | None = None
 
@@ -65,7 +65,7 @@ class SelectionRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LetterSummary:
+class DeadLetterSummary:
     id: UUID
     subscription: str
     type: str | None
@@ -78,7 +78,7 @@ class LetterSummary:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LetterResponse(LetterSummary):
+class DeadLetterResponse(DeadLetterSummary):
     """A dead letter with its original message.
 
     The message is base64-encoded if it is not valid UTF-8.
@@ -107,25 +107,27 @@ class DeadLetters:
     database: Database
     subscription: SubscriptionRunner
 
-    @http("GET", "/dead-letters", "ops", response=LetterSummary)
-    def list_dead_letters(self, query: LettersQuery) -> Page[DeadLetter]:
+    @http("GET", "/dead-letters", "ops", response=DeadLetterSummary)
+    def list_dead_letters(self, query: DeadLettersQuery) -> Page[DeadLetter]:
         """List the events that this service could not handle, the newest first."""
         with self.database.read_only() as session:
-            return dead_letters.list_letters(session, self.name, query, query.type, query.exhausted)
+            return dead_letters.list_dead_letters(
+                session, self.name, query, query.type, query.exhausted
+            )
 
-    @http("GET", "/dead-letters/<uuid:letter_id>", "ops")
-    def get_dead_letter(self, letter_id: UUID) -> LetterResponse:
+    @http("GET", "/dead-letters/<uuid:dead_letter_id>", "ops")
+    def get_dead_letter(self, dead_letter_id: UUID) -> DeadLetterResponse:
         """Get a dead letter with its error and message. The log has the traceback."""
         with self.database.read_only() as session:
-            letter = dead_letters.get(session, self.name, letter_id)
-        body = _as_text(letter.body)
+            dead_letter = dead_letters.get(session, self.name, dead_letter_id)
+        body = _as_text(dead_letter.body)
         return from_attributes(
-            LetterResponse, letter, body=body.text, body_is_base64=body.is_base64
+            DeadLetterResponse, dead_letter, body=body.text, body_is_base64=body.is_base64
         )
 
     @http("POST", "/dead-letters/retry", "ops", response=Retried)
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
-        """Retry dead letters now. Safe to repeat, because handled letters are deleted."""
+        """Retry dead letters now. Safe to repeat, because a handled one is deleted."""
         with self.database.transaction() as session:
             due = dead_letters.schedule_retry(session, self.name, _selection(body))
         log.info("dead_letters_scheduled", count=len(due), subscription=self.name)

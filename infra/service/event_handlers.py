@@ -77,9 +77,9 @@ class SubscriptionRunner(SharedExtension):
         feeds = self.feeds()
         return source in feeds and source in FeedReader(self.subscription, feeds).behind()
 
-    def retry(self, letters: Sequence[UUID]) -> None:
+    def retry(self, dead_letter_ids: Sequence[UUID]) -> None:
         """Retry these dead letters now."""
-        self.subscription.retry(letters)
+        self.subscription.retry(dead_letter_ids)
 
     def feeds(self) -> Mapping[str, Feed]:
         """The event feed of each service. In embedded mode, only started services have one."""

@@ -73,12 +73,12 @@ def read(database: Database, lag_report: LagReport, jobs: JobMonitor, *, publish
     _reset(service, lag_report.subscription)
     with database.read_only() as session:
         events, age = unpublished(session, publishing=publishing)
-        letters, exhausted = dead_letters.count(session, subscription)
+        total, exhausted = dead_letters.count(session, subscription)
     telemetry.DATABASE_UP.labels(service).set(1)
     telemetry.OUTBOX.labels(service).set(events)
     telemetry.OUTBOX_AGE.labels(service).set(age)
-    telemetry.LETTERS.labels(subscription, "retried").set(letters - exhausted)
-    telemetry.LETTERS.labels(subscription, "exhausted").set(exhausted)
+    telemetry.DEAD_LETTERS.labels(subscription, "retried").set(total - exhausted)
+    telemetry.DEAD_LETTERS.labels(subscription, "exhausted").set(exhausted)
     for job in jobs.report().jobs:
         telemetry.JOB_FAULT.labels(service, job.name).set(job.state != "well")
     report = lag_report.report()

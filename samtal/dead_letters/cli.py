@@ -17,7 +17,12 @@ from infra.config import SERVICES
 from samtal.client import Client, Refused, Unreachable
 from samtal.dead_letters import broker_queue
 from samtal.dead_letters.confirmation import YES, confirm_discard, refuse_discard
-from samtal.dead_letters.listing import Letter, format_count, group_letters, print_letters
+from samtal.dead_letters.listing import (
+    DeadLetterJson,
+    format_count,
+    group_dead_letters,
+    print_dead_letters,
+)
 from samtal.dead_letters.sanitize import sanitize
 
 MAX_IDS_PER_REQUEST = 1000
@@ -49,7 +54,7 @@ command.add_command(broker_queue.command)
 )
 @click.option("--limit", default=10, type=click.IntRange(0), help="How many to list. All count.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
-def list_letters(
+def list_dead_letters(
     subscription: str | None, event_type: str | None, exhausted: bool, limit: int, as_json: bool
 ) -> None:
     """Count the dead letters by type and error, and list the newest.
@@ -61,14 +66,14 @@ def list_letters(
     client = Client(settings, ["ops"])
     services = _services(subscription)
     filters = {"type": event_type, "exhausted": "true" if exhausted else None}
-    letters: list[Letter] = []
+    dead_letters: list[DeadLetterJson] = []
     errors: list[click.ClickException] = []
     for service in services:
         try:
-            letters += client.pages(service, "/dead-letters", **filters)
+            dead_letters += client.pages(service, "/dead-letters", **filters)
         except Unreachable as error:
             errors.append(error)
-    letters.sort(
+    dead_letters.sort(
         key=lambda dead_letter: datetime.fromisoformat(dead_letter["first_failed_at"]), reverse=True
     )
     try:
@@ -77,9 +82,9 @@ def list_letters(
         in_broker = {}
         errors.append(error)
     if as_json:
-        _print_json(letters, limit, in_broker)
-    elif letters or in_broker or not errors:
-        _print_text(letters, limit, in_broker)
+        _print_json(dead_letters, limit, in_broker)
+    elif dead_letters or in_broker or not errors:
+        _print_text(dead_letters, limit, in_broker)
     for service_error in errors:
         service_error.show()
     if errors:
@@ -87,25 +92,25 @@ def list_letters(
 
 
 @command.command("show")
-@click.argument("letter_id", metavar="ID", type=click.UUID)
+@click.argument("dead_letter_id", metavar="ID", type=click.UUID)
 @SUBSCRIPTION
 @click.option("--body", "body_only", is_flag=True, help="Print only the original bytes.")
-def show(letter_id: UUID, subscription: str | None, body_only: bool) -> None:
+def show(dead_letter_id: UUID, subscription: str | None, body_only: bool) -> None:
     """Show a dead letter with its error and body. The log has the traceback."""
-    letter = _find(Client(config.load(), ["ops"]), _services(subscription), letter_id)
-    body = letter["body"]
+    dead_letter = _find(Client(config.load(), ["ops"]), _services(subscription), dead_letter_id)
+    body = dead_letter["body"]
     if body_only:
-        click.echo(b64decode(body) if letter["body_is_base64"] else body.encode(), nl=False)
+        click.echo(b64decode(body) if dead_letter["body_is_base64"] else body.encode(), nl=False)
         return
     for name in ("id", "subscription", "type", "attempts", "first_failed_at", "failed_at"):
-        click.echo(f"{name:<16}{sanitize(str(letter[name] or 'unreadable'))}")
-    click.echo(f"{'retry_at':<16}{letter['retry_at'] or 'no automatic retry'}")
-    click.echo(f"\n{sanitize(letter['error'])}\n")
-    click.echo("base64:" if letter["body_is_base64"] else "body:")
+        click.echo(f"{name:<16}{sanitize(str(dead_letter[name] or 'unreadable'))}")
+    click.echo(f"{'retry_at':<16}{dead_letter['retry_at'] or 'no automatic retry'}")
+    click.echo(f"\n{sanitize(dead_letter['error'])}\n")
+    click.echo("base64:" if dead_letter["body_is_base64"] else "body:")
     click.echo(sanitize(body))
 
 
-def select_letters(function: Command) -> Command:
+def select_dead_letters(function: Command) -> Command:
     """Add the command options that select dead letters."""
     for option in (
         click.option("--all", "every", is_flag=True, help="All dead letters."),
@@ -118,7 +123,7 @@ def select_letters(function: Command) -> Command:
 
 
 @command.command("retry")
-@select_letters
+@select_dead_letters
 def retry(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool
 ) -> None:
@@ -134,7 +139,7 @@ def retry(
 
 
 @command.command("discard")
-@select_letters
+@select_dead_letters
 @YES
 def discard(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool, yes: bool
@@ -169,7 +174,7 @@ def _services(subscription: str | None) -> Sequence[str]:
 def _selections(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool
 ) -> list[dict[str, Any]]:
-    """Return the request bodies. `--subscription` alone selects all of that service's letters."""
+    """Return the request bodies. `--subscription` alone selects all its dead letters."""
     if bool(ids) + (event_type is not None) + every > 1:
         raise click.UsageError("Use only one of IDs, --type and --all.")
     if ids:
@@ -202,31 +207,35 @@ def _check_found(count: int, ids: Sequence[UUID]) -> None:
         )
 
 
-def _find(client: Client, services: Sequence[str], letter_id: UUID) -> Letter:
+def _find(client: Client, services: Sequence[str], dead_letter_id: UUID) -> DeadLetterJson:
     for service in services:
         try:
-            return client.get(service, f"/dead-letters/{letter_id}")
+            return client.get(service, f"/dead-letters/{dead_letter_id}")
         except Refused as error:
             if error.status != 404:
                 raise
     raise click.ClickException(
-        f"There is no dead letter {letter_id}. List them with: samtal dead-letters list"
+        f"There is no dead letter {dead_letter_id}. List them with: samtal dead-letters list"
     )
 
 
-def _print_json(letters: Sequence[Letter], limit: int, in_broker: dict[str, int]) -> None:
+def _print_json(
+    dead_letters: Sequence[DeadLetterJson], limit: int, in_broker: dict[str, int]
+) -> None:
     report = {
-        "total": len(letters),
-        "counts": [asdict(group) for group in group_letters(letters)],
-        "letters": letters[:limit],
+        "total": len(dead_letters),
+        "counts": [asdict(group) for group in group_dead_letters(dead_letters)],
+        "dead_letters": dead_letters[:limit],
         "broker": in_broker,
     }
     click.echo(json.dumps(report, indent=2))
 
 
-def _print_text(letters: Sequence[Letter], limit: int, in_broker: dict[str, int]) -> None:
-    if letters:
-        print_letters(letters, limit)
+def _print_text(
+    dead_letters: Sequence[DeadLetterJson], limit: int, in_broker: dict[str, int]
+) -> None:
+    if dead_letters:
+        print_dead_letters(dead_letters, limit)
     elif not in_broker:
         click.echo("There are no dead letters.")
     for service, count in in_broker.items():

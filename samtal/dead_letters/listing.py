@@ -17,7 +17,7 @@ ID = re.compile(r"\b([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16,}|\d+
 
 MAX_PRINTED_GROUPS = 50
 
-Letter = dict[str, Any]
+DeadLetterJson = dict[str, Any]
 
 
 @dataclass(frozen=True)
@@ -34,12 +34,12 @@ class Group:
     newest_id: str
 
 
-def group_letters(letters: Sequence[Letter]) -> list[Group]:
-    """Group similar dead letters, largest group first. `letters` must be sorted newest first."""
-    alike: dict[tuple[str, str | None, str], list[Letter]] = {}
-    for letter in letters:
-        key = (letter["subscription"], letter["type"], ID.sub("#", _error(letter)))
-        alike.setdefault(key, []).append(letter)
+def group_dead_letters(dead_letters: Sequence[DeadLetterJson]) -> list[Group]:
+    """Group similar dead letters, largest group first. They must be sorted newest first."""
+    alike: dict[tuple[str, str | None, str], list[DeadLetterJson]] = {}
+    for dead_letter in dead_letters:
+        key = (dead_letter["subscription"], dead_letter["type"], ID.sub("#", _error(dead_letter)))
+        alike.setdefault(key, []).append(dead_letter)
     return [
         Group(
             len(group), group[0]["subscription"], group[0]["type"], _error(group[0]), group[0]["id"]
@@ -48,10 +48,10 @@ def group_letters(letters: Sequence[Letter]) -> list[Group]:
     ]
 
 
-def print_letters(letters: Sequence[Letter], limit: int) -> None:
+def print_dead_letters(dead_letters: Sequence[DeadLetterJson], limit: int) -> None:
     """Print the counts, and then the first `limit` dead letters."""
-    groups = group_letters(letters)
-    click.echo(f"{format_count(len(letters))}, by type and error:")
+    groups = group_dead_letters(dead_letters)
+    click.echo(f"{format_count(len(dead_letters))}, by type and error:")
     rows = [
         (str(group.count), group.subscription, group.newest_id, _describe(group.type, group.error))
         for group in groups[:MAX_PRINTED_GROUPS]
@@ -62,9 +62,11 @@ def print_letters(letters: Sequence[Letter], limit: int) -> None:
     if not limit:
         return
     click.echo("\nThe newest first:")
-    _print_table(("ID", "Subscription", "Tries", "Next try"), list(map(_row, letters[:limit])))
-    if len(letters) > limit:
-        click.echo(f"These are the newest {limit} of {len(letters)}. Raise --limit to see more.")
+    _print_table(("ID", "Subscription", "Tries", "Next try"), list(map(_row, dead_letters[:limit])))
+    if len(dead_letters) > limit:
+        click.echo(
+            f"These are the newest {limit} of {len(dead_letters)}. Raise --limit to see more."
+        )
 
 
 def format_count(number: int) -> str:
@@ -81,13 +83,13 @@ def _print_table(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
     stdout_console().print(table)
 
 
-def _row(letter: Letter) -> tuple[str, ...]:
+def _row(dead_letter: DeadLetterJson) -> tuple[str, ...]:
     return (
-        letter["id"],
-        letter["subscription"],
-        str(letter["attempts"]),
-        "none" if letter["exhausted"] else f"{letter['retry_at'][:19]}Z",
-        _describe(letter["type"], _error(letter)),
+        dead_letter["id"],
+        dead_letter["subscription"],
+        str(dead_letter["attempts"]),
+        "none" if dead_letter["exhausted"] else f"{dead_letter['retry_at'][:19]}Z",
+        _describe(dead_letter["type"], _error(dead_letter)),
     )
 
 
@@ -95,5 +97,5 @@ def _describe(event_type: str | None, error: str) -> str:
     return f"{event_type or 'unreadable'}\n{sanitize(error)}"
 
 
-def _error(letter: Letter) -> str:
-    return str(letter["error"]).partition("\n")[0]
+def _error(dead_letter: DeadLetterJson) -> str:
+    return str(dead_letter["error"]).partition("\n")[0]

@@ -15,7 +15,7 @@ from samtal.doctor.finding import Finding
 from samtal.installation.migrate import open_database
 
 RECENT = timedelta(hours=1)
-MAX_LETTERS = 500
+MAX_DEAD_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
 JOB_PROBLEMS = {
@@ -110,23 +110,26 @@ def _lag_finding(service: str, sources: list[Json]) -> Finding:
 
 def _event_findings(client: Client, service: str) -> Iterator[Finding]:
     report = client.get_once(service, "/freshness")
-    recent = _count_recent_letters(client, service) if report["dead_letters"] else 0
+    recent = _count_recent_dead_letters(client, service) if report["dead_letters"] else 0
     yield _lag_finding(service, report["sources"])
     stopped = report["exhausted"]
     text = "none"
     if report["dead_letters"]:
         text = f"{report['dead_letters']}, of which {stopped} are not retried automatically"
     if recent:
-        text += f". {recent}{' or more' if recent == MAX_LETTERS else ''} are from the last hour"
+        text += (
+            f". {recent}{' or more' if recent == MAX_DEAD_LETTERS else ''} are from the last hour"
+        )
     if stopped or recent:
         text += f". List them with: samtal dead-letters list --subscription {service}"
     summary = f"dead letters {report['dead_letters']}"
     yield Finding(not (stopped or recent), f"{service} dead letters", text, summary=summary)
 
 
-def _count_recent_letters(client: Client, service: str) -> int:
+def _count_recent_dead_letters(client: Client, service: str) -> int:
     since = clock.now() - RECENT
-    letters = client.get_once(service, f"/dead-letters?limit={MAX_LETTERS}")["items"]
+    dead_letters = client.get_once(service, f"/dead-letters?limit={MAX_DEAD_LETTERS}")["items"]
     return sum(
-        datetime.fromisoformat(dead_letter["first_failed_at"]) > since for dead_letter in letters
+        datetime.fromisoformat(dead_letter["first_failed_at"]) > since
+        for dead_letter in dead_letters
     )

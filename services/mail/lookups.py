@@ -24,7 +24,7 @@ from infra.contracts.recipients import (
     Recipient,
     RecipientsRequest,
     RecipientsResponse,
-    SignerLetter,
+    SignerMail,
     SignersRequest,
 )
 from infra.core.chunks import in_chunks
@@ -80,9 +80,9 @@ class Lookups:
         except (Unavailable, CallFailed):
             return default
 
-    def signer_letters(self, signature_ids: Sequence[UUID]) -> list[SignerLetter]:
+    def signer_mails(self, signature_ids: Sequence[UUID]) -> list[SignerMail]:
         request = SignersRequest(signature_ids=[*signature_ids])
-        return self.ask(recipients.GET_SIGNER_LETTERS, request).letters
+        return self.ask(recipients.GET_SIGNER_MAILS, request).mails
 
     def authors(self, proposal_ids: Sequence[UUID]) -> dict[UUID, Recipient]:
         """Return the proposals' authors who can get mail, by proposal id. This is not logged."""

@@ -68,7 +68,7 @@ FROM_THE_ROOT = {
     "GET /dead-letters",
     "GET /jobs",
     "GET /outages",
-    "GET /dead-letters/{letter_id}",
+    "GET /dead-letters/{dead_letter_id}",
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",
     "GET /sign-in/provider",

@@ -260,16 +260,16 @@ def fail_in_every_way(site: Site, person: Person) -> None:
     with site.closed_table(site.unit):
         joining = person.joining(site.unit)
         assert site.tell("POST", "membership", "/members", joining).status_code == 201
-        eventually(lambda: letters(site, "metrics"), "metrics keeps the event")
-        for letter in letters(site, "metrics"):
-            site.tell("GET", "metrics", f"/dead-letters/{letter['id']}")
+        eventually(lambda: dead_letters(site, "metrics"), "metrics keeps the event")
+        for dead_letter in dead_letters(site, "metrics"):
+            site.tell("GET", "metrics", f"/dead-letters/{dead_letter['id']}")
         site.run("dead-letters", "list")
     site.tell("POST", "metrics", "/dead-letters/retry", {"all": True})
     with site.without_database():
         site.tell("POST", "membership", "/members", person.joining(site.unit, name="Någon"))
 
 
-def letters(site: Site, service: str) -> list[dict[str, Any]]:
+def dead_letters(site: Site, service: str) -> list[dict[str, Any]]:
     """Return a service's dead letters."""
     items: list[dict[str, Any]] = site.tell("GET", service, "/dead-letters").json()["items"]
     return items

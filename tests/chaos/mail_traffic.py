@@ -13,8 +13,8 @@ from tests.chaos.traffic import Reporter
 from tests.chaos.truth import Truth
 from tests.support.process import eventually
 
-Letter = tuple[str, str]
-"""A member's id, and `welcome`, `confirmation` or the subject of a mailing."""
+MailKey = tuple[str, str]
+"""Identifies a mail by a member's id, and `welcome`, `confirmation` or the subject of a mailing."""
 
 KINDS = {"Välkommen": "welcome", "Du är anmäld": "confirmation"}
 ARRIVED = ("sent", "unknown")
@@ -42,14 +42,14 @@ UNFINISHED = """
 class Correspondent(Reporter):
     """Registers members with addresses, signs them up for an activity, and sends them mailings.
 
-    `due` has every letter that must be attempted, with the states in which it may end.
+    `due` has every mail that must be attempted, with the states in which it may end.
     """
 
     steps = (("welcome", 3), ("sign_up", 2), ("mailing", 1))
 
     def __init__(self, stage: Stage, truth: Truth, seed: int) -> None:
         super().__init__(stage.urls, stage.token, truth, seed)
-        self.due: dict[Letter, tuple[str, ...]] = {}
+        self.due: dict[MailKey, tuple[str, ...]] = {}
         self.pause = 0.5
         self._branch = self._home()
         self._readers: list[str] = []
@@ -103,9 +103,9 @@ class Correspondent(Reporter):
         return self._ask("campaign", "/activities", body)["id"]
 
 
-def received(stage: Stage) -> Counter[Letter]:
-    """Count the copies of each letter at the mail server."""
-    copies: Counter[Letter] = Counter()
+def received(stage: Stage) -> Counter[MailKey]:
+    """Count the copies of each mail at the mail server."""
+    copies: Counter[MailKey] = Counter()
     for mail in stage.smtp.received():
         member_id = mail.recipient.partition("@")[0].partition(".")[2]
         subject = mail.subject
@@ -123,7 +123,7 @@ def make_postdated_mail_due(stage: Stage) -> None:
             stage.database.execute(f"{update} {where}", database="mail")
 
 
-def settled_deliveries(stage: Stage, seconds: float) -> list[tuple[Letter, str]]:
+def settled_deliveries(stage: Stage, seconds: float) -> list[tuple[MailKey, str]]:
     """Wait until no mail is on its way, or none has left for so long. Returns every delivery.
 
     The backlog of a long run depends on the machine's speed, so only a standstill is a fault.
@@ -138,20 +138,20 @@ def settled_deliveries(stage: Stage, seconds: float) -> list[tuple[Letter, str]]
 
 
 def mistakes(
-    due: dict[Letter, tuple[str, ...]],
-    deliveries: list[tuple[Letter, str]],
-    copies: Counter[Letter],
+    due: dict[MailKey, tuple[str, ...]],
+    deliveries: list[tuple[MailKey, str]],
+    copies: Counter[MailKey],
 ) -> Iterator[str]:
-    """Describe each letter that came twice, is missing, or has a state that is not true."""
+    """Describe each mail that came twice, is missing, or has a state that is not true."""
     states = dict(deliveries)
-    for letter in sorted({*due, *states, *copies}):
-        state = states.get(letter, "no delivery")
-        count = copies[letter]
+    for mail in sorted({*due, *states, *copies}):
+        state = states.get(mail, "no delivery")
+        count = copies[mail]
         is_true = count in COPIES.get(state, (0,)) and state not in ("waiting", "sending")
-        if not is_true or state not in due.get(letter, (state,)):
-            yield f"{letter[1]} to {letter[0]}: {state}, received {count} times"
+        if not is_true or state not in due.get(mail, (state,)):
+            yield f"{mail[1]} to {mail[0]}: {state}, received {count} times"
     if len(states) < len(deliveries):
-        yield f"{len(deliveries) - len(states)} letters have several deliveries"
+        yield f"{len(deliveries) - len(states)} mails have several deliveries"
 
 
 def _count_unfinished(stage: Stage) -> int:

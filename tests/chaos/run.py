@@ -52,8 +52,8 @@ class Outcome:
     offered_again: int = 0
     nodes_restarted: int = 0
     redelivered: int = 0
-    letters_expected: int = 0
-    letters_found: int = 0
+    dead_letters_expected: int = 0
+    dead_letters_found: int = 0
     deliveries: Counter[str] = field(default_factory=Counter)
     received_twice: int = 0
     catch_up: float = 0.0
@@ -129,7 +129,7 @@ def verify_counters(
     if not outcome.catch_up:
         outcome.complaints.append(f"not caught up after {SETTLED:g} s")
     stage.restart_crashed()
-    _compare_letters(stage, outcome)
+    _compare_dead_letters(stage, outcome)
     outcome.differences = truth.differences(stage.board, units)
     owed = stage.get("training", "/obligations/summary?unit=SE")
     expected = 2 * len(truth.member_ids) + _count_other_obligations(stage)
@@ -242,11 +242,11 @@ def _judged(found: Injection, fault: Fault) -> Injection:
     return replace(found, too_long=wrong)
 
 
-def _compare_letters(stage: Stage, outcome: Outcome) -> None:
-    actual = stage.letters()
-    expected = stage.expected_letters
-    outcome.letters_expected = len(expected)
-    outcome.letters_found = len(actual)
+def _compare_dead_letters(stage: Stage, outcome: Outcome) -> None:
+    actual = stage.dead_letters()
+    expected = stage.expected_dead_letters
+    outcome.dead_letters_expected = len(expected)
+    outcome.dead_letters_found = len(actual)
     for digest in sorted(actual.keys() - expected):
         outcome.complaints.append(f"a dead letter that nobody sent: {actual[digest][:300]}")
     if expected - actual.keys():

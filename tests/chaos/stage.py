@@ -37,7 +37,7 @@ net_ticktime = 3
 cluster_partition_handling = pause_minority
 """
 ADVANCED = PROJECT / "infra/deploy/rabbitmq/advanced.config"
-LETTERS = "SELECT encode(sha256(body), 'hex') || ' ' || error FROM dead_letter"
+DEAD_LETTERS = "SELECT encode(sha256(body), 'hex') || ' ' || error FROM dead_letter"
 
 
 class Stage:
@@ -78,7 +78,7 @@ class Stage:
         """The settings in which a service differs from `env`."""
         self.running: dict[str, ServiceProcess] = {}
         self.complaints: list[str] = []
-        self.expected_letters: set[str] = set()
+        self.expected_dead_letters: set[str] = set()
         self.reporters: list[Reporter] = []
         self.has_lost_events = False
         self.lost_member_ids: set[str] = set()
@@ -163,13 +163,13 @@ class Stage:
         lines = eventually(self._queues, "the broker lists its queues", 120)
         return sum(int(line.split()[1]) for line in lines if ".subscription" in line)
 
-    def expect_letter(self, body: bytes) -> None:
+    def expect_dead_letter(self, body: bytes) -> None:
         """Record that the metrics service should dead-letter this message body."""
-        self.expected_letters.add(hashlib.sha256(body).hexdigest())
+        self.expected_dead_letters.add(hashlib.sha256(body).hexdigest())
 
-    def letters(self) -> dict[str, str]:
+    def dead_letters(self) -> dict[str, str]:
         """Return the metrics service's dead letters as {SHA-256 of body: error message}."""
-        lines = self.database.execute(LETTERS, database="metrics").splitlines()
+        lines = self.database.execute(DEAD_LETTERS, database="metrics").splitlines()
         return dict(line.split(" ", 1) for line in lines if " " in line)
 
     def is_current(self) -> bool:

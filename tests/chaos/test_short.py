@@ -88,7 +88,7 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
     outcome.complaints = [c for c in outcome.complaints if "more than" not in c]
     assert outcome.good, table(outcome)
     assert outcome.events > 500
-    assert outcome.letters_found == 7
+    assert outcome.dead_letters_found == 7
     assert outcome.deliveries["sent"] > outcome.deliveries["unknown"] >= 2
 
 

@@ -36,7 +36,7 @@ NOT_COMPARED = {
 """The fields that may differ from the first request's without causing a refusal."""
 
 NOT_THERE = {
-    *(f"{service} GET /dead-letters/{{letter_id}}" for service in SERVICES),
+    *(f"{service} GET /dead-letters/{{dead_letter_id}}" for service in SERVICES),
     # Demo roles and demo tokens exist only in the demo.
     "access POST /demo-token",
     "access POST /demo-roles/sign-in",

@@ -115,7 +115,7 @@ NOT_EXPORTED = {
     "training training_merged_member.into_id": MERGES,
     "training training_merged_member.member_id": MERGES,
     "training moved_record.member_id": "a note for undoing a merge",
-    "training released_place.member_id": "a note for undoing a departure",
+    "training released_seat.member_id": "a note for undoing a departure",
     "training known_member.member_id": "only the id",
 }
 

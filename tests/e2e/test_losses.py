@@ -15,12 +15,12 @@ FAILS = "the commit fails"
 
 
 def test_event_is_not_lost_when_handler_raises(platform: Platform, count_before: int) -> None:
-    letters_before = platform.dead_letter_count()
+    dead_letters_before = platform.dead_letter_count()
     add_failing_trigger(platform, "BEFORE INSERT ON day_counter", "TRIGGER", "")
     try:
         platform.report(4, unit="0114")
         eventually(
-            lambda: platform.dead_letter_count() > letters_before, "the event is dead-lettered"
+            lambda: platform.dead_letter_count() > dead_letters_before, "the event is dead-lettered"
         )
     finally:
         drop_failing_trigger(platform)
@@ -28,13 +28,13 @@ def test_event_is_not_lost_when_handler_raises(platform: Platform, count_before:
 
 
 def test_event_is_not_lost_when_commit_fails(platform: Platform, count_before: int) -> None:
-    letters_before = platform.dead_letter_count()
+    dead_letters_before = platform.dead_letter_count()
     deferred = "DEFERRABLE INITIALLY DEFERRED"
     add_failing_trigger(platform, "AFTER INSERT ON day_counter", "CONSTRAINT TRIGGER", deferred)
     try:
         platform.report(6, unit="0180")
         eventually(
-            lambda: platform.dead_letter_count() > letters_before, "the event is dead-lettered"
+            lambda: platform.dead_letter_count() > dead_letters_before, "the event is dead-lettered"
         )
     finally:
         drop_failing_trigger(platform)

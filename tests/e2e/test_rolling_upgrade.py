@@ -84,7 +84,7 @@ def test_no_request_is_lost_during_rolling_upgrade(
 
     write_next_release(tmp_path)
     traffic = Traffic(platform.running)
-    letters = platform.dead_letter_count()
+    dead_letters_before = platform.dead_letter_count()
     stored = count("id")
     with traffic.flowing():
         env = environment(platform.home, {}, platform.env)
@@ -95,7 +95,7 @@ def test_no_request_is_lost_during_rolling_upgrade(
 
     assert set(traffic.statuses) == {(name, request[-1]) for name, request in REQUESTS.items()}
     platform.assert_count(count_before + traffic.statuses["campaign", 201])
-    assert platform.dead_letter_count() == letters
+    assert platform.dead_letter_count() == dead_letters_before
     assert count("added") == stored + traffic.statuses["campaign", 201]
 
 

@@ -30,13 +30,13 @@ def stalled_connections(
         yield clients
 
 
-def send_one_byte(clients: list[socket.socket], letter: bytes = b"x") -> int:
+def send_one_byte(clients: list[socket.socket], byte: bytes = b"x") -> int:
     """Send one more byte on each connection, and return how many the server has closed."""
     gone = 0
     for client in clients:
         client.setblocking(False)
         try:
-            client.send(letter)
+            client.send(byte)
             gone += client.recv(1) == b""
         except BlockingIOError:
             pass

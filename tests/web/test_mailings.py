@@ -54,7 +54,7 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
     expect(page.get_by_text("1 nåddes inte")).to_be_visible()
     expect(page.locator(".tally > li > b")).to_have_text(["2", "1"])
     expect(page.locator(".tally")).to_contain_text("Saknar e-postadress: 1")
-    expect(page.locator(".letter")).to_have_text(TEXT)
+    expect(page.locator(".text-panel")).to_have_text(TEXT)
     check_accessibility(page)
     expected = ["pitea1@example.org", author.email, author.email]
     assert recipients(embedded, "Torgdag i Piteå") == sorted(expected)
@@ -106,7 +106,7 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
 
     expect(page.get_by_text("Schemalagt")).to_be_visible()
     expect(page.locator(".facts")).to_contain_text("Dagordning.pdf (1 kB)")
-    expect(page.locator(".letter strong")).to_have_text("Kom")
+    expect(page.locator(".text-panel strong")).to_have_text("Kom")
     check_accessibility(page)
     [stored] = embedded.call("GET", "mail", "/messages?unit=2506").json()["items"]
     assert datetime.fromisoformat(stored["due_at"]) == datetime.combine(
@@ -133,12 +133,12 @@ def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> 
         page.locator(".ds-validation-message", has_text="Rad 1 har en variabel som inte finns.")
     ).to_be_visible()
     subject.fill("En plats till {{ first_name }}")
-    expect(page.locator(".letter b")).to_have_text("En plats till Maja")
+    expect(page.locator(".text-panel b")).to_have_text("En plats till Maja")
     page.get_by_role("button", name="Spara texten").click()
     expect(page.get_by_text("Texten är sparad.")).to_be_visible()
     expect(page.locator("[name=kind] option:checked")).to_contain_text("(ändrad)")
     page.get_by_label("vars språk är").select_option("en")
-    expect(page.locator(".letter b")).to_contain_text("You have a seat")
+    expect(page.locator(".text-panel b")).to_contain_text("You have a seat")
     page.get_by_label("vars språk är").select_option("sv")
     page.get_by_role("button", name="Återställ standardtexten").click()
     expect(subject).to_have_value(default)

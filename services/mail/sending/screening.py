@@ -12,8 +12,8 @@ from cryptography.fernet import InvalidToken
 from infra.contracts.languages import known_language
 from infra.contracts.recipients import (
     GET_ADDRESS_CODE,
-    GET_APPLICANT_LETTER,
-    GET_NOTICE_LETTERS,
+    GET_APPLICANT_MAIL,
+    GET_NOTICE_MAILS,
     AddressCodeRequest,
     ApplicantRequest,
     NoticesRequest,
@@ -52,7 +52,7 @@ EXPIRED = Outcome("failed", "expired")
 class Screening:
     """The result of the check before sending: who gets a message, and why the others do not."""
 
-    letters: dict[UUID, tuple[Recipient, Content]] = field(default_factory=dict)
+    mails: dict[UUID, tuple[Recipient, Content]] = field(default_factory=dict)
     dropped: dict[Outcome, list[UUID]] = field(default_factory=lambda: defaultdict(list))
 
     def suppress(self, person_id: UUID, reason: str) -> None:
@@ -63,13 +63,13 @@ class Screening:
 
         The opt-out's event may not have arrived yet, so this service's own choices can lack it.
         """
-        for person_id, (recipient, _) in list(self.letters.items()):
+        for person_id, (recipient, _) in list(self.mails.items()):
             if recipient.opted_out_at is None or not message.choice:
                 continue
             opted_in = opted_in_at.get(person_id)
             has_resubscribed = opted_in is not None and opted_in > recipient.opted_out_at
             if not has_resubscribed:
-                del self.letters[person_id]
+                del self.mails[person_id]
                 self.suppress(person_id, "unsubscribed")
 
 
@@ -132,7 +132,7 @@ def _screen_people(
         if content := contents.get(recipient.person_id):
             values = {**content.values, "first_name": recipient.first_name or ""}
             values |= replies[recipient.person_id] | vars(recipient.fee)
-            screening.letters[recipient.person_id] = recipient, replace(content, values=values)
+            screening.mails[recipient.person_id] = recipient, replace(content, values=values)
         else:
             screening.suppress(recipient.person_id, "outdated")
     return screening
@@ -150,11 +150,11 @@ def screen_secret(
     if message.kind == "sign_in_code":
         return _screen_code(reader, person_id, stored)
     screening = _screen_people(reader, message, [person_id], set())
-    if letter := screening.letters.pop(person_id, None):
-        recipient, content = letter
+    if mail := screening.mails.pop(person_id, None):
+        recipient, content = mail
         if stored["address_id"] == str(recipient.address_id):
             values = {**content.values, "secret": stored["secret"]}
-            screening.letters[person_id] = recipient, replace(content, values=values)
+            screening.mails[person_id] = recipient, replace(content, values=values)
         else:
             screening.suppress(person_id, "outdated")
     return screening
@@ -173,7 +173,7 @@ def _screen_code(reader: ContentReader, person_id: UUID, stored: StoredSecret) -
     )
     values = {"site": reader.site, "party": reader.party, "secret": stored["secret"]}
     values["code_link"] = f"{reader.site}/start#code={clean_code(stored['secret'])}"
-    return Screening(letters={person_id: (recipient, Content(values))})
+    return Screening(mails={person_id: (recipient, Content(values))})
 
 
 def _form_link(page: str, form_id: UUID, code: str | None) -> str:
@@ -185,44 +185,44 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
     screening = Screening()
     for application_id in application_ids:
         try:
-            letter = reader.lookups.ask(
-                GET_APPLICANT_LETTER, ApplicantRequest(application_id=application_id)
+            mail = reader.lookups.ask(
+                GET_APPLICANT_MAIL, ApplicantRequest(application_id=application_id)
             )
         except NotFound:
-            letter = None
+            mail = None
         # An applicant who has joined gets the welcome instead.
-        if letter is None or letter.has_joined:
+        if mail is None or mail.has_joined:
             screening.suppress(application_id, "outdated")
         else:
-            values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
+            values = {"site": reader.site, "party": reader.party, "secret": mail.code or ""}
             values["code_link"] = _form_link(
-                reader.site + ADDRESSES["join"], application_id, letter.code
+                reader.site + ADDRESSES["join"], application_id, mail.code
             )
-            values["is_waiting"] = "yes" if letter.is_waiting else ""
+            values["is_waiting"] = "yes" if mail.is_waiting else ""
             values["meet_link"] = reader.site + ADDRESSES["meet"]
-            values["is_shared"] = "yes" if letter.is_shared else ""
-            screening.letters[application_id] = letter.recipient, Content(values)
+            values["is_shared"] = "yes" if mail.is_shared else ""
+            screening.mails[application_id] = mail.recipient, Content(values)
     return screening
 
 
 def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UUID]) -> Screening:
     screening = Screening()
-    for letter in reader.lookups.signer_letters(signature_ids):
-        recipient = letter.recipient
-        contents = letter.code if kind == "signature_code" else letter.outcome
+    for mail in reader.lookups.signer_mails(signature_ids):
+        recipient = mail.recipient
+        contents = mail.code if kind == "signature_code" else mail.outcome
         # A signer who needs no code any more still needs the link.
         if contents or kind == "signature_code":
             phrases = PHRASES[recipient.language]
             values = {
-                "title": letter.title,
+                "title": mail.title,
                 "contents": contents or "",
-                "link": reader.site + letter.path,
+                "link": reader.site + mail.path,
             }
             page = values["link"].partition("#")[0]
-            values["code_link"] = _form_link(page, recipient.person_id, letter.code)
+            values["code_link"] = _form_link(page, recipient.person_id, mail.code)
             values["unit"] = phrases.format_unit(reader.party, reader.tree.get(recipient.unit))
-            screening.letters[recipient.person_id] = recipient, Content(values)
-    for signature_id in set(signature_ids) - screening.letters.keys():
+            screening.mails[recipient.person_id] = recipient, Content(values)
+    for signature_id in set(signature_ids) - screening.mails.keys():
         screening.suppress(signature_id, "outdated")
     return screening
 
@@ -231,21 +231,21 @@ def _screen_notices(reader: ContentReader, notice_ids: Sequence[UUID]) -> Screen
     """Address the mail about changed memberships. The kind of change is a template variable."""
     screening = Screening()
     request = NoticesRequest(notice_ids=[*notice_ids])
-    for letter in reader.lookups.ask(GET_NOTICE_LETTERS, request).letters:
-        recipient = letter.recipient
-        phrases = PHRASES[letter.recipient.language]
+    for mail in reader.lookups.ask(GET_NOTICE_MAILS, request).mails:
+        recipient = mail.recipient
+        phrases = PHRASES[mail.recipient.language]
         values = {
-            letter.change: "yes",
+            mail.change: "yes",
             "first_name": recipient.first_name or "",
             "unit": phrases.format_unit(reader.party, reader.tree.get(recipient.unit)),
-            "when": phrases.format_instant(letter.changed_at),
-            "day": phrases.format_day(letter.left_on) if letter.left_on else "",
-            "contacts": letter.contacts,
+            "when": phrases.format_instant(mail.changed_at),
+            "day": phrases.format_day(mail.left_on) if mail.left_on else "",
+            "contacts": mail.contacts,
             "join_link": reader.site + ADDRESSES["join"],
             **vars(recipient.fee),
         }
-        screening.letters[recipient.person_id] = recipient, Content(values)
-    for notice_id in set(notice_ids) - screening.letters.keys():
+        screening.mails[recipient.person_id] = recipient, Content(values)
+    for notice_id in set(notice_ids) - screening.mails.keys():
         screening.suppress(notice_id, "outdated")
     return screening
 
@@ -257,7 +257,7 @@ def _screen_authors(reader: ContentReader, proposal_ids: Sequence[UUID]) -> Scre
     for proposal_id in proposal_ids:
         if author := authors.get(proposal_id):
             values = {"site": reader.site, "first_name": author.first_name or ""}
-            screening.letters[proposal_id] = author, Content(values)
+            screening.mails[proposal_id] = author, Content(values)
         else:
             # The true reason, such as a missing e-mail address, would point to the author.
             screening.suppress(proposal_id, "outdated")
@@ -288,14 +288,14 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
     screening = Screening()
     for person_id in ids:
         try:
-            letter = reader.lookups.ask(GET_ADDRESS_CODE, AddressCodeRequest(request_id=request_id))
+            mail = reader.lookups.ask(GET_ADDRESS_CODE, AddressCodeRequest(request_id=request_id))
         except NotFound:
             screening.suppress(person_id, "outdated")
         else:
-            values = {"site": reader.site, "party": reader.party, "secret": letter.code}
+            values = {"site": reader.site, "party": reader.party, "secret": mail.code}
             page = f"{reader.site}/me/details?code"
-            values["code_link"] = f"{page}#address_code={clean_code(letter.code)}"
-            screening.letters[person_id] = letter.recipient, Content(values)
+            values["code_link"] = f"{page}#address_code={clean_code(mail.code)}"
+            screening.mails[person_id] = mail.recipient, Content(values)
     return screening
 
 

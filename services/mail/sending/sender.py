@@ -254,7 +254,7 @@ class Sender:
             screening.suppress_opt_outs(message, opted_in_at)
         for outcome, person_ids in screening.dropped.items():
             self._drop([ids[person_id] for person_id in person_ids], outcome)
-        unsent = {ids[person_id]: letter for person_id, letter in screening.letters.items()}
+        unsent = {ids[person_id]: mail for person_id, mail in screening.mails.items()}
         deadline = time.monotonic() + BATCH_SECONDS
         try:
             for delivery_id, (recipient, content) in [*unsent.items()]:

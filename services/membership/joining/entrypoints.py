@@ -5,8 +5,8 @@ from typing import Annotated
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import (
-    GET_APPLICANT_LETTER,
-    ApplicantLetter,
+    GET_APPLICANT_MAIL,
+    ApplicantMail,
     ApplicantRequest,
 )
 from infra.contracts.sign_in import IDENTIFY_JOINER, Joiner, JoinerRequest
@@ -27,7 +27,7 @@ from services.membership.joining import interest_form, personal_links, proofs
 from services.membership.joining.applications import forms, settings
 from services.membership.joining.applications.forms import check_application, delete_expired
 from services.membership.joining.applications.models import Application
-from services.membership.joining.applications.queries import letter_to, list_waiting
+from services.membership.joining.applications.queries import list_waiting, mail_to
 from services.membership.joining.applications.schemas import (
     ApplicationsResponse,
     ApplicationStatus,
@@ -416,13 +416,13 @@ class JoiningEntrypoints(EntrypointsBase):
         forms.decline(session, application)
         return from_attributes(ApplicationStatus, application)
 
-    @internal_rpc(GET_APPLICANT_LETTER, "membership:mail")
-    def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
+    @internal_rpc(GET_APPLICANT_MAIL, "membership:mail")
+    def internal_get_applicant_mail(self, body: ApplicantRequest) -> ApplicantMail:
         """Get the e-mail address and confirmation code of a person who applied to join."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
-            return letter_to(session, tree, vault, body.application_id)
+            return mail_to(session, tree, vault, body.application_id)
 
     @internal_rpc(IDENTIFY_JOINER, "membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:

@@ -217,10 +217,13 @@ class RebuildJob:
     def _check_dead_letters(self, session: Session, shadow: ShadowDatabase) -> None:
         """Raise RebuildFailed if the replay failed on an event that the live service handled."""
         with shadow.database.read_only() as rebuilt:
-            letters = rebuilt.scalars(select(DeadLetter).execution_options(yield_per=BATCH_SIZE))
-            for batch in letters.partitions():
-                errors = {letter.body: letter.error for letter in batch}
-                events = [parsed_event for letter in batch if (parsed_event := letter.event())]
+            query = select(DeadLetter).execution_options(yield_per=BATCH_SIZE)
+            dead_letters = rebuilt.scalars(query)
+            for batch in dead_letters.partitions():
+                errors = {dead_letter.body: dead_letter.error for dead_letter in batch}
+                events = [
+                    parsed_event for dead_letter in batch if (parsed_event := dead_letter.event())
+                ]
                 for event in inbox.processed(session, self._plan.live.name, events):
                     raise RebuildFailed(
                         f"{event.type} at {event.position} is counted, and could not be "

@@ -270,7 +270,7 @@ class EnrolmentEntrypoints(Service):
         manual_auth=("session_id",),
     )
     def withdraw_self(self, session: Session, session_id: UUID, body: EmptyRequest) -> Enrolment:
-        """Give up the signed-in member's seat, or their place on the waiting list."""
+        """Give up the signed-in member's seat, or leave the waiting list."""
         member_id = self.caller.require_person().member_id
         return own_courses.withdraw_self(session, member_id, session_id)
 

@@ -186,7 +186,7 @@ def _check_not_left(session: Session, member_id: UUID) -> None:
 
 
 def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) -> Enrolment:
-    """Give the member a seat, or a place on the waiting list."""
+    """Give the member a seat, or put them on the waiting list."""
     member_id, course_session = _lock(session, member_id, session_id)
     _check_not_left(session, member_id)
     member = member_state(session, member_id)

@@ -92,7 +92,7 @@ def enrol_members(
     for member_id in new:
         if problem := find_obstacle(course_session, required, states[member_id]):
             raise retry_if_stale(invalid(f"member_ids.{members.index(member_id)}", problem.detail))
-    free = _free_places(session, course_session)
+    free = _count_free_seats(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
     last_number = session.scalar(numbers) or 0
     for part in in_chunks(enumerate(new), ENROLMENTS_PER_PART):
@@ -105,7 +105,7 @@ def enrol_members(
             enrolment.enrolled_at = clock.now()
             session.add(enrolment)
         session.flush()
-    _offer_places(session, course_session, [enrolments[member_id] for member_id in new])
+    _record_seats_as_offers(session, course_session, [enrolments[member_id] for member_id in new])
     _publish_recorded(session, course_session, [enrolments[member_id] for member_id in new])
     return [enrolments[member_id] for member_id in members]
 
@@ -204,7 +204,7 @@ def fill_free_seats(
     unoffered = [
         enrolment for enrolment in enrolments if not (enrolment in restored and enrolment.offer_id)
     ]
-    _offer_places(session, course_session, unoffered)
+    _record_seats_as_offers(session, course_session, unoffered)
     seated = [enrolment for enrolment in enrolments if enrolment not in restored]
     course_session.seat_changes += len(seated)
     outbox.append(
@@ -228,7 +228,7 @@ def _next_in_line(session: Session, course_session: CourseSession) -> list[Enrol
     A member is passed over if they lack a required course, or have already completed this course in
     the year that the session ends.
     """
-    free = _free_places(session, course_session)
+    free = _count_free_seats(session, course_session)
     if free == 0 or course_session.is_queue_closed:
         return []
     query = select(Enrolment).filter_by(session_id=course_session.id, state="waiting")
@@ -283,7 +283,7 @@ def refresh_seats(session: Session, course_session: CourseSession) -> None:
     """Record the offers that an upcoming session's seats lack, and fill its free seats."""
     if course_session.is_upcoming:
         query = select(Enrolment).filter_by(session_id=course_session.id, offer_id=None)
-        _offer_places(session, course_session, session.scalars(query).all())
+        _record_seats_as_offers(session, course_session, session.scalars(query).all())
         fill_free_seats(session, course_session)
 
 
@@ -306,27 +306,28 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
     )
 
 
-def _offer_places(
+def _record_seats_as_offers(
     session: Session, course_session: CourseSession, enrolments: Sequence[Enrolment]
 ) -> None:
     """Record each seat as an offer of training, for members to whom the party owes such an offer.
 
     Does nothing if the course session has already ended.
     """
-    places = {
+    seats_by_member = {
         enrolment.member_id: enrolment
         for enrolment in enrolments
         if enrolment.state == "enrolled" and enrolment.member_id is not None
     }
-    if places and not course_session.is_over:
-        for offers in in_chunks(offer_seats(session, places, course_session), ENROLMENTS_PER_PART):
-            for offer in offers:
-                places[offer.member_id].offer_id = offer.id
+    if seats_by_member and not course_session.is_over:
+        offers = offer_seats(session, seats_by_member, course_session)
+        for part in in_chunks(offers, ENROLMENTS_PER_PART):
+            for offer in part:
+                seats_by_member[offer.member_id].offer_id = offer.id
             session.flush()
     session.flush()
 
 
-def _free_places(session: Session, course_session: CourseSession) -> int | None:
+def _count_free_seats(session: Session, course_session: CourseSession) -> int | None:
     """Return the number of free seats, or None if the capacity is unlimited."""
     if course_session.capacity is None:
         return None

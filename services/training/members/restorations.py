@@ -19,10 +19,10 @@ from services.training.obligations.records import Completion, MovedRecord, Offer
 RECORDS = (Offer, Completion, Enrolment)
 
 
-class ReleasedPlace(Base):
+class ReleasedSeat(Base):
     """An enrolment that was withdrawn because the member left."""
 
-    __tablename__ = "released_place"
+    __tablename__ = "released_seat"
 
     enrolment_id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID] = mapped_column(index=True)
@@ -43,7 +43,7 @@ def release_and_store_seats(session: Session, members: Collection[UUID]) -> None
         {"enrolment_id": enrolment.id, "member_id": enrolment.member_id}
         for enrolment in {*before} - after
     ]
-    insert_ignore(session, ReleasedPlace, rows, "enrolment_id")
+    insert_ignore(session, ReleasedSeat, rows, "enrolment_id")
 
 
 def restore_seats(session: Session, members: Collection[UUID]) -> None:
@@ -52,7 +52,7 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
     The members must already be locked. If a course session is now full, the member goes to the
     front of its waiting list.
     """
-    released = select(ReleasedPlace.enrolment_id).where(ReleasedPlace.member_id.in_(members))
+    released = select(ReleasedSeat.enrolment_id).where(ReleasedSeat.member_id.in_(members))
     enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
     if not enrolments:
         return
@@ -72,7 +72,7 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
 
 
 def delete_released_seats(session: Session, members: Collection[UUID]) -> None:
-    session.execute(delete(ReleasedPlace).where(ReleasedPlace.member_id.in_(members)))
+    session.execute(delete(ReleasedSeat).where(ReleasedSeat.member_id.in_(members)))
 
 
 def erase_restorations(session: Session, members: Collection[UUID]) -> None:

@@ -15,7 +15,7 @@ from tests.support.process import eventually
 
 def purge(stage: Stage, chance: Random, pace: float) -> None:
     """Purge a service's queue. The service is stopped meanwhile, so that events collect there."""
-    _await_letters(stage)
+    _await_dead_letters(stage)
     name = chance.choice(SERVICES)
     stage.stop(stage.running[name])
     keep_active(chance, pace, 1.0, 4.0)
@@ -33,7 +33,7 @@ def fail_over(stage: Stage, chance: Random, pace: float) -> None:
     receives the lost events only after the failover. So does mail, because it would repeat any
     message that it sent during the lag.
     """
-    _await_letters(stage)
+    _await_dead_letters(stage)
     undone, misled = chance.sample(("access", "metrics", "training"), 2)
     with ExitStack() as until_promotion, ExitStack() as until_lag:
         until_lag.enter_context(_frozen(stage, undone))
@@ -73,9 +73,12 @@ def restore_publisher(stage: Stage, chance: Random, pace: float) -> None:
     stage.has_lost_events = True
 
 
-def _await_letters(stage: Stage) -> None:
+def _await_dead_letters(stage: Stage) -> None:
     """Wait until an earlier fault's malformed messages are stored, since no feed has them."""
-    eventually(lambda: stage.expected_letters <= stage.letters().keys(), "dead letters are stored")
+    eventually(
+        lambda: stage.expected_dead_letters <= stage.dead_letters().keys(),
+        "dead letters are stored",
+    )
 
 
 @contextmanager

@@ -168,7 +168,7 @@ def huge(stage: Stage, chance: Random, pace: float) -> None:
 
 def _offer(stage: Stage, bodies: Sequence[bytes]) -> None:
     for body in bodies:
-        stage.expect_letter(body)
+        stage.expect_dead_letter(body)
     stored = {"delivery_mode": 2}
     publish(stage, [("campaign.events", "conversation_logged", body, stored) for body in bodies])
 

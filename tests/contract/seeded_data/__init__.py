@@ -25,11 +25,11 @@ from tests.contract.seeded_data import (
 from tests.contract.seeded_data.base import Example, PathValues
 from tests.contract.seeded_data.values import EARLIER, Body
 
-_LETTERS = Example(lambda _: {"ids": [str(uuid4())]}, replay="harmless")
+_DEAD_LETTERS = Example(lambda _: {"ids": [str(uuid4())]}, replay="harmless")
 
 EXAMPLES: dict[str, Example] = {
-    **{f"{service} POST /dead-letters/retry": _LETTERS for service in SERVICES},
-    **{f"{service} POST /dead-letters/discard": _LETTERS for service in SERVICES},
+    **{f"{service} POST /dead-letters/retry": _DEAD_LETTERS for service in SERVICES},
+    **{f"{service} POST /dead-letters/discard": _DEAD_LETTERS for service in SERVICES},
     **access.EXAMPLES,
     **campaign.EXAMPLES,
     **mail.EXAMPLES,
@@ -41,7 +41,7 @@ EXAMPLES: dict[str, Example] = {
 }
 
 IN_PATHS: PathValues = {
-    "letter_id": lambda _: uuid4(),
+    "dead_letter_id": lambda _: uuid4(),
     "name": lambda _: "swagger-ui.css",
     "unit": lambda seeded: seeded.home,
     "year": lambda _: 2031,

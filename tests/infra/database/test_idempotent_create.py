@@ -114,7 +114,7 @@ def test_duplicate_of_failed_item_gets_the_same_error() -> None:
 
 
 def test_create_one_is_idempotent(database: Database) -> None:
-    def letter(text: str) -> DeadLetter:
+    def dead_letter(text: str) -> DeadLetter:
         now = clock.now()
         return DeadLetter(
             id=ONE,
@@ -130,7 +130,7 @@ def test_create_one_is_idempotent(database: Database) -> None:
         raise Invalid("No", {"name": ["not today"]})
 
     def create(text: str, check: Callable[[], None] = lambda: None) -> Created[bytes]:
-        item = letter(text)
+        item = dead_letter(text)
         with database.transaction() as session:
             created = create_one(
                 session, item, check=check, is_replay=lambda stored: stored.body == item.body

@@ -117,7 +117,7 @@ def test_retries_read_few_dead_letters(filled: Filled) -> None:
     database = filled("training", [], [rows])
     assert rows_read(database, partial(dead_letters.due, subscription="training")) < MAX_ROWS_READ
     assert (
-        rows_read(database, partial(dead_letters.lock, letter_id=ID, only_if_due=True))
+        rows_read(database, partial(dead_letters.lock, dead_letter_id=ID, only_if_due=True))
         < MAX_ROWS_READ
     )
 

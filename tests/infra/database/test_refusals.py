@@ -58,12 +58,12 @@ def test_only_a_refusal_makes_the_guilty_event_a_dead_letter(database: Database)
             handle_messages(subscription, bodies)
         schedule_retry(database)
         subscription.retry()
-        letters = [
+        stored = [
             dead_letter
             for dead_letter in stored_dead_letters(database)
             if dead_letter.subscription == code
         ]
-        found = [(dead_letter.body, dead_letter.attempts) for dead_letter in letters]
+        found = [(dead_letter.body, dead_letter.attempts) for dead_letter in stored]
         assert handled == ([] if code in OUTAGES else [1, 3]), code
         assert found == ([] if code in OUTAGES else [(bodies[1], 2)]), code
 

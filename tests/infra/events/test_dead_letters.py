@@ -54,7 +54,7 @@ def exhaust_retries(
     for _ in RETRY_DELAYS:
         schedule_retry(database)
         fake_subscriber.subscription.retry()
-    assert {letter.exhausted for letter in stored_dead_letters(database)} == {True}
+    assert {dead_letter.exhausted for dead_letter in stored_dead_letters(database)} == {True}
     return found
 
 
@@ -75,7 +75,7 @@ def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLe
     paging = Paging(limit=limit, cursor=None)
     with database.read_only() as session:
         while True:
-            page = dead_letters.list_letters(session, "sub", paging, **selected)
+            page = dead_letters.list_dead_letters(session, "sub", paging, **selected)
             assert len(page.items) <= limit
             found += page.items
             if page.next is None:
@@ -116,10 +116,10 @@ def test_failed_manual_retry_advances_the_backoff_schedule(
     create_dead_letters(database, fake_subscriber, 1)
     due(database, Selection())
     fake_subscriber.subscription.retry()
-    (letter,) = stored_dead_letters(database)
-    assert letter.attempts == 2
-    assert letter.retry_at is not None
-    assert letter.retry_at - letter.failed_at == RETRY_DELAYS[1]
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.attempts == 2
+    assert dead_letter.retry_at is not None
+    assert dead_letter.retry_at - dead_letter.failed_at == RETRY_DELAYS[1]
 
 
 def test_retry_that_fails_at_commit_is_recorded(
@@ -136,9 +136,9 @@ def test_retry_that_fails_at_commit_is_recorded(
     fake_subscriber.subscription.add(_handler(fake_subscriber, fail_at_commit))
     schedule_retry(database)
     fake_subscriber.subscription.retry()
-    (letter,) = stored_dead_letters(database)
-    assert letter.attempts == 2
-    assert letter.error.split()[0] == "KeyError"
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.attempts == 2
+    assert dead_letter.error.split()[0] == "KeyError"
 
 
 def test_dead_letter_can_be_retried_once_its_handler_exists(
@@ -150,11 +150,11 @@ def test_dead_letter_can_be_retried_once_its_handler_exists(
     assert due(database, Selection()) == 2
     fake_subscriber.subscription.retry()
     assert fake_subscriber.handled == [1]
-    (letter,) = stored_dead_letters(database)
-    assert letter.body == UNREADABLE
-    assert letter.type is None
-    assert letter.attempts == 2
-    assert letter.exhausted
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.body == UNREADABLE
+    assert dead_letter.type is None
+    assert dead_letter.attempts == 2
+    assert dead_letter.exhausted
 
 
 def test_malformed_event_type_is_not_stored_in_dead_letter(
@@ -170,8 +170,10 @@ def test_malformed_event_type_is_not_stored_in_dead_letter(
         body.replace(TYPE.encode(), rb"a.b.v1\n"): None,
     }
     handle_messages(fake_subscriber.subscription, list(said))
-    assert {letter.body: letter.type for letter in stored_dead_letters(database)} == said
-    assert all(letter.exhausted for letter in stored_dead_letters(database))
+    assert {
+        dead_letter.body: dead_letter.type for dead_letter in stored_dead_letters(database)
+    } == said
+    assert all(dead_letter.exhausted for dead_letter in stored_dead_letters(database))
 
 
 def test_unstorable_characters_in_error_are_replaced(
@@ -182,8 +184,8 @@ def test_unstorable_characters_in_error_are_replaced(
 
     fake_subscriber.subscription.add(_handler(fake_subscriber, fail))
     handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
-    (letter,) = stored_dead_letters(database)
-    assert letter.error == "DecodeError: at \ufffd and \ufffd"
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.error == "DecodeError: at \ufffd and \ufffd"
 
 
 def test_failed_retry_rolls_back_handler_writes(
@@ -197,10 +199,10 @@ def test_failed_retry_rolls_back_handler_writes(
     handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
     schedule_retry(database)
     fake_subscriber.subscription.retry()
-    (letter,) = stored_dead_letters(database)
-    assert letter.attempts == 2
-    assert letter.error.startswith(f"RuntimeError in {__name__}.write_and_fail:")
-    assert "after it wrote" not in letter.error
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.attempts == 2
+    assert dead_letter.error.startswith(f"RuntimeError in {__name__}.write_and_fail:")
+    assert "after it wrote" not in dead_letter.error
 
 
 def test_database_outage_does_not_count_as_an_attempt(
@@ -211,8 +213,8 @@ def test_database_outage_does_not_count_as_an_attempt(
     fake_subscriber.is_database_down = True
     with pytest.raises(OperationalError):
         fake_subscriber.subscription.retry()
-    (letter,) = stored_dead_letters(database)
-    assert letter.attempts == 1
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.attempts == 1
 
 
 @pytest.mark.parametrize("poisoned", [False, True])
@@ -223,7 +225,7 @@ def test_concurrent_retries_take_effect_only_once(
     if not poisoned:
         fake_subscriber.poison = set()
     schedule_retry(database)
-    ids = [letter.id for letter in stored_dead_letters(database)]
+    ids = [dead_letter.id for dead_letter in stored_dead_letters(database)]
     together = threading.Barrier(4)
 
     def replica() -> None:
@@ -236,7 +238,7 @@ def test_concurrent_retries_take_effect_only_once(
     for thread in threads:
         thread.join()
     assert fake_subscriber.handled == ([] if poisoned else [1])
-    assert [letter.attempts for letter in stored_dead_letters(database)] == (
+    assert [dead_letter.attempts for dead_letter in stored_dead_letters(database)] == (
         [2] if poisoned else []
     )
 
@@ -246,7 +248,7 @@ def test_dead_letters_can_be_selected_by_id_or_type(
 ) -> None:
     exhaust_retries(database, fake_subscriber, 1, 2, 3)
     handle_messages(fake_subscriber.subscription, [UNREADABLE])
-    first, second, *_ = (letter.id for letter in listed(database, event_type=TYPE))
+    first, second, *_ = (dead_letter.id for dead_letter in listed(database, event_type=TYPE))
     assert due(database, Selection(ids=[first, uuid4()])) == 1
     assert due(database, Selection(type=TYPE)) == 3
     assert due(database, Selection(type="sample.nothing_happened.v1")) == 0
@@ -254,7 +256,7 @@ def test_dead_letters_can_be_selected_by_id_or_type(
     assert discarded(database, Selection(ids=[first, second])) == 2
     assert discarded(database, Selection(ids=[first, second])) == 0
     assert discarded(database, Selection(type=TYPE)) == 1
-    assert [letter.body for letter in stored_dead_letters(database)] == [UNREADABLE]
+    assert [dead_letter.body for dead_letter in stored_dead_letters(database)] == [UNREADABLE]
     assert discarded(database, Selection()) == 1
 
 
@@ -262,17 +264,18 @@ def test_dead_letters_are_isolated_per_subscription(
     database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
     create_dead_letters(database, fake_subscriber, 1)
-    (letter,) = stored_dead_letters(database)
-    for selection in (Selection(), Selection(ids=[letter.id]), Selection(type=TYPE)):
+    (dead_letter,) = stored_dead_letters(database)
+    for selection in (Selection(), Selection(ids=[dead_letter.id]), Selection(type=TYPE)):
         assert due(database, selection, "other") == 0
         assert discarded(database, selection, "other") == 0
     with database.read_only() as session:
         assert dead_letters.count(session, "other") == (0, 0)
         assert (
-            dead_letters.list_letters(session, "other", request_of(Paging, EVERYTHING)).items == []
+            dead_letters.list_dead_letters(session, "other", request_of(Paging, EVERYTHING)).items
+            == []
         )
         with pytest.raises(NotFound):
-            dead_letters.get(session, "other", letter.id)
+            dead_letters.get(session, "other", dead_letter.id)
 
 
 def test_readable_removal_is_kept_however_it_is_selected(
@@ -280,10 +283,10 @@ def test_readable_removal_is_kept_however_it_is_selected(
 ) -> None:
     monkeypatch.setattr(dead_letters, "REMOVAL_EVENTS", {TYPE})
     [body] = create_dead_letters(database, fake_subscriber, 1)
-    [letter] = stored_dead_letters(database)
+    [dead_letter] = stored_dead_letters(database)
     wrong_data = orjson.dumps(orjson.loads(body) | {"data": {}, "position": 2})
     handle_messages(fake_subscriber.subscription, [wrong_data, UNREADABLE])
-    selections = [Selection(ids=[letter.id]), Selection(type=TYPE), Selection()]
+    selections = [Selection(ids=[dead_letter.id]), Selection(type=TYPE), Selection()]
     with database.transaction() as session:
         outcomes = [
             dead_letters.discard(session, "sub", selection, fake_subscriber.subscription.read)
@@ -300,7 +303,7 @@ def test_discarded_dead_letter_is_not_retried(
     database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
     create_dead_letters(database, fake_subscriber, 1)
-    ids = [letter.id for letter in stored_dead_letters(database)]
+    ids = [dead_letter.id for dead_letter in stored_dead_letters(database)]
     assert discarded(database, Selection()) == 1
     fake_subscriber.poison = set()
     fake_subscriber.subscription.retry(ids)
@@ -335,11 +338,13 @@ def test_dead_letters_are_listed_newest_first(
     found = listed(database)
     assert len(found) == 8
     assert found[0].type is None
-    assert [letter.id for letter in listed(database, limit=3)] == [letter.id for letter in found]
-    times = [letter.first_failed_at for letter in found]
+    assert [dead_letter.id for dead_letter in listed(database, limit=3)] == [
+        dead_letter.id for dead_letter in found
+    ]
+    times = [dead_letter.first_failed_at for dead_letter in found]
     assert times == sorted(times, reverse=True)
     assert len(listed(database, event_type=TYPE)) == 7
-    assert [letter.type for letter in listed(database, exhausted=True)] == [None]
+    assert [dead_letter.type for dead_letter in listed(database, exhausted=True)] == [None]
     assert len(listed(database, exhausted=False)) == 7
     with database.read_only() as session:
         assert dead_letters.count(session, "sub") == (8, 1)
@@ -349,9 +354,9 @@ def test_get_returns_dead_letter_with_original_bytes(
     database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
     handle_messages(fake_subscriber.subscription, [UNREADABLE])
-    (letter,) = stored_dead_letters(database)
+    (dead_letter,) = stored_dead_letters(database)
     with database.read_only() as session:
-        assert dead_letters.get(session, "sub", letter.id).body == UNREADABLE
+        assert dead_letters.get(session, "sub", dead_letter.id).body == UNREADABLE
         with pytest.raises(NotFound):
             dead_letters.get(session, "sub", uuid4())
 
@@ -373,12 +378,12 @@ def test_dead_letter_is_traced_unless_anonymous(
     fake_subscriber.poison = {1}
     with capture_logs() as lines:
         handle_messages(fake_subscriber.subscription, [orjson.dumps(sent)])
-        [letter] = stored_dead_letters(database)
+        [dead_letter] = stored_dead_letters(database)
         for _ in range(2):
             schedule_retry(database)
             fake_subscriber.subscription.retry()
             fake_subscriber.poison = set()
-    expected = [["request"], sent["id"], str(letter.id)] if correlation_id else [None] * 3
+    expected = [["request"], sent["id"], str(dead_letter.id)] if correlation_id else [None] * 3
     for name in ("event_dead_lettered", "event_retry_failed", "event_recovered"):
         [line] = [line for line in lines if line["event"] == name]
         assert [line.get(key) for key in ("correlation_ids", "event_id", "dead_letter")] == expected

@@ -59,9 +59,9 @@ def test_forged_event_does_not_block_genuine_event(
 ) -> None:
     (body,) = publish_bodies(database, 1)
     receive(fake_subscriber, changed(body, data=data), sent_as)
-    (letter,) = stored_dead_letters(database)
-    assert letter.type is None
-    assert letter.exhausted is True
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.type is None
+    assert dead_letter.exhausted is True
     make_all_due(database)
     fake_subscriber.subscription.retry()
     assert fake_subscriber.handled == []
@@ -94,7 +94,7 @@ def test_forged_copy_does_not_replace_real_dead_letter(
     receive(fake_subscriber, body, "training.thing_happened.v1")
     fake_subscriber.poison = {1}
     receive(fake_subscriber, body, TYPE)
-    assert {letter.type for letter in stored_dead_letters(database)} == {None, TYPE}
+    assert {dead_letter.type for dead_letter in stored_dead_letters(database)} == {None, TYPE}
     fake_subscriber.poison = set()
     schedule_retry(database)
     fake_subscriber.subscription.retry()

@@ -51,11 +51,11 @@ def test_poison_event_does_not_block_the_rest_of_its_batch(
     fake_subscriber.poison = {13}
     handle_messages(fake_subscriber.subscription, publish_bodies(database, *range(1, 21)))
     assert sorted(fake_subscriber.handled) == [n for n in range(1, 21) if n != 13]
-    (letter,) = stored_dead_letters(database)
-    assert letter.error.startswith("RuntimeError in tests.infra.fake_subscriber.")
-    assert "cannot take" not in letter.error
-    assert b'"number":13' in letter.body
-    assert letter.retry_at is not None
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.error.startswith("RuntimeError in tests.infra.fake_subscriber.")
+    assert "cannot take" not in dead_letter.error
+    assert b'"number":13' in dead_letter.body
+    assert dead_letter.retry_at is not None
 
 
 def test_dead_letter_is_deleted_after_successful_retry(
@@ -78,15 +78,15 @@ def test_failing_event_is_retried_with_backoff_until_exhausted(
     handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
     delays = []
     for _ in dead_letters.RETRY_DELAYS:
-        (letter,) = stored_dead_letters(database)
-        assert letter.retry_at is not None
-        delays.append(letter.retry_at - letter.failed_at)
+        (dead_letter,) = stored_dead_letters(database)
+        assert dead_letter.retry_at is not None
+        delays.append(dead_letter.retry_at - dead_letter.failed_at)
         schedule_retry(database)
         fake_subscriber.subscription.retry()
     assert delays == list(dead_letters.RETRY_DELAYS)
-    (letter,) = stored_dead_letters(database)
-    assert letter.retry_at is None
-    assert letter.attempts == len(dead_letters.RETRY_DELAYS) + 1
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.retry_at is None
+    assert dead_letter.attempts == len(dead_letters.RETRY_DELAYS) + 1
 
 
 def test_retry_of_already_handled_event_has_no_effect(
@@ -114,7 +114,9 @@ def test_commit_counter_is_incremented_only_by_retries(
     handle_messages(fake_subscriber.subscription, [second])
     assert database.commits == before
     fake_subscriber.poison = set()
-    fake_subscriber.subscription.retry([letter.id for letter in stored_dead_letters(database)])
+    fake_subscriber.subscription.retry(
+        [dead_letter.id for dead_letter in stored_dead_letters(database)]
+    )
     assert fake_subscriber.handled == [2, 1]
     assert database.commits == before + 1
 
@@ -132,10 +134,10 @@ def test_undecodable_message_is_dead_lettered_without_retry(
     database: Database, fake_subscriber: FakeSubscriber, body: bytes, reason: str
 ) -> None:
     handle_messages(fake_subscriber.subscription, [body, *publish_bodies(database, 1)])
-    (letter,) = stored_dead_letters(database)
-    assert letter.body == body
-    assert reason in letter.error
-    assert letter.retry_at is None
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.body == body
+    assert reason in dead_letter.error
+    assert dead_letter.retry_at is None
     assert fake_subscriber.handled == [1]
 
 
@@ -146,7 +148,7 @@ def test_event_with_unknown_version_or_invalid_data_is_not_retried(
     unknown = body.replace(b".v1", b".v9")
     wrong = body.replace(b'"number":1', b'"number":"many"')
     handle_messages(fake_subscriber.subscription, [unknown, wrong])
-    assert {letter.retry_at for letter in stored_dead_letters(database)} == {None}
+    assert {dead_letter.retry_at for dead_letter in stored_dead_letters(database)} == {None}
     assert len(stored_dead_letters(database)) == 2
     assert fake_subscriber.handled == []
 

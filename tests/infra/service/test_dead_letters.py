@@ -39,19 +39,19 @@ class PoisonedSystem:
     ) -> requests.Response:
         return self.system.call(method, service, f"/dead-letters{path}", body)
 
-    def letters(self, query: str = "") -> list[dict[str, Any]]:
+    def dead_letters(self, query: str = "") -> list[dict[str, Any]]:
         """Return the dead letters of the metrics service."""
         result: list[dict[str, Any]] = self.call("GET", query).json()["items"]
         return result
 
-    def shown(self, letter: dict[str, Any]) -> dict[str, Any]:
-        result: dict[str, Any] = self.call("GET", f"/{letter['id']}").json()
+    def shown(self, dead_letter: dict[str, Any]) -> dict[str, Any]:
+        result: dict[str, Any] = self.call("GET", f"/{dead_letter['id']}").json()
         return result
 
     def only_dead_letter(self) -> dict[str, Any]:
         """Wait for exactly one dead letter and return it."""
-        (letter,) = eventually(self.letters, "there is a letter")
-        result: dict[str, Any] = letter
+        (dead_letter,) = eventually(self.dead_letters, "there is a dead letter")
+        result: dict[str, Any] = dead_letter
         return result
 
     def report(self) -> None:
@@ -108,38 +108,42 @@ def test_failed_event_is_counted_once_after_successful_retry(
     before = poisoned.conversations()
     with poisoned.closed():
         poisoned.report()
-        letter = poisoned.only_dead_letter()
-        assert letter["type"] == LOGGED
-        assert letter["subscription"] == "metrics"
-        assert "called from services.metrics." in letter["error"]
-        assert poison.CLOSED not in letter["error"]
-        assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
+        dead_letter = poisoned.only_dead_letter()
+        assert dead_letter["type"] == LOGGED
+        assert dead_letter["subscription"] == "metrics"
+        assert "called from services.metrics." in dead_letter["error"]
+        assert poison.CLOSED not in dead_letter["error"]
+        assert poisoned.call("POST", "/retry", {"ids": [dead_letter["id"]]}).json() == {
+            "retried": 1
+        }
         again = poisoned.only_dead_letter()
-        assert again["attempts"] > letter["attempts"]
-        assert again["first_failed_at"] == letter["first_failed_at"] < again["failed_at"]
-        assert "Traceback" not in str(poisoned.shown(letter))
+        assert again["attempts"] > dead_letter["attempts"]
+        assert again["first_failed_at"] == dead_letter["first_failed_at"] < again["failed_at"]
+        assert "Traceback" not in str(poisoned.shown(dead_letter))
     assert poisoned.conversations() == before
     for _ in range(3):
         assert poisoned.call("POST", "/retry", {"type": LOGGED}).status_code == 200
-        assert poisoned.letters() == []
+        assert poisoned.dead_letters() == []
         assert poisoned.conversations() == before + 3
     assert poisoned.call("POST", "/retry", {"all": True}).json() == {"retried": 0}
-    assert poisoned.call("GET", f"/{letter['id']}").status_code == 404
+    assert poisoned.call("GET", f"/{dead_letter['id']}").status_code == 404
 
 
 def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSystem) -> None:
     event = poison.event(**WRONG)
     poisoned.offer(event)
-    letter = poisoned.only_dead_letter()
-    assert letter["exhausted"]
-    assert letter["retry_at"] is None
-    assert letter["type"] == LOGGED
-    assert letter["attempts"] == 1
-    assert poisoned.letters("?exhausted=true&type=" + LOGGED) == [letter]
+    dead_letter = poisoned.only_dead_letter()
+    assert dead_letter["exhausted"]
+    assert dead_letter["retry_at"] is None
+    assert dead_letter["type"] == LOGGED
+    assert dead_letter["attempts"] == 1
+    assert poisoned.dead_letters("?exhausted=true&type=" + LOGGED) == [dead_letter]
     assert (
-        poisoned.letters("?exhausted=false") == poisoned.letters("?type=campaign.nothing.v1") == []
+        poisoned.dead_letters("?exhausted=false")
+        == poisoned.dead_letters("?type=campaign.nothing.v1")
+        == []
     )
-    shown = poisoned.shown(letter)
+    shown = poisoned.shown(dead_letter)
     assert not shown["body_is_base64"]
     assert json.loads(shown["body"])["data"] == WRONG
     freshness = poisoned.system.call("GET", "metrics", "/freshness").json()
@@ -149,9 +153,9 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSys
     assert poisoned.only_dead_letter()["attempts"] == 2
     assert poisoned.only_dead_letter()["exhausted"] is True
     for expected in (1, 0):
-        response = poisoned.call("POST", "/discard", {"ids": [letter["id"]]})
+        response = poisoned.call("POST", "/discard", {"ids": [dead_letter["id"]]})
         assert response.json() == {"discarded": expected, "kept": 0}
-    assert poisoned.letters() == []
+    assert poisoned.dead_letters() == []
 
 
 def test_discarding_is_logged_without_the_message_body(poisoned: PoisonedSystem) -> None:
@@ -195,7 +199,9 @@ def test_each_service_sees_only_its_own_dead_letters(
     poisoned.offer(poison.event(**WRONG))
     poisoned.only_dead_letter()
     result = poisoned.call("GET", "", service=service).json()["items"]
-    assert [letter["subscription"] for letter in result] == ["metrics"] * (service == "metrics")
+    assert [dead_letter["subscription"] for dead_letter in result] == ["metrics"] * (
+        service == "metrics"
+    )
     if service != "metrics":
         response = poisoned.call("POST", "/discard", {"all": True}, service)
         assert response.json() == {"discarded": 0, "kept": 0}
@@ -205,31 +211,31 @@ def test_each_service_sees_only_its_own_dead_letters(
 def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: RabbitServer) -> None:
     body = b"\x00\xff\xfe no event"
     poison.publish_to_exchange(broker.uri, body)
-    letter = poisoned.only_dead_letter()
-    assert letter["type"] is None
-    assert letter["exhausted"] is True
-    shown = poisoned.shown(letter)
+    dead_letter = poisoned.only_dead_letter()
+    assert dead_letter["type"] is None
+    assert dead_letter["exhausted"] is True
+    shown = poisoned.shown(dead_letter)
     assert shown["body_is_base64"]
     assert b64decode(shown["body"]) == body
-    assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
+    assert poisoned.call("POST", "/retry", {"ids": [dead_letter["id"]]}).json() == {"retried": 1}
     assert poisoned.only_dead_letter()["attempts"] == 2
     assert poisoned.call("POST", "/discard", {"all": True}).json()["discarded"] == 1
     # The membership service received the same message. Discard that dead letter too, or later tests
     # would see the service as lagging.
     discard = partial(poisoned.call, "POST", "/discard", {"all": True}, "membership")
-    eventually(lambda: discard().json()["discarded"], "membership has discarded its letter")
+    eventually(lambda: discard().json()["discarded"], "membership has discarded its dead letter")
     poisoned.system.settle()
 
 
 def test_dead_letters_survive_a_killed_service(own: PoisonedSystem) -> None:
     own.offer(poison.event(**WRONG))
-    letter = own.only_dead_letter()
+    dead_letter = own.only_dead_letter()
     running = own.system.running["metrics"]
     running.kill()
     home = Path(running.env["SAMTAL_HOME"])
     again = fork_server.start(SERVICES, home, ports=running.ports)
     own.system.running.update(dict.fromkeys(SERVICES, again))
     try:
-        assert own.only_dead_letter() == letter
+        assert own.only_dead_letter() == dead_letter
     finally:
         own.call("POST", "/discard", {"all": True})

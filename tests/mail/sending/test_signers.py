@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from infra.contracts.languages import LANGUAGES, Language
-from infra.contracts.recipients import Recipient, SignerLetter
+from infra.contracts.recipients import Recipient, SignerMail
 from services.mail.sending.screening import _screen_signers
 from services.mail.texts.templates import BUILT_IN
 from tests.mail.harness import MailHarness
@@ -27,13 +27,11 @@ def test_signer_gets_the_link_with_or_without_a_code(
         address_id=signer,
         language=language,
     )
-    letter = SignerLetter(
-        recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None
-    )
+    mail = SignerMail(recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None)
     reader = Mock(site="https://party.example", party="Partiet", tree={})
-    reader.lookups.signer_letters.return_value = [letter]
+    reader.lookups.signer_mails.return_value = [mail]
 
-    _, content = _screen_signers(reader, "signature_code", [signer]).letters[signer]
+    _, content = _screen_signers(reader, "signature_code", [signer]).mails[signer]
 
     message = compose(mail_harness, "signature_code", content, BUILT_IN[language]["signature_code"])
     assert message.text.count("https://party.example/p#s=ab") == 1

@@ -70,10 +70,10 @@ class PetitionDrive:
     def links(self) -> list[str]:
         """Return the token in each row's mailed link."""
         ids = [signature.id for signature in self.rows()]
-        letters = (
-            signing.letters_to(self.session, self.vault, [signature_id])[0] for signature_id in ids
+        mails = (
+            signing.mails_to(self.session, self.vault, [signature_id])[0] for signature_id in ids
         )
-        return [mail.path.partition("#s=")[2] for mail in letters]
+        return [mail.path.partition("#s=")[2] for mail in mails]
 
     def names(self) -> list[str]:
         page = signers.list_signers(self.session, self.vault, self.petition, Paging())

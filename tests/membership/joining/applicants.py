@@ -7,12 +7,12 @@ from uuid import UUID, uuid4
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import ApplicantLetter
+from infra.contracts.recipients import ApplicantMail
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from services.membership.joining.applications import forms
 from services.membership.joining.applications.models import Application
-from services.membership.joining.applications.queries import letter_to
+from services.membership.joining.applications.queries import mail_to
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
 from services.membership.joining.applications.settings import JoiningRule, set_rule
 from services.membership.joining.interest_form import InterestRequest, register_interest
@@ -64,8 +64,8 @@ class Form:
             self.session, self.tree, self.vault, accepted.form_id, token
         ).status
 
-    def letter(self) -> ApplicantLetter:
-        return letter_to(self.session, self.tree, self.vault, self.row.id)
+    def mail(self) -> ApplicantMail:
+        return mail_to(self.session, self.tree, self.vault, self.row.id)
 
     def approve(self) -> None:
         admissions.approve(self.session, self.tree, self.vault, self.row)

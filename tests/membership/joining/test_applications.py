@@ -60,11 +60,11 @@ def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
     forms.submit_form(session, form.tree, vault, form.request, "")
     assert members(session) == []
     assert published(session, "application_submitted") == 1
-    letter = form.letter()
-    assert letter.recipient.first_name is None
-    assert letter.recipient.language == "en"
-    assert form.confirm(letter.code) == "joined"
-    assert form.confirm(letter.code) == "joined"
+    mail = form.mail()
+    assert mail.recipient.first_name is None
+    assert mail.recipient.language == "en"
+    assert form.confirm(mail.code) == "joined"
+    assert form.confirm(mail.code) == "joined"
     (member,) = members(session)
     assert member.unit == "1280"
     assert member.joined_on == clock.today()
@@ -146,7 +146,7 @@ def test_unconfirmed_form_expires_and_is_deleted(
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(minutes=31))
     assert form.confirm() is None
     with pytest.raises(NotFound):
-        form.letter()
+        form.mail()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
     forms.delete_expired(session)
     kept = session.execute(select(Application.id, Application.client_index))
@@ -205,7 +205,7 @@ def test_form_added_to_a_strangers_record_does_not_take_it(session: Session, vau
 def test_member_gets_a_mail_without_a_code(session: Session, vault: Vault) -> None:
     earlier = Form(session, vault)
     member = register(session, vault)
-    assert Form(session, vault, name="åsa  öberg", email="ASA@example.se").letter().code is None
+    assert Form(session, vault, name="åsa  öberg", email="ASA@example.se").mail().code is None
     assert earlier.confirm() == "joined"
     assert members(session) == [member]
 
@@ -214,7 +214,7 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     register(session, vault)
     show_interest(session, vault, email=None)
     form = Form(session, vault, email="spy@example.se")
-    assert form.confirm(form.letter().code) == "joined"
+    assert form.confirm(form.mail().code) == "joined"
     member = session.get_one(Member, form.row.id)
     assert member.prospect_id is None
     assert member.name_phone_index is None
@@ -455,7 +455,7 @@ def test_declined_applicant_is_told_once_and_cannot_be_approved(
     for _ in range(2):
         forms.decline(session, form.row)
     assert published(session, "application_declined") == 1
-    assert form.letter().code is None
+    assert form.mail().code is None
     with pytest.raises(Conflict):
         form.approve()
 
@@ -466,7 +466,7 @@ def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: V
     Form(session, vault, email="bo@example.se").confirm()
     Form(session, vault, email="cia@example.se")
     relative = Form(session, vault, name="Bo Öberg")
-    assert relative.letter().is_shared
+    assert relative.mail().is_shared
     relative.confirm()
     with context.use_context(context.NOTHING.of("registrar", "1280")):
         waiting = list_waiting(session, relative.tree, vault, UnitPageQuery(unit="1280"))
@@ -482,7 +482,7 @@ def test_invented_namesake_elsewhere_stops_no_joining(session: Session, vault: V
     with context.use_context(context.NOTHING.of("registrar", "1281")):
         register(session, vault, unit="1281")
     form = Form(session, vault)
-    assert form.letter().code == form.code
+    assert form.mail().code == form.code
     assert form.confirm() == "joined"
     form.approve()
     assert session.get_one(Member, form.row.id).unit == "1280"

@@ -74,7 +74,7 @@ def anywhere(_: str) -> None:
 
 def join_anew(session: Session, vault: Vault, **changes: Any) -> Member:
     form = Form(session, vault, **{"email": NEW_ADDRESS, "phone": None, **changes})
-    assert form.confirm(form.letter().code) == "joined"
+    assert form.confirm(form.mail().code) == "joined"
     return session.get_one(Member, form.row.id)
 
 

@@ -149,8 +149,8 @@ def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
     assert drive.confirm(token, codes[0])
 
     assert published(session, "signature_submitted") == signing.MAX_DAILY_MAILS + 1
-    [letter] = signing.letters_to(session, vault, [drive.rows()[-1].id])
-    signature = signers.find_by_link(session, letter.path.partition("#s=")[2])
+    [mail] = signing.mails_to(session, vault, [drive.rows()[-1].id])
+    signature = signers.find_by_link(session, mail.path.partition("#s=")[2])
     assert signers.describe_own(session, vault, signature).name == ASA["name"]
 
 
@@ -257,8 +257,8 @@ def test_mailed_link_shows_and_withdraws_the_signature(
     session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
     form = drive.submit()
-    [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
-    token = letter.path.partition("#s=")[2]
+    [mail] = signing.mails_to(session, vault, [drive.rows()[0].id])
+    token = mail.path.partition("#s=")[2]
     with pytest.raises(NotFound):
         signers.describe_own(session, vault, signers.find_by_link(session, token))
     drive.confirm(*form)
@@ -366,9 +366,9 @@ def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: PetitionDriv
     use_cases.close_petition(drive.petition)
     use_cases.write_outcome(drive.session, drive.tree, drive.petition, "Betala här.")
     use_cases.take_down_petition(drive.session, drive.petition, "all")
-    [letter] = signing.letters_to(drive.session, drive.vault, [drive.rows()[0].id])
-    assert letter.title == "Borttaget"
-    assert letter.outcome is None
+    [mail] = signing.mails_to(drive.session, drive.vault, [drive.rows()[0].id])
+    assert mail.title == "Borttaget"
+    assert mail.outcome is None
     assert drive.petition.online == 1
     signature = signers.find_by_link(drive.session, drive.links()[0])
     assert signature

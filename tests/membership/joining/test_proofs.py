@@ -116,8 +116,8 @@ def test_proof_signs_at_once_and_mails_a_receipt(
     assert not drive.send(email="bo@example.se", proof=proof)
     assert drive.names() == [ASA["name"]]
     assert published(session, "signature_submitted") == 2
-    [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
-    assert letter.code is None
+    [mail] = signing.mails_to(session, vault, [drive.rows()[0].id])
+    assert mail.code is None
 
 
 def test_proof_is_ignored_when_no_mail_can_be_sent(
@@ -155,17 +155,17 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
         admissions.apply_to_join(session, form.tree, vault, replace(form.request, city="Lund"), "")
     assert len(members(session)) == 1
     assert published(session, "application_submitted") == 1
-    letter = form.letter()
-    assert letter.code is None
-    assert letter.has_joined == (known_as == "stranger")
-    assert letter.is_waiting == (known_as == "former_member")
+    mail = form.mail()
+    assert mail.code is None
+    assert mail.has_joined == (known_as == "stranger")
+    assert mail.is_waiting == (known_as == "former_member")
 
 
 def test_proof_for_another_address_joins_nobody(session: Session, vault: Vault, proof: str) -> None:
     form = Form(session, vault, email="bo@example.se", proof=proof)
     assert form.response.is_confirmed is False
     assert members(session) == []
-    assert form.letter().code == form.code
+    assert form.mail().code == form.code
 
 
 def test_erasure_finds_the_form_that_was_kept_for_the_mail(

@@ -35,8 +35,8 @@ def told(do: Changes) -> list[str]:
     """Return the changes that would now be mailed to OWN, in order."""
     with do.database.transaction() as session:
         ids = session.scalars(select(MembershipNotice.id).order_by(MembershipNotice.at)).all()
-        letters = [read_notice(session, do.vault, notice_id, str, "mail") for notice_id in ids]
-    return [notice.change for notice in letters if notice and notice.recipient.email == OWN]
+        mails = [read_notice(session, do.vault, notice_id, str, "mail") for notice_id in ids]
+    return [notice.change for notice in mails if notice and notice.recipient.email == OWN]
 
 
 def test_every_change_is_told_even_if_it_is_undone_at_once(do: Changes) -> None:

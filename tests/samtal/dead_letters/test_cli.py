@@ -42,7 +42,7 @@ def samtal(
     return in_process.operate(running, "dead-letters", *arguments, ok=ok)
 
 
-def letters(running: ServiceProcess) -> list[dict[str, Any]]:
+def listed_dead_letters(running: ServiceProcess) -> list[dict[str, Any]]:
     items: list[dict[str, Any]] = running.call("GET", "metrics", "/dead-letters").json()["items"]
     return items
 
@@ -55,8 +55,8 @@ def poisoned(running: ServiceProcess, number: int = 1) -> list[str]:
     # A commit of the service's own wakes its relay, which otherwise polls.
     report = {"unit": "2584", "arena": "door", "held_on": "2026-03-03"}
     running.call("POST", "campaign", "/conversations", report).raise_for_status()
-    eventually(lambda: len(letters(running)) == number, "all are letters")
-    return [letter["id"] for letter in letters(running)]
+    eventually(lambda: len(listed_dead_letters(running)) == number, "all are dead letters")
+    return [dead_letter["id"] for dead_letter in listed_dead_letters(running)]
 
 
 def on_a_terminal(running: ServiceProcess, answer: str, *arguments: str) -> tuple[int, str]:
@@ -75,12 +75,14 @@ def test_list_command_prints_notice_if_there_are_no_dead_letters(running: Servic
 
 
 def test_list_can_be_filtered(running: ServiceProcess) -> None:
-    (letter_id,) = poisoned(running)
+    (dead_letter_id,) = poisoned(running)
     shown = samtal(running, "list").stdout
-    assert letter_id in shown
+    assert dead_letter_id in shown
     assert all(text in shown for text in ("metrics", "none", LOGGED, "the data is wrong"))
-    assert letter_id in samtal(running, "list", "--subscription", "metrics", "--exhausted").stdout
-    assert letter_id in samtal(running, "list", "--type", LOGGED).stdout
+    assert (
+        dead_letter_id in samtal(running, "list", "--subscription", "metrics", "--exhausted").stdout
+    )
+    assert dead_letter_id in samtal(running, "list", "--type", LOGGED).stdout
     for other in (("--subscription", "training"), ("--type", "campaign.conversation_voided.v1")):
         assert "no dead letters" in samtal(running, "list", *other).stdout
 
@@ -93,7 +95,7 @@ def test_list_begins_with_counts_and_is_bounded(running: ServiceProcess) -> None
     assert sum(dead_letter_id in shown for dead_letter_id in ids) == 2
     report = json.loads(samtal(running, "list", "--json", "--limit", "1").stdout)
     assert report["total"] == 3
-    assert len(report["letters"]) == 1
+    assert len(report["dead_letters"]) == 1
     assert report["broker"] == {}
     assert [(group["count"], group["type"]) for group in report["counts"]] == [(3, LOGGED)]
 
@@ -103,19 +105,19 @@ def test_discarding_many_without_terminal_needs_yes(running: ServiceProcess) -> 
     for selection in (["--all"], ids):
         refusal = samtal(running, "discard", *selection, ok=False).stderr
         assert "To discard 11 dead letters, add --yes." in refusal
-    assert len(letters(running)) == 11
+    assert len(listed_dead_letters(running)) == 11
     assert "11 dead letters discarded" in samtal(running, "discard", "--all", "--yes").stdout
 
 
 def test_dead_letter_is_shown_without_control_characters(running: ServiceProcess) -> None:
-    (letter_id,) = poisoned(running)
-    shown = samtal(running, "show", letter_id).stdout
+    (dead_letter_id,) = poisoned(running)
+    shown = samtal(running, "show", dead_letter_id).stdout
     assert "metrics" in shown
     assert "no automatic retry" in shown
     assert "DecodeError" in shown
     assert "many" in shown
     assert "\x1b" not in shown
-    body = json.loads(samtal(running, "show", letter_id, "--body").stdout)
+    body = json.loads(samtal(running, "show", dead_letter_id, "--body").stdout)
     assert body["data"] == WRONG
 
 
@@ -136,12 +138,12 @@ def test_unknown_dead_letter_id_is_an_error(running: ServiceProcess) -> None:
 def test_retry_and_discard_commands_require_exactly_one_selector(
     running: ServiceProcess, verb: str
 ) -> None:
-    (letter_id,) = poisoned(running)
-    before = letters(running)
+    (dead_letter_id,) = poisoned(running)
+    before = listed_dead_letters(running)
     assert "Select dead letters" in samtal(running, verb, ok=False).stderr
-    for unclear in ([letter_id, "--all"], ["--type", LOGGED, "--all"]):
+    for unclear in ([dead_letter_id, "--all"], ["--type", LOGGED, "--all"]):
         assert "Use only one" in samtal(running, verb, *unclear, ok=False).stderr
-    assert letters(running) == before
+    assert listed_dead_letters(running) == before
 
 
 def test_dead_letters_can_be_retried_repeatedly(running: ServiceProcess) -> None:
@@ -149,7 +151,9 @@ def test_dead_letters_can_be_retried_repeatedly(running: ServiceProcess) -> None
     selections = (["--all"], ["--type", LOGGED], ["--subscription", "metrics"])
     for attempts, selection in enumerate(selections, start=2):
         assert "2 dead letters retried" in samtal(running, "retry", *selection).stdout
-        assert [letter["attempts"] for letter in letters(running)] == [attempts] * 2
+        assert [dead_letter["attempts"] for dead_letter in listed_dead_letters(running)] == [
+            attempts
+        ] * 2
     other = ["--subscription", "training", "--all"]
     assert "0 dead letters retried" in samtal(running, "retry", *other).stdout
 
@@ -157,7 +161,7 @@ def test_dead_letters_can_be_retried_repeatedly(running: ServiceProcess) -> None
 def test_discard_removes_only_given_ids(running: ServiceProcess) -> None:
     first, second, third = poisoned(running, 3)
     assert "2 dead letters discarded" in samtal(running, "discard", first, third).stdout
-    assert [letter["id"] for letter in letters(running)] == [second]
+    assert [dead_letter["id"] for dead_letter in listed_dead_letters(running)] == [second]
 
 
 def test_discard_keeps_a_revocation_and_says_to_retry_it(running: ServiceProcess) -> None:
@@ -168,13 +172,16 @@ def test_discard_keeps_a_revocation_and_says_to_retry_it(running: ServiceProcess
     body = json.dumps(poison.event(**data) | envelope).encode()
     database = Database(f"sqlite:///{running.env['SAMTAL_HOME']}/membership.db", "membership")
     with closing(database), database.transaction() as session:
-        letter_id = store_suspect(session, "membership", body, event_type)
-    for selection, count in (([str(letter_id)], "0 dead letters"), (["--all"], "1 dead letter")):
+        dead_letter_id = store_suspect(session, "membership", body, event_type)
+    for selection, count in (
+        ([str(dead_letter_id)], "0 dead letters"),
+        (["--all"], "1 dead letter"),
+    ):
         result = samtal(running, "discard", *selection, "--yes", ok=False)
         assert f"{count} discarded" in result.stdout
         assert "Kept 1 dead letter" in result.stderr
         assert "samtal dead-letters retry" in result.stderr
-    samtal(running, "retry", str(letter_id))
+    samtal(running, "retry", str(dead_letter_id))
     assert samtal(running, "list").stdout == "There are no dead letters.\n"
 
 
@@ -191,14 +198,14 @@ def test_discard_asks_for_confirmation_on_terminal(running: ServiceProcess) -> N
     status, output = on_a_terminal(running, "n", "discard", "--all")
     assert status == 1
     assert "Discard 2 dead letters for good?" in output
-    assert len(letters(running)) == 2
+    assert len(listed_dead_letters(running)) == 2
     status, output = on_a_terminal(running, "y", "discard", "--all")
     assert status == 0
-    assert letters(running) == []
+    assert listed_dead_letters(running) == []
     poisoned(running)
     status, output = on_a_terminal(running, "n", "discard", "--all", "--yes")
     assert status == 0
-    assert letters(running) == []
+    assert listed_dead_letters(running) == []
     assert "?" not in output
 
 
@@ -212,11 +219,11 @@ def test_doctor_reports_dead_letters_with_exhausted_retries(running: ServiceProc
 def test_list_continues_when_one_service_is_unreachable(
     running: ServiceProcess,
 ) -> None:
-    (letter_id,) = poisoned(running)
+    (dead_letter_id,) = poisoned(running)
     away = {"SAMTAL_CAMPAIGN_ADDRESS": f"127.0.0.1:{free_ports(1)[0]}"}
     home = Path(running.env["SAMTAL_HOME"])
     result = in_process.samtal(["dead-letters", "list"], home, {**running.env, **away}, ok=False)
-    assert letter_id in result.stdout
+    assert dead_letter_id in result.stdout
     assert "campaign does not answer" in result.stderr
 
 

@@ -118,15 +118,15 @@ def member_histories(draw: st.DrawFn) -> list[Event[object]]:
     for member in (MEMBER, OTHER):
         day = FIRST
         previous = None
-        for place in range(draw(st.integers(0, 2))):
+        for membership in range(draw(st.integers(0, 2))):
             day += timedelta(days=draw(st.integers(1, 200)))
             events.append(joined(day, member, previous_left_on=previous))
             for move in range(draw(st.integers(0, 2))):
                 day += timedelta(days=draw(st.integers(0, 50)))
                 unit = draw(st.sampled_from(["1281", "0180"]))
-                events.append(transferred(day, unit, member, number=10 * place + move))
+                events.append(transferred(day, unit, member, number=10 * membership + move))
             for number in range(draw(st.integers(0, 2))):
-                office = uuid5(member, f"{place}/{number}")
+                office = uuid5(member, f"{membership}/{number}")
                 unit = draw(st.sampled_from(["1280", "skane"]))
                 events.append(elected(day, office, member, unit=unit))
                 if draw(st.booleans()):

@@ -58,12 +58,12 @@ const schedule = (mailing) => html`<p>${t("mailings.scheduled_about", { when: fo
   <div>${button(t("mailings.cancel"), () => cancel(mailing), { isDestructive: true })}</div>`;
 
 /** The page is drawn often, and formats its text once. @type {ReturnType<typeof load<HTMLDivElement>> | undefined} */
-let letter;
+let formatted;
 
 /** @param {string} text */
-function letterOf(text) {
-  letter ??= load(() => formattedText(text));
-  return part(letter, (node) => html`<div class="letter">${node}</div>`);
+function textPanel(text) {
+  formatted ??= load(() => formattedText(text));
+  return part(formatted, (node) => html`<div class="text-panel">${node}</div>`);
 }
 
 /**
@@ -97,7 +97,7 @@ function cards(mailing) {
   const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
   return html`<div class="columns">
     ${card({ title: t("mailings.result") }, isScheduled(mailing) ? schedule(mailing) : html`${live}${tally(entries)}`)}
-    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? letterOf(mailing.text) : nothing}`)}
+    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? textPanel(mailing.text) : nothing}`)}
   </div>`;
 }
 

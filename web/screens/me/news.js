@@ -21,7 +21,7 @@ function read(mailing) {
   return openDialog(
     mailing.subject,
     (close) => html`<p class="soft">${origin(mailing)}</p>
-      <div class="letter">${text}</div>
+      <div class="text-panel">${text}</div>
       ${files ? html`<p class="soft anywhere">${t("me.news.files", { files })}</p>` : nothing}
       <div class="buttons">${button(t("me.news.done"), () => close())}</div>`,
     { isWide: true },

@@ -116,7 +116,7 @@ class Editor {
       ${this.form.view()}
       <div class="stack">
         <h3>${t("templates.preview")}</h3>
-        ${preview ? html`<div class="letter" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
+        ${preview ? html`<div class="text-panel" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
         <h3>${t("templates.variables")}</h3>
         <dl class="variables">${this.stored.variables.filter(isUsable).map(variable)}</dl>
       </div>

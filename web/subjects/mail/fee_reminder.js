@@ -34,7 +34,8 @@ export const openReminder = (unit) =>
     openForm({
       title,
       submit: t("fee_reminder.send"),
-      fields: () => html`${describe(preview)}<div class="letter"><b>${preview.subject}</b><br>${preview.text}</div>`,
+      fields: () =>
+        html`${describe(preview)}<div class="text-panel"><b>${preview.subject}</b><br>${preview.text}</div>`,
       save: async () => {
         await post("/mail/fee-reminders", { body: { id, unit: unit.code } });
         return { done: t(preview.letters ? "fee_reminder.done_letters" : "fee_reminder.done") };

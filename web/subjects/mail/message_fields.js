@@ -119,8 +119,8 @@ export class Extras {
 
   #preview() {
     const text = this.typed.text.trim();
-    const letter = loadOnce(async () => (text ? formattedText(text) : t("mailings.preview_needs")));
-    const view = () => part(letter, (content) => html`<div class="letter">${content}</div>`);
+    const formatted = loadOnce(async () => (text ? formattedText(text) : t("mailings.preview_needs")));
+    const view = () => part(formatted, (content) => html`<div class="text-panel">${content}</div>`);
     return openDialog(t("mailings.preview"), view, { isWide: true });
   }
 

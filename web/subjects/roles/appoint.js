@@ -81,7 +81,7 @@ export function openAppointment(member, top, role) {
       ${f.select("unit", t("roles.unit"), units(), { value: unit.code, onChange: chooseUnit })}
       ${succession?.view(f)}
       ${f.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
-      <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>
+      <div aria-live="polite">${role ? html`<p class="text-panel">${describeRights(name, role, unit)}</p>` : nothing}</div>
       ${role && !responsibilitiesOf(role).length ? nothing : part(address, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
     save: async (values) => {

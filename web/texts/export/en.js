@@ -387,7 +387,7 @@ export default {
   "word.waiting_list": "On the waiting list",
   "word.seat": "Seat from the waiting list",
   "word.moved": "New time or place",
-  "word.welcome": "Welcome letter",
+  "word.welcome": "Welcome e-mail",
   "word.released": "Seat withdrawn or lost",
   "word.reminder": "Reminder",
   "word.course": "Invitation to a course",

@@ -387,7 +387,7 @@ export default {
   "word.waiting_list": "I kö till en plats",
   "word.seat": "Plats efter att ha stått i kö",
   "word.moved": "Ny tid eller plats",
-  "word.welcome": "Välkomstbrev",
+  "word.welcome": "Välkomstmejl",
   "word.released": "Avanmälan eller förlorad plats",
   "word.reminder": "Påminnelse",
   "word.course": "Inbjudan till kurs",

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import ApplicantLetter, Recipient
+from infra.contracts.recipients import ApplicantMail, Recipient
 from infra.core.errors import NotFound
 from infra.database.paging import page
 from infra.database.queries import get_row, subtree_condition
@@ -30,7 +30,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 
-class LetterKind(Enum):
+class MailKind(Enum):
     """Why an applicant is mailed."""
 
     CODE = auto()
@@ -40,24 +40,24 @@ class LetterKind(Enum):
     DECLINED = auto()
 
 
-def _letter_kind(session: Session, application: Application) -> LetterKind:
+def _mail_kind(session: Session, application: Application) -> MailKind:
     """Return the mail that an application needs now. Raises NotFound if it needs none."""
     if application.status == "unconfirmed":
         if session.scalar(
             select(Application.open_condition()).where(Application.id == application.id)
         ):
-            return LetterKind.CODE
+            return MailKind.CODE
     elif application.used_proof:
-        return LetterKind.RESULT
+        return MailKind.RESULT
     elif application.status == "declined":
-        return LetterKind.DECLINED
+        return MailKind.DECLINED
     raise NotFound("The application needs no mail any more.")
 
 
-def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
+def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantMail:
     """Return an applicant's e-mail address, and their confirmation code or their form's result."""
     application = get_row(session, Application, application_id)
-    kind = _letter_kind(session, application)
+    kind = _mail_kind(session, application)
     details = details_of(vault, application)
     known = find_member(session, tree, vault, application, caller_unit())
     relation = known.relation if known else None
@@ -70,13 +70,13 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
         address_id=application.id,
         language=details["language"],
     )
-    has_code = kind is LetterKind.CODE and relation != "member"
-    return ApplicantLetter(
+    has_code = kind is MailKind.CODE and relation != "member"
+    return ApplicantMail(
         recipient=recipient,
         code=application.code(vault.index) if has_code else None,
         is_shared=relation == "same_address",
         has_joined=session.get(Member, application.id) is not None,
-        is_waiting=kind is LetterKind.RESULT and application.status != "joined",
+        is_waiting=kind is MailKind.RESULT and application.status != "joined",
     )
 
 

@@ -3,7 +3,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
+from infra.contracts.recipients import GET_SIGNER_MAILS, SignerMails, SignersRequest
 from infra.database import Created
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, subtree_condition
@@ -250,13 +250,13 @@ class PetitionEntrypoints(EntrypointsBase):
             signers.withdraw_signature(session, signature)
         return EmptyRequest()
 
-    @internal_rpc(GET_SIGNER_LETTERS, "membership:mail")
-    def internal_get_signer_letters(self, body: SignersRequest) -> SignerLetters:
+    @internal_rpc(GET_SIGNER_MAILS, "membership:mail")
+    def internal_get_signer_mails(self, body: SignersRequest) -> SignerMails:
         """Get the e-mail addresses, codes and links that are needed to mail signers."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return SignerLetters(letters=signing.letters_to(session, vault, body.signature_ids))
+            return SignerMails(mails=signing.mails_to(session, vault, body.signature_ids))
 
     @timer(interval=600, eager=True)
     def delete_expired_signatures(self) -> bool:

@@ -10,7 +10,7 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
-from infra.contracts.recipients import Recipient, SignerLetter
+from infra.contracts.recipients import Recipient, SignerMail
 from infra.core.errors import Conflict, TooManyRequests
 from infra.core.ids import new_id
 from infra.database import Created
@@ -295,11 +295,11 @@ def count_signature(session: Session, petition: Petition, row: Signature, change
         outbox.append(session, event)
 
 
-def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLetter]:
+def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerMail]:
     """Return what is needed to mail these signers, except unconfirmed ones whose code expired."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(Signature.id.in_(ids), SIGNED_CONDITION | Signature.open_condition())
-    letters = []
+    mails = []
     for signature, petition in session.execute(query):
         details = vault.decrypt_as(SignerData, signature.personal)
         recipient = Recipient(
@@ -311,12 +311,12 @@ def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLe
             address_id=signature.id,
             language=known_language(details["language"]),
         )
-        letter = SignerLetter(
+        mail = SignerMail(
             recipient=recipient,
             title=petition.title,
             path=f"{ADDRESSES['petition']}/{petition.id}#s={details['link_token']}",
             code=None if signature.signed_on else signature.code(vault.index),
             outcome=None if is_removed(petition.outcome) else petition.outcome,
         )
-        letters.append(letter)
-    return letters
+        mails.append(mail)
+    return mails

@@ -8,7 +8,7 @@ from infra.contracts.recipients import (
     COUNT_AUDIENCE,
     GET_AUTHORITY,
     GET_FORMER_ADDRESS,
-    GET_NOTICE_LETTERS,
+    GET_NOTICE_MAILS,
     GET_RECIPIENTS,
     LIST_AUDIENCE,
     LIST_DEBTORS,
@@ -21,7 +21,7 @@ from infra.contracts.recipients import (
     DebtorPage,
     FormerAddress,
     FormerAddressRequest,
-    NoticeLetters,
+    NoticeMails,
     NoticesRequest,
     RecipientsRequest,
     RecipientsResponse,
@@ -145,19 +145,19 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             return publish_notices(session)
 
-    @internal_rpc(GET_NOTICE_LETTERS, "membership:mail")
-    def internal_get_notice_letters(self, body: NoticesRequest) -> NoticeLetters:
+    @internal_rpc(GET_NOTICE_MAILS, "membership:mail")
+    def internal_get_notice_mails(self, body: NoticesRequest) -> NoticeMails:
         """Read the mails that tell members of changes to their memberships."""
         vault = self.open_vault()
         who = self.caller.subject
         with self.database.transaction() as session:
             tree = self.authorise_unit(session, ROOT)
             contacts = cache(partial(describe_contacts, session, tree, vault))
-            letters = [
+            mails = [
                 read_notice(session, vault, notice_id, contacts, who)
                 for notice_id in body.notice_ids
             ]
-            return NoticeLetters(letters=[letter for letter in letters if letter])
+            return NoticeMails(mails=[mail for mail in mails if mail])
 
     @internal_rpc(GET_AUTHORITY, "membership:mail")
     def internal_get_authority(self, body: AuthorityRequest) -> Authority:

@@ -20,7 +20,7 @@ from infra.contracts.recipients import (
     MAX_IDS,
     Fee,
     FormerAddress,
-    NoticeLetter,
+    NoticeMail,
     Obstacle,
     Recipient,
     RecipientsRequest,
@@ -273,7 +273,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
 
 def read_notice(
     session: Session, vault: Vault, notice_id: UUID, contacts_of: Callable[[str], str], who: str
-) -> NoticeLetter | None:
+) -> NoticeMail | None:
     """Return the mail about a changed membership, or None if it has expired or has no recipient."""
     query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
     row = session.execute(query.join(Member, Member.id == MembershipNotice.member_id)).first()
@@ -293,7 +293,7 @@ def read_notice(
         fee=get_fee(session),
         language=known_language(personal.get("language")),
     )
-    return NoticeLetter(
+    return NoticeMail(
         recipient=recipient,
         change=notice.change,
         changed_at=notice.at,

@@ -195,11 +195,11 @@ def upgrade() -> None:
     )
     op.create_index("elected_office_by_member", "elected_office", ["member_id"])
     op.create_table(
-        "released_place",
+        "released_seat",
         sa.Column("enrolment_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),
     )
-    op.create_index("ix_released_place_member_id", "released_place", ["member_id"])
+    op.create_index("ix_released_seat_member_id", "released_seat", ["member_id"])
     op.create_table(
         "known_member",
         sa.Column("member_id", sa.Uuid, primary_key=True),

@@ -122,7 +122,7 @@ function onlineCard(campaign) {
   if (!canChange && !hasTexts) return nothing;
   /** @type {(title: string, texts: string[]) => unknown} */
   const list = (title, texts) =>
-    texts.length ? html`<h3>${title}</h3>${texts.map((text) => html`<p class="letter">${text}</p>`)}` : nothing;
+    texts.length ? html`<h3>${title}</h3>${texts.map((text) => html`<p class="text-panel">${text}</p>`)}` : nothing;
   const actions = canChange && button(t("online.write"), () => changeOnlineTexts(campaign));
   return card(
     { title: t("online.title"), actions },

@@ -38,7 +38,7 @@ export default {
   "courses.own.now_enrolled": "You are enrolled in {title}.",
   "courses.own.now_waiting": "{title} is full, so you are on the waiting list. You get an e-mail if you get a seat.",
   "courses.own.withdraw_title": "Withdraw from {title}?",
-  "courses.own.withdraw_about": "Somebody else may get your place.",
+  "courses.own.withdraw_about": "Somebody else may get your seat.",
   "courses.own.withdrawn": "You have withdrawn from {title}.",
   "courses.own.requires": "Requires {titles}",
   "courses.own.none": "No course is planned near you now. You get an invitation when there is one.",

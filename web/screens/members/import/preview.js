@@ -35,7 +35,7 @@ function rejectedNotice(upload) {
   const options = { ...pathOf(upload), query: { language }, purpose: PURPOSE };
   const save = () => download("/membership/imports/{import_id}/rejected.csv", options, t("import.rejected_name"));
   if (!count) return nothing;
-  return html`<div class="heading letter import-rejected"><p>${t("import.rejected", { count })}</p>
+  return html`<div class="heading text-panel import-rejected"><p>${t("import.rejected", { count })}</p>
     ${button(t("import.download"), () => act(save), { icon: "download" })}</div>`;
 }
 

@@ -40,7 +40,7 @@ function read({ subject, to, sent_at, text, calendar, files }) {
     [t("mailbox.files"), files.join(", ")],
   ]);
   const view = () =>
-    html`${heading}<p class="letter">${withLinks(text)}</p>${calendar ? calendarLink(calendar) : nothing}`;
+    html`${heading}<p class="text-panel">${withLinks(text)}</p>${calendar ? calendarLink(calendar) : nothing}`;
   return openDialog(subject, view, { isWide: true });
 }
 

@@ -43,7 +43,7 @@ from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.importing.spreadsheets.fields import types_of
 from services.membership.importing.spreadsheets.tables import Layout, read
 from services.membership.member_details.member import HOME_KINDS
-from services.training.enrolments.completions import SessionCompletionRequest
+from services.training.completions.schemas import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}
 """Maps each kind of error in reading a file to the command-line option that fixes it."""

@@ -45,7 +45,7 @@ from services.metrics.counting.counters import (
 from services.metrics.counting.goal_rules import MEMBERS
 from services.metrics.counting.measures import Measure
 from services.metrics.counting.verification import STREAMED, Difference
-from services.training.enrolments.recount import select_completions
+from services.training.completions.recount import select_completions
 
 log = structlog.get_logger(__name__)
 

@@ -1,7 +1,7 @@
 """The events that the training service publishes, by the module that declares them.
 
+- `completions/events.py`: CompletionChanged, CourseCompleted, CourseCompletionVoided
 - `courses/sessions.py`: SessionCancelled, SessionChanged, SessionMoved
-- `enrolments/completions.py`: CompletionChanged, CourseCompleted, CourseCompletionVoided
 - `enrolments/use_cases.py`: EnrolmentRecorded, SeatAssigned, SeatReleased
 - `obligations/events.py`: ObligationCancelled, ObligationMet, ObligationMoved, ObligationOpened,
   ObligationOverdue, ObligationReopened

@@ -1,11 +1,12 @@
 """The training service owns courses, enrolments, and the obligations to offer members a course.
 
-Its core event is `CourseCompleted`, in `enrolments/completions.py`. The use case `complete_courses`
-in the same module stores completions and publishes their events in one transaction. The service's
-`events.py` lists all its events.
+Its core event is `CourseCompleted`, in `completions/events.py`. The use case `complete_courses`, in
+`completions/use_cases.py`, stores completions and publishes their events in one transaction. The
+service's `events.py` lists all its events.
 """
 
 from infra.service.unit_handlers import UnitHandlers
+from services.training.completions.entrypoints import CompletionEntrypoints
 from services.training.courses.entrypoints import CourseEntrypoints
 from services.training.enrolments.entrypoints import EnrolmentEntrypoints
 from services.training.members.entrypoints import MemberEntrypoints
@@ -13,7 +14,12 @@ from services.training.obligations.entrypoints import ObligationEntrypoints
 
 
 class TrainingService(
-    CourseEntrypoints, ObligationEntrypoints, EnrolmentEntrypoints, MemberEntrypoints, UnitHandlers
+    CourseEntrypoints,
+    ObligationEntrypoints,
+    EnrolmentEntrypoints,
+    CompletionEntrypoints,
+    MemberEntrypoints,
+    UnitHandlers,
 ):
     """Training keeps track of courses, and of which members have taken them or are owed them.
 

@@ -29,7 +29,7 @@ OTHER: dict[str, dict[str, Any]] = {
 """For each batch route, field values that cause a conflict when an item is resent."""
 
 TESTED_ELSEWHERE = {"training /completions"}
-"""Course completions are tested separately, in tests/training/enrolments."""
+"""Course completions are tested separately, in tests/training/completions."""
 
 
 class Batch:

@@ -20,10 +20,11 @@ from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData
 from infra.events.event import Event
 from infra.programme.tree import Tree
+from services.training.completions.schemas import CompletionRequest
+from services.training.completions.use_cases import complete_course
 from services.training.courses.catalogue import CourseRequest, create_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionRequest, plan_session
-from services.training.enrolments.completions import CompletionRequest, complete_course
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
 from services.training.known_members import lock_known_members

@@ -18,9 +18,9 @@ from infra.core.errors import Problem
 from infra.database import Database
 from infra.domain.organisation import units
 from infra.localisation import clock
+from services.training.completions.use_cases import void_completion
 from services.training.courses.models import CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.completions import void_completion
 from services.training.enrolments.models import STATES
 from services.training.enrolments.unit_merges import hand_over_courses
 from services.training.enrolments.use_cases import (

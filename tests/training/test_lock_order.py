@@ -14,7 +14,7 @@ from sqlalchemy.orm import ORMExecuteState, Session
 from infra.database import Database
 from infra.domain.organisation.units import Units, load_tree
 from infra.validation.schema import EmptyRequest
-from services.training.enrolments.completions import CompletionRequest
+from services.training.completions.schemas import CompletionRequest
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
 from services.training.service import TrainingService
 from tests.training.factories import MEMBER, NOW, course, enrol, join, plan

@@ -1,1 +1,1 @@
-"""Taking part in courses: seats, waiting lists, completions and the introduction."""
+"""Taking part in courses: seats, waiting lists and invitations."""

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, NotFound, invalid, retry_if_stale
 from infra.core.ids import new_id
+from infra.database.changes import track_changes
 from infra.events import outbox
 from infra.localisation import clock
 from infra.validation.schema import from_attributes, not_none
@@ -65,6 +66,8 @@ class SeatReleased(EnrolmentEvent, subject="session/{session_id}"):
 
     seat_changes: int
 
+
+track_changes(CourseSession, Enrolment.session_id, "state")
 
 ENROLMENTS_PER_PART = 200
 

@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import update
 from sqlalchemy.orm import Session
 
+from services.training.completions.use_cases import reassign_completions
 from services.training.courses.models import CourseSession
 from services.training.enrolments import queries, use_cases
-from services.training.enrolments.completions import reassign_completions
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.known_members import former_members
 from services.training.obligations.records import has_completions

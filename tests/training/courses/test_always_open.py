@@ -12,10 +12,11 @@ from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
+from services.training.completions.schemas import CompletionRequest
+from services.training.completions.use_cases import complete_course
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.completions import CompletionRequest, complete_course
 from services.training.enrolments.invitations import list_upcoming
 from tests.support.typed_requests import request_of
 from tests.training.factories import (

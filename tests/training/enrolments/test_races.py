@@ -13,9 +13,10 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
 from infra.localisation import clock
+from services.training.completions.schemas import SessionCompletionRequest
+from services.training.completions.use_cases import complete_courses
 from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
-from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
 from services.training.enrolments.own_courses import enrol_self
 from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
 from services.training.known_members import KnownMember, lock_known_members

@@ -11,14 +11,11 @@ from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation import units
 from infra.events.event import Event
 from infra.programme.tree import Tree
+from services.training.completions.schemas import SessionCompletionRequest
+from services.training.completions.use_cases import complete_courses, void_completion
 from services.training.courses.catalogue import CourseChange, change_course, require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.completions import (
-    SessionCompletionRequest,
-    complete_courses,
-    void_completion,
-)
 from services.training.enrolments.use_cases import (
     cancel_session,
     update_participants,

@@ -10,6 +10,13 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
+from services.training.completions.introduction import (
+    IntroductionRequest,
+    create_introduction,
+    read_own,
+    replace_texts,
+    set_completed,
+)
 from services.training.courses.catalogue import (
     CourseChange,
     change_course,
@@ -17,13 +24,6 @@ from services.training.courses.catalogue import (
     first_course_id,
 )
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
-from services.training.enrolments.introduction import (
-    IntroductionRequest,
-    create_introduction,
-    read_own,
-    replace_texts,
-    set_completed,
-)
 from services.training.enrolments.invitations import details_of, digital_introduction
 from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.known_members import load_members

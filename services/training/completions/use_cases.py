@@ -5,18 +5,16 @@ kind fulfils that obligation, even if no offer was recorded.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from itertools import product
 from uuid import UUID
 
-from sqlalchemy import exists, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import (
     Conflict,
     Forbidden,
-    NotFound,
     Problem,
     invalid,
     retry_if_stale,
@@ -26,23 +24,29 @@ from infra.core.ids import new_id
 from infra.database import Created, insert_ignore
 from infra.database.changes import track_changes
 from infra.database.idempotent_create import CreateResult, was_created_by_caller
-from infra.database.paging import Page, page
-from infra.database.queries import get_row, rows_by_id, subtree_condition
+from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
 from infra.localisation import clock
-from infra.programme.tree import Tree
-from infra.validation.fields import UnitCode
-from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
+from services.training.completions.events import (
+    CompletionChanged,
+    CourseCompleted,
+    CourseCompletionVoided,
+)
+from services.training.completions.queries import is_within_reach
+from services.training.completions.schemas import (
+    CompletionRequest,
+    CompletionResponse,
+    SessionCompletionRequest,
+)
 from services.training.courses.catalogue import required_courses
-from services.training.courses.models import Course, CourseKind, CourseSession
+from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolments_of_members, lock_sessions_of
 from services.training.enrolments.use_cases import find_obstacle, refresh_seats, withdraw_enrolment
-from services.training.events import TrainingEvent
-from services.training.known_members import KnownMember, lock_known_members, unit_of
+from services.training.known_members import lock_known_members
 from services.training.obligations.deadlines import INTRODUCTION
 from services.training.obligations.models import member_states
 from services.training.obligations.queries import UnitAccessCheck
@@ -53,108 +57,8 @@ from services.training.obligations.use_cases import (
     recompute_obligations,
 )
 
-
-@dataclass(frozen=True, kw_only=True)
-class CompletionRequest:
-    id: UUID | None = None
-    """The completion's id, which you can choose. After a void, use a new one."""
-    member_id: UUID
-    completed_on: date
-    """The day on which the member completed the course."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class SessionCompletionRequest(CompletionRequest):
-    """One course completion in a batch."""
-
-    session_id: UUID
-    """The session's id. For a course that is always open, use the course's id."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class CompletionResponse(CompletionRequest):
-    session_id: UUID
-    course_id: UUID
-    unit: UnitCode
-    """The code of the unit that the completion counts for."""
-    voided_at: datetime | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class CompletionVoidRequest:
-    pass
-
-
-@dataclass(frozen=True, kw_only=True)
-class CompletionEvent(TrainingEvent):
-    """The fields shared by course completion events.
-
-    `unit` is the unit that held the course session. For the self-paced introductory course, it is
-    the member's unit. For any self-paced course, `session_id` equals `course_id`.
-    """
-
-    session_id: UUID
-    course_id: UUID
-    kind: CourseKind
-    member_id: UUID
-    unit: UnitCode
-    completed_on: date
-    completion_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class CourseCompleted(CompletionEvent, subject="session/{session_id}"):
-    """A member completed a course.
-
-    If a completion is voided, the member can complete the course again, even on the same day. The
-    new completion has another `completion_id`, so do not deduplicate by member and course.
-    """
-
-
-@dataclass(frozen=True, kw_only=True)
-class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
-    """A completion was voided as a mistake.
-
-    This reverses the `course_completed` event with the same `completion_id`.
-    """
-
-
-@dataclass(frozen=True, kw_only=True)
-class CompletionChanged(TrainingEvent, subject="completion/{completion_id}"):
-    """A course completion was recorded or changed, or its member was erased. Fetch it."""
-
-    completion_id: UUID
-
-
 announce_changes(Completion, lambda key: CompletionChanged(completion_id=key), CompletionResponse)
 track_changes(CourseSession, Completion.session_id, "voided_at")
-track_changes(CourseSession, Enrolment.session_id, "state")
-
-
-READABLE = select(Completion).where(
-    ~exists().where(KnownMember.member_id == Completion.member_id, KnownMember.is_erased)
-)
-"""All completions except those of erased members, whose unit and courses they would reveal."""
-
-
-def list_completions(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Completion]:
-    statement = READABLE.where(subtree_condition(Completion.unit, tree, query.unit))
-    return page(session, statement, (Completion.id,), query)
-
-
-def get_completion(
-    session: Session, can_access: UnitAccessCheck, completion_id: UUID
-) -> Completion:
-    """Return a completion that counts for the caller's units, or that their member made."""
-    completion = session.scalar(READABLE.where(Completion.id == completion_id))
-    if completion is None:
-        raise NotFound("There is no such completion.")
-    if not (
-        can_access(completion.unit) or _is_within_reach(session, can_access, completion.member_id)
-    ):
-        text = "The token does not reach the completion's unit. Use one that does."
-        raise retry_if_stale(Forbidden(text))
-    return completion
 
 
 def complete_course(
@@ -330,7 +234,7 @@ def void_completion(
     session.refresh(completion)
     course_session = get_row(session, CourseSession, completion.session_id)
     member_id = completion.member_id
-    _check_reach(can_access, course_session, _is_within_reach(session, can_access, member_id))
+    _check_reach(can_access, course_session, is_within_reach(session, can_access, member_id))
     if completion.voided_at is None:
         completion.voided_at = clock.now()
         session.flush()
@@ -376,12 +280,6 @@ def _check_replay(
         raise Conflict(
             "course_completed", "The member has already completed this course in that year."
         )
-
-
-def _is_within_reach(session: Session, can_access: UnitAccessCheck, member_id: UUID) -> bool:
-    """Whether the caller may act in the member's unit."""
-    unit = unit_of(session, member_id)
-    return unit is not None and can_access(unit)
 
 
 def _check_reach(can_access: UnitAccessCheck, course_session: CourseSession, is_own: bool) -> None:

@@ -10,8 +10,9 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Invalid
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from services.training.completions.schemas import SessionCompletionRequest
+from services.training.completions.use_cases import complete_courses
 from services.training.courses.models import Course, CourseSession
-from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,

@@ -17,13 +17,10 @@ from infra.programme.current import PROGRAMME
 from infra.programme.texts import Texts, check_languages
 from infra.programme.tree import ROOT
 from infra.validation.fields import Text
+from services.training.completions.schemas import CompletionRequest
+from services.training.completions.use_cases import complete_course, void_completion
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import sync_self_paced_session
-from services.training.enrolments.completions import (
-    CompletionRequest,
-    complete_course,
-    void_completion,
-)
 from services.training.known_members import former_members, lock_known_members, unit_of
 from services.training.obligations.deadlines import INTRODUCTION
 from services.training.obligations.models import member_state

@@ -12,9 +12,9 @@ from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
+from services.training.completions.queries import get_completion, list_completions
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.completions import get_completion, list_completions
 from services.training.enrolments.use_cases import (
     cancel_session,
     update_participants,

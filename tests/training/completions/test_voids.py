@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
+from services.training.completions.use_cases import void_completion
 from services.training.courses.models import CourseSession
-from services.training.enrolments.completions import void_completion
 from tests.training.factories import (
     EDUCATION,
     MEMBER,

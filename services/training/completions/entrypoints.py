@@ -1,0 +1,162 @@
+from dataclasses import dataclass
+from functools import partial
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.database import Created
+from infra.database.idempotent_create import CreateResult
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.programme.tree import ROOT, Tree
+from infra.service import Service, http, timer
+from infra.transport.http import batch
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
+from infra.validation.batch_results import BatchResponse
+from infra.validation.query_strings import UnitPageQuery
+from services.training.completions import queries, schemas, use_cases
+from services.training.completions.introduction import (
+    IntroductionRequest,
+    IntroductionResponse,
+    OwnIntroduction,
+    OwnIntroductionRequest,
+    create_introduction,
+    read_own,
+    read_texts,
+    replace_texts,
+    set_completed,
+)
+from services.training.courses.catalogue import create_first_courses
+from services.training.courses.models import CourseSession
+from services.training.obligations.records import Completion
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionsBatch(Batch):
+    """Up to 1,000 completions. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(schemas.SessionCompletionRequest)]
+
+
+class CompletionEntrypoints(Service):
+    """Routes for completions, and for the digital introduction."""
+
+    @http(
+        "POST",
+        "/sessions/<uuid:session_id>/completions",
+        "training:write",
+        response=schemas.CompletionResponse,
+        manual_auth=("session_id",),
+        stable=True,
+        passkey=False,
+        change_log="short",
+    )
+    def complete_course(
+        self, session: Session, tree: Tree, session_id: UUID, body: schemas.CompletionRequest
+    ) -> Created[Completion]:
+        """Record that a member completed a course in this course session.
+
+        The member needs no seat, but a member of another unit must have enrolled. A member can
+        complete a course at most once per year.
+        """
+        course_session = get_row(session, CourseSession, session_id)
+        can_access = partial(self.caller.can_access, tree)
+        return use_cases.complete_course(session, can_access, course_session, body)
+
+    @http("GET", "/completions", "training:read", response=schemas.CompletionResponse, stable=True)
+    def list_completions(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[Completion]:
+        """List the completions that count for a unit and its sub-units, and voided ones, by id."""
+        return queries.list_completions(session, tree, query)
+
+    @http(
+        "GET",
+        "/completions/<uuid:completion_id>",
+        "training:read",
+        response=schemas.CompletionResponse,
+        manual_auth=("completion_id",),
+        stable=True,
+    )
+    def get_completion(self, session: Session, tree: Tree, completion_id: UUID) -> Completion:
+        """Read a completion, even if it was voided. Those of erased members are not found."""
+        return queries.get_completion(session, partial(self.caller.can_access, tree), completion_id)
+
+    @http(
+        "POST",
+        "/completions/batch",
+        "training:write",
+        stable=True,
+        passkey=False,
+        change_log="short",
+    )
+    def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
+        """Record up to 1,000 completions, and return a result for each."""
+        return batch.store_items(
+            schemas.SessionCompletionRequest, body.items, self._complete, self.event_wait
+        )
+
+    @http(
+        "POST",
+        "/completions/<uuid:completion_id>/void",
+        "training:write",
+        response=schemas.CompletionResponse,
+        manual_auth=("completion_id",),
+        stable=True,
+        passkey=False,
+        change_log="short",
+    )
+    def void_completion(
+        self,
+        session: Session,
+        tree: Tree,
+        completion_id: UUID,
+        body: schemas.CompletionVoidRequest,
+    ) -> Completion:
+        """Void a mistaken course completion. The party may then have to offer the course again."""
+        can_access = partial(self.caller.can_access, tree)
+        return use_cases.void_completion(session, can_access, completion_id)
+
+    @http("GET", "/introduction", "training:read")
+    def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:
+        """Read the text of the online introductory course for new members."""
+        self.caller.require_access(tree, ROOT)
+        return read_texts(session)
+
+    @http("PUT", "/introduction", "training:write")
+    def replace_introduction(
+        self, session: Session, tree: Tree, body: IntroductionRequest
+    ) -> IntroductionResponse:
+        """Replace the text of the online introductory course, for the whole party."""
+        self.caller.require_access(tree, ROOT)
+        replace_texts(session, body)
+        return read_texts(session)
+
+    @http("GET", "/me/introduction", "me")
+    def get_my_introduction(self, session: Session) -> OwnIntroduction:
+        """Read the online introductory course, and see whether the caller has completed it."""
+        return read_own(session, self.caller.require_person().member_id)
+
+    @http("PUT", "/me/introduction", "me")
+    def set_my_introduction(
+        self, session: Session, body: OwnIntroductionRequest
+    ) -> OwnIntroduction:
+        """Mark the online introductory course as completed by the caller, or undo that."""
+        member_id = self.caller.require_person().member_id
+        return set_completed(session, member_id, body.is_completed)
+
+    @timer(interval=60, eager=True)
+    def create_first_courses(self) -> bool:
+        """Create any missing predefined courses, so that welcome mails can offer them."""
+        with self.database.transaction() as session:
+            create_introduction(session)
+            create_first_courses(session)
+        return False
+
+    def _complete(
+        self, part: LoadedItems[schemas.SessionCompletionRequest]
+    ) -> list[CreateResult[Completion]]:
+        with self.database.transaction() as session:
+            can_access = partial(self.caller.can_access, self.units.tree(session))
+            return use_cases.complete_courses(session, can_access, part.valid_items)

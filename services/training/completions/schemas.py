@@ -1,0 +1,36 @@
+from dataclasses import dataclass
+from datetime import date, datetime
+from uuid import UUID
+
+from infra.validation.fields import UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionRequest:
+    id: UUID | None = None
+    """The completion's id, which you can choose. After a void, use a new one."""
+    member_id: UUID
+    completed_on: date
+    """The day on which the member completed the course."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionCompletionRequest(CompletionRequest):
+    """One course completion in a batch."""
+
+    session_id: UUID
+    """The session's id. For a course that is always open, use the course's id."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionResponse(CompletionRequest):
+    session_id: UUID
+    course_id: UUID
+    unit: UnitCode
+    """The code of the unit that the completion counts for."""
+    voided_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionVoidRequest:
+    pass
